@@ -44,7 +44,9 @@ fn stops_sending(pause: &Pause, all: &[Pause], config: &Config, now: Millis) -> 
         pause.scope == "*" || pause.set_by == "system"
     };
     let is_grave = !ends_by_itself(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX;
-    is_wide && is_grave && pause.strikes > 0 && pause.until > now.get()
+    // A provider's pause holds until a probe has succeeded.
+    let holds = pause.until > now.get() || pause.scope.starts_with(PAUSE_PREFIX);
+    is_wide && is_grave && pause.strikes > 0 && holds
 }
 
 const fn trouble_of(error: &DatabaseError) -> Trouble {

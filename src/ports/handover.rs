@@ -2,6 +2,12 @@
 
 use core::time::Duration;
 
+/// The deferrals of [`Waited::Tries`]: about a minute.
+const TRIES: u32 = 3;
+/// The multiples of `BACKOFF_BASE_MS` of [`Waited::Minutes`] and [`Waited::ToTheEnd`]: 8 and 80 minutes.
+const MINUTES_BACKOFFS: u32 = 48;
+const END_BACKOFFS: u32 = 480;
+
 /// How long a mail has waited for recipients whom a server does not accept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Waited {
@@ -11,8 +17,25 @@ pub enum Waited {
     Tries,
     /// For longer than most greylisting lasts.
     Minutes,
-    /// Until its last try.
+    /// For longer than an hourly limit lasts, or as long as its deadline allows.
     ToTheEnd,
+}
+
+impl Waited {
+    /// After so many deferrals in a row over this `time`, with `left` until the mail's deadline.
+    pub fn of(tries: u32, time: Duration, left: Option<Duration>, is_last_try: bool, backoff_base: Duration) -> Self {
+        let next_wait_max = time.saturating_mul(2).saturating_add(backoff_base);
+        let would_expire = tries > 0 && left.is_some_and(|left| left <= next_wait_max);
+        if would_expire || time >= backoff_base.saturating_mul(END_BACKOFFS) {
+            Self::ToTheEnd
+        } else if is_last_try || time >= backoff_base.saturating_mul(MINUTES_BACKOFFS) {
+            Self::Minutes
+        } else if tries >= TRIES {
+            Self::Tries
+        } else {
+            Self::Briefly
+        }
+    }
 }
 
 /// The consumer's side of one dialogue.
@@ -23,4 +46,26 @@ pub trait Handover {
     /// Stores that the mail may be taken from now on, and returns how long to wait for the reply that says so. After `None` the
     /// dialogue must end without that step. It is bounded in time, and must not be dropped before it returns.
     async fn begin(&self) -> Option<Duration>;
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_wait_ends_before_the_deadline_and_few_tries_do_not_end_the_longest() {
+        for (tries, time, left, is_last_try, wanted) in [
+            (0, 0, Some(5), false, Waited::Briefly),
+            (2, 30, None, false, Waited::Briefly),
+            (3, 70, Some(151), false, Waited::Tries),
+            (3, 70, Some(150), false, Waited::ToTheEnd),
+            (2, 30, None, true, Waited::Minutes),
+            (6, 480, None, false, Waited::Minutes),
+            (8, 4_800, None, false, Waited::ToTheEnd),
+        ] {
+            let seconds = Duration::from_secs;
+            let waited = Waited::of(tries, seconds(time), left.map(seconds), is_last_try, seconds(10));
+            assert_eq!(waited, wanted, "{tries} {time} {left:?}");
+        }
+    }
 }

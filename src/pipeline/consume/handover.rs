@@ -13,13 +13,10 @@ use crate::config::Timing;
 use crate::db::consume::change::Change;
 use crate::db::consume::open::hand_over;
 use crate::mail::codes::LogCode;
+use crate::mail::time::Millis;
 use crate::ports::handover::{Handover, Waited};
 use crate::ports::{Clock as _, Log as _, World};
 
-/// The deferrals of [`Waited::Tries`]: about a minute.
-const WAITED_DEFERRALS: u32 = 3;
-/// The multiple of `BACKOFF_BASE_MS` of [`Waited::Minutes`]: eight minutes.
-const WAITED_BACKOFFS: u32 = 48;
 /// With less than the timeout divided by this left for the last reply, the mail would more likely be unknown than sent.
 const LAST_REPLY_SHARE: u32 = 5;
 
@@ -49,13 +46,18 @@ pub(super) struct Dialogue<'a, W> {
 
 impl<W: World> Handover for Dialogue<'_, W> {
     fn waited(&self) -> Waited {
-        let patience = self.timing.backoff_base.saturating_mul(WAITED_BACKOFFS);
-        match self.claimed.mail.refusals.iter().find_map(|those| those.deferrals) {
-            _ if self.claimed.is_last_try() => Waited::ToTheEnd,
-            Some((_, since)) if since <= self.world.clock().now().minus(patience).get() => Waited::Minutes,
-            Some((WAITED_DEFERRALS.., _)) => Waited::Tries,
-            _ => Waited::Briefly,
-        }
+        let mail = &self.claimed.mail;
+        let (now, deferrals) = (
+            self.world.clock().now(),
+            mail.refusals.iter().find_map(|those| those.deferrals),
+        );
+        let (tries, time) = deferrals.map_or_else(Default::default, |(tries, since)| {
+            (tries, now.since(Millis::new(since)))
+        });
+        let left = mail
+            .not_after
+            .map(|end| Millis::new(end).since(now).saturating_sub(self.timing.tick));
+        Waited::of(tries, time, left, self.claimed.is_last_try(), self.timing.backoff_base)
     }
 
     async fn begin(&self) -> Option<Duration> {

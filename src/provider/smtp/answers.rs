@@ -118,8 +118,8 @@ pub(super) fn classify(answer: &MailAnswer) -> Answer {
     match (&answer, step) {
         // A health check has no mail that could be at fault.
         (&Answer::Unexplained { code }, Step::Sender) if id == HEALTH_CHECK_ID => Answer::Unavailable { code },
-        // The account works, so one address that stands in every mail pauses nothing.
-        (Answer::Unexplained { .. }, Step::Recipient)
+        // The account works, so one address that stands in every mail pauses nothing, and fails the mail for nobody else.
+        (Answer::Unexplained { .. } | Answer::Refused { .. }, Step::Recipient)
             if reaches_to && reply.code >= 400 && refusal::about_us(step, &reply).is_none() =>
         {
             Answer::Declined {

@@ -117,7 +117,7 @@ fn is_about_the_recipient(reply: &Reply) -> bool {
         // RFC 7504: their domain takes no mail.
         _ if reply.code == 556 => true,
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") if words.say(NO_SUCH_USER) => {
-            is_clear(&words.without("account|verif"))
+            is_clear(&words.without("you|account|verif"))
         }
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => is_clear(&words),
         Some("2.2") if is_closed && words.say("mailbox|inbox|over quota|overquota") => {
@@ -133,7 +133,7 @@ pub(super) fn may_be_ours(reply: &Reply) -> bool {
         // Beside a status of the recipient's address or mailbox, these words are expected.
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => reason(reply).without("you|from|account|verif"),
         Some("2.1" | "2.2") => reason(reply).without("quota|exceed"),
-        _ => reason(reply),
+        _ => reply.words(),
     };
     words.may_be_about_us() || words.say(US_OR_THE_SERVER) || words.say(GREYLISTING)
 }

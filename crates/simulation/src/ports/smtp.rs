@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use sealpost::mail::time::Millis;
-use sealpost::ports::handover::{Handover, LeaveOut};
+use sealpost::ports::handover::{Handover, Waited};
 use sealpost::ports::socket::{Broken, Security, Socket, Sockets};
 use sealpost::ports::{Clock, MailAnswer, MailRequest};
 use sealpost::provider::smtp::{Client, Smtp};
@@ -273,8 +273,8 @@ impl Clock for Dialogue<'_> {
 struct Watched<'a, H>(&'a Dialogue<'a>, &'a H);
 
 impl<H: Handover> Handover for Watched<'_, H> {
-    fn may_leave_out(&self) -> LeaveOut {
-        self.1.may_leave_out()
+    fn waited(&self) -> Waited {
+        self.1.waited()
     }
 
     async fn begin(&self) -> Option<Duration> {
@@ -287,7 +287,7 @@ impl<H: Handover> Handover for Watched<'_, H> {
 pub(super) enum NoHandover {}
 
 impl Handover for NoHandover {
-    fn may_leave_out(&self) -> LeaveOut {
+    fn waited(&self) -> Waited {
         match *self {}
     }
 

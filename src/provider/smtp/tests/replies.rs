@@ -112,10 +112,10 @@ fn whom_a_mail_goes_without() {
         (["553 Relay check failed", ok, ok], Minutes, declined, ""),
         (["553 Relay check failed", ok, ok], ToTheEnd, "Accepted", "a"),
         (
-            [ok, "550 5.1.1 User unknown, check your spelling", ok],
+            [ok, ok, "550 5.1.1 User unknown, check your spelling"],
             Briefly,
             "Accepted",
-            "b",
+            "c",
         ),
         (
             [ok, "550 5.7.1 Takes no mail from outside", ok],
@@ -126,6 +126,8 @@ fn whom_a_mail_goes_without() {
         ([ok, ok, "550 5.2.2 Sender hourly quota exceeded"], Tries, declined, ""),
         ([ok, ok, "550 You must be logged in"], Tries, declined, ""),
         ([later, later, ok], ToTheEnd, declined, ""),
+        ([ok, ok, "552 5.2.3 Message size exceeds limit"], Briefly, declined, ""),
+        ([ok, ok, "451 Temporary local problem"], Tries, declined, ""),
         ([no, ok, ok], Briefly, "Accepted", "a"),
         ([ok, ok, "450 Greylisted"], Tries, declined, ""),
         ([ok, ok, "451 4.3.0 Lookup failure"], Briefly, declined, ""),
