@@ -22,19 +22,23 @@ const IN_WORD_BYTES_MIN: usize = 4;
 const ACROSS_WORDS_BYTES_MIN: usize = 8;
 /// A part of a link may be a token from this length on if it has a digit, and otherwise from twice this length.
 const TOKEN_BYTES_MIN: usize = 6;
-/// A longer part of a path may be a token even if it reads like the name of a page.
-const PAGE_NAME_BYTES_MAX: usize = 19;
+/// A longer part of a link counts as a token, and never as an id or the name of a page.
+const NAME_BYTES_MAX: usize = 19;
 /// The longest character reference of HTML, without its semicolon.
 const REFERENCE_BYTES_MAX: usize = 32;
 
 /// The texts to hide. It has no `Debug`.
 #[derive(Clone, Default)]
-pub struct Secrets(Vec<String>);
+pub struct Secrets {
+    all: Vec<String>,
+    /// The short parts of links, which may be tokens or ids.
+    ids: Vec<String>,
+}
 
 impl Secrets {
     /// These values. Of a link, also its normal form and every part that may be a token.
     pub fn of<'a>(values: impl IntoIterator<Item = &'a str>) -> Self {
-        let mut all = Vec::new();
+        let (mut all, mut ids) = (Vec::new(), Vec::new());
         for value in values.into_iter().map(str::trim) {
             all.push(value.to_owned());
             if let Ok(url) = Url::parse(value) {
@@ -44,27 +48,37 @@ impl Secrets {
                 if in_path.len() + in_query.len() > 1 {
                     in_path.retain(|part| !is_page_name(part));
                 }
+                let likeliest = in_query.iter().max_by_key(|part| part.len()).or(in_path.last());
                 all.extend(
-                    in_path
+                    likeliest
                         .into_iter()
-                        .chain(in_query)
-                        .chain([url.as_str()])
-                        .map(str::to_owned),
+                        .chain([&url.as_str()])
+                        .map(|part| (*part).to_owned()),
                 );
                 // That address may have a token of its own, or be a token in base64.
-                for (_, value) in url.query_pairs() {
-                    let parts = value
-                        .split(['/', '?', '&', '='])
-                        .filter(|part| !part.contains(['.', ':']));
-                    all.extend(
-                        parts
-                            .filter(|part| may_be_token(part) && !is_page_name(part))
-                            .map(str::to_owned),
-                    );
+                let decoded = Vec::from_iter(url.query_pairs().map(|(_, value)| value));
+                let inner = decoded.iter().flat_map(|value| value.split(['/', '?', '&', '=']));
+                let inner =
+                    inner.filter(|part| may_be_token(part) && !part.contains(['.', ':']) && !is_page_name(part));
+                for part in in_path.into_iter().chain(in_query).chain(inner) {
+                    let list = if part.len() <= NAME_BYTES_MAX {
+                        &mut ids
+                    } else {
+                        &mut all
+                    };
+                    list.push(part.to_owned());
                 }
             }
         }
-        Self(all)
+        Self { all, ids }
+    }
+
+    /// For tags, by whose ids apps match events: a short part of a link stays, unless it is its likeliest token.
+    pub fn without_ids(self) -> Self {
+        Self {
+            ids: Vec::new(),
+            ..self
+        }
     }
 
     /// Adds what a template made of the secrets: the words and tokens of the `real` mail that the `harmless` one lacks.
@@ -72,10 +86,10 @@ impl Secrets {
         let known: BTreeSet<&str> = words(harmless).gather();
         let new: BTreeSet<&str> = words(real).filter(|word| !known.contains(word)).gather();
         for word in new.into_iter().filter(|word| word.contains(char::is_alphanumeric)) {
-            self.0.push(word.to_owned());
+            self.all.push(word.to_owned());
             if let Ok(url) = Url::parse(word) {
                 let own = tokens(&url).into_iter().flatten();
-                self.0
+                self.all
                     .extend(own.filter(|token| !harmless.contains(token)).map(str::to_owned));
             }
         }
@@ -87,26 +101,26 @@ impl Secrets {
         let spelling = |word| bytes_of(&letters(word));
         let known: BTreeSet<Vec<u8>> = words(harmless).filter(is_link).map(spelling).gather();
         let other = words(text).filter(|word| is_link(word) && !known.contains(&spelling(word)));
-        self.0.extend(other.map(str::to_owned));
+        self.all.extend(other.map(str::to_owned));
     }
 
     /// Adds each word of `text` that has a digit and the length of a secret, and so may be another code of its kind.
     pub fn add_alike(&mut self, text: &str) {
         let is_alike =
-            |word: &&str| word.contains(char::is_numeric) && self.0.iter().any(|one| one.len() == word.len());
+            |word: &&str| word.contains(char::is_numeric) && self.all.iter().any(|one| one.len() == word.len());
         let alike = text.split(|c: char| !c.is_alphanumeric()).chain(words(text));
         let alike: Vec<String> = alike.filter(is_alike).map(str::to_owned).collect();
-        self.0.extend(alike);
+        self.all.extend(alike);
     }
 
     /// The text with a stand-in wherever a secret stands in it.
     pub fn hide(&self, text: &str) -> String {
-        if self.0.is_empty() {
+        if self.all.is_empty() {
             return text.to_owned();
         }
         let letters = letters(text);
         let mut found = Vec::new();
-        for secret in &self.0 {
+        for secret in self.all.iter().chain(&self.ids) {
             found.extend(places(secret, text, &letters).map(|place| (place, stand_in(secret))));
         }
         // A link may hold a code, so the longer one goes first.
@@ -165,7 +179,7 @@ fn may_be_token(part: &str) -> bool {
 /// Such as `reset-password`, which the mail is likely to say in words.
 fn is_page_name(part: &str) -> bool {
     let is_mixed = part.contains(|c: char| c.is_numeric() || c.is_uppercase());
-    part.len() <= PAGE_NAME_BYTES_MAX && part.contains(['-', '_']) && !is_mixed
+    part.len() <= NAME_BYTES_MAX && part.contains(['-', '_']) && !is_mixed
 }
 
 /// The parts of a link that may be tokens: those of its path, and the values of its query and its fragment.
@@ -324,6 +338,12 @@ mod tests {
         ] {
             assert_eq!(secrets.hide(text), wanted);
         }
+    }
+
+    #[test]
+    fn an_id_beside_a_token_stays_in_tags() {
+        let secrets = Secrets::of(["https://a.example/ORD-4711?user=usr_123&sig=Zx81kQpp0Zx8"]).without_ids();
+        assert_eq!(secrets.hide("ORD-4711 usr_123 Zx81kQpp0Zx8"), "ORD-4711 usr_123 ******");
     }
 
     #[test]
