@@ -55,15 +55,19 @@ pub(super) async fn find(host: &impl Host, environment: &str, token: Option<Stri
         .or_else(|| Kept::read(host, &path(host, "deployed")).filter(|_| is_top_level))
         .unwrap_or_default();
     let table = if is_top_level { project.as_ref() } else { named };
-    let public = table.and_then(|table| table.pointer("/vars/PUBLIC_URL")?.as_str());
-    let urls = [
-        public.filter(|url| !url.contains(PLACEHOLDER)),
-        kept.worker_url.as_deref(),
-    ];
+    let others = project
+        .iter()
+        .filter_map(|all| all.get("env")?.as_object())
+        .flat_map(|all| all.values());
+    let addresses = Vec::from_iter(project.iter().chain(others).filter_map(public_url));
+    // An address that was copied from another environment would lead to production.
+    let is_own =
+        |url: &&str| environment == "production" || addresses.iter().filter(|other| *other == url).count() == 1;
+    let urls = [table.and_then(public_url).filter(is_own), kept.worker_url.as_deref()];
     let urls = distinct(urls.map(|url| Some(url?.trim().trim_end_matches('/'))));
     ensure!(
         !urls.is_empty(),
-        "this folder has no address of {environment}: it needs a valid wrangler.toml with the PUBLIC_URL of that environment. Or give --url in place of --env"
+        "this folder has no address of {environment}: it needs a valid wrangler.toml with the PUBLIC_URL of that environment, which no other may share. Or give --url in place of --env"
     );
     let tokens = distinct([kept.operator_token.as_deref(), token.as_deref().map(str::trim)]);
     let pairs = Vec::from_iter(
@@ -77,6 +81,11 @@ pub(super) async fn find(host: &impl Host, environment: &str, token: Option<Stri
         url: url.to_owned(),
         token: token.to_owned(),
     })
+}
+
+fn public_url(table: &Value) -> Option<&str> {
+    let url = table.pointer("/vars/PUBLIC_URL")?.as_str()?;
+    Some(url.trim().trim_end_matches('/')).filter(|url| !url.contains(PLACEHOLDER))
 }
 
 fn distinct(texts: [Option<&str>; 2]) -> Vec<&str> {
