@@ -26,6 +26,12 @@ export function saySecrets(state: State, secrets: string): void {
 export function checkSecrets(backup: Proofs, state: State, { env, secrets }: Record<string, string>): void {
   const fits = [backup.keySecrets.some((proof) => state.keySecrets.includes(proof)), backup.recipientSecret === state.recipientSecret];
   const others = NAMES.filter((_, at) => !fits[at]);
+  // Each mail is recorded under all key secrets of its time, so one of them finds the recent mails.
+  if (fits[0] && !backup.keySecrets.every((proof) => state.keySecrets.includes(proof)))
+    sayPart(
+      'warning',
+      "the Worker's KEY_SECRETS lacks one of the backup's. Unless you have retired it, add it: a repeated request from before a rotation could be a second mail",
+    );
   if (others.length === 0) return;
   const refusal = (advice: string): Failure =>
     new Failure(`The backup was made with other values of ${others.join(' and ')}, so it may be another deployment's. Here, repeated requests would be second mails, and suppressions would not hold.

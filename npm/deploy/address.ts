@@ -19,7 +19,7 @@ export function checkDomain(environment: Environment): void {
   const domain = patternsOf(environment).find((pattern) => environment.others().flatMap(patternsOf).includes(pattern));
   if (domain && environment.name)
     throw new Failure(`${environment.title} would take the domain ${domain} from another environment: it inherits \`routes\`. Nothing was uploaded.
-Under [env.${environment.name}] in wrangler.toml, give it a domain of its own, or set \`routes = []\`.`);
+Under [env.${environment.name}] in wrangler.toml, give it a domain of its own, or set \`routes = []\`. If the domain is its own, move \`routes\` there from the other environment.`);
 }
 
 /** Fails where PUBLIC_URL is at the workers.dev subdomain of another account, which would get the links and the provider's events. */

@@ -31,10 +31,15 @@ interface Queue {
 interface More {
   patch?: object;
   jurisdiction?: string | undefined;
+  /** The codes with which the API says that there is no such thing. */
+  none?: number[];
 }
 
 /** The API's code for a Worker that does not exist. */
 const NO_SUCH_WORKER = 10_007;
+
+/** Those for a bucket that does not exist, an account without R2, and a token that may not use it. */
+const NO_BUCKET = [10_006, 10_042, 10_000];
 
 function untold(what: string): never {
   throw new Failure(`Cloudflare did not say ${what}. Run the command again.
@@ -83,8 +88,9 @@ export class Api {
     return listed?.filter((queue) => names.includes(queue.queue_name)) ?? untold('which queues there are');
   }
 
-  async hasBucket(name: string, jurisdiction: string | undefined): Promise<boolean> {
-    return Boolean(await this.#ofAccount(`r2/buckets/${name}`, { jurisdiction }));
+  async hasBucket(name: string, jurisdiction: string | undefined): Promise<boolean | undefined> {
+    const bucket = await this.#ofAccount(`r2/buckets/${name}`, { jurisdiction, none: NO_BUCKET });
+    return bucket === undefined ? undefined : bucket !== null;
   }
 
   /** The id of the subscription that brings the events of Cloudflare Email Service for this domain into this queue. */
@@ -135,8 +141,8 @@ export class Api {
     return id ? this.#ask(`accounts/${id}/${path}`, more) : undefined;
   }
 
-  /** Null for a Worker that does not exist. */
-  async #ask<Result>(path: string, { patch, jurisdiction }: More = {}): Promise<Result | null | undefined> {
+  /** Null for what does not exist. */
+  async #ask<Result>(path: string, { patch, jurisdiction, none = [NO_SUCH_WORKER] }: More = {}): Promise<Result | null | undefined> {
     const base = process.env.CLOUDFLARE_API_BASE_URL ?? process.env.CF_API_BASE_URL ?? 'https://api.cloudflare.com/client/v4';
     try {
       const [method, headers] = [
@@ -145,7 +151,7 @@ export class Api {
       ];
       const { text } = (await exchange(`${base}/${path}`, { method, headers, body: JSON.stringify(patch), timeoutMs: ANSWER_MS })) as { text: string };
       const { result, errors } = JSON.parse(text);
-      return errors?.[0]?.code === NO_SUCH_WORKER ? null : (result ?? undefined);
+      return none.includes(errors?.[0]?.code) ? null : (result ?? undefined);
     } catch {
       return undefined;
     }

@@ -15,7 +15,16 @@ import { askFor, keptPath } from './secrets.ts';
 import { checkNoneIsPlain, checkPlaceholders, checkWiring, loadEnvFiles, readSettings } from './settings.ts';
 import { type Deploying, STEPS, untilItWorks } from './steps.ts';
 
-export async function deploy({ environment: name = '', wait = '0', ...flags }: Record<string, string>): Promise<void> {
+export async function deploy(options: Record<string, string>): Promise<void> {
+  await planAndAct(options).catch((error) => {
+    // Until the upload, only this flag keeps the next run from starting empty and open.
+    if (options['await-backup'] === 'true' && error instanceof Failure && !error.message.startsWith('The Worker was uploaded'))
+      error.message = error.message.replace(/npx sealpost deploy( \w[\w-]*)?(?=`|$)/gm, '$& --await-backup');
+    throw error;
+  });
+}
+
+async function planAndAct({ environment: name = '', wait = '0', ...flags }: Record<string, string>): Promise<void> {
   const environment = findEnvironment(name);
   for (const warning of loadEnvFiles(environment.name)) sayPart('warning', warning);
   const meant = process.env.CLOUDFLARE_ENV?.trim();

@@ -58,6 +58,11 @@ export class Environment {
     return this.name || 'production';
   }
 
+  /** The top level is not, where the file has an `[env.production]`. */
+  get isProduction(): boolean {
+    return this.name === findEnvironment('production').name;
+  }
+
   /** The binding of its database, unless that is at Turso. */
   get object(): Config['durable_objects']['bindings'][number] | undefined {
     return usesObject(this.config) ? this.config.durable_objects.bindings.find(({ name }) => name === 'DATABASE') : undefined;

@@ -22,7 +22,7 @@ export function domainOf(from: string): string {
 /** Whether production needs Cloudflare's events of this domain, and this is another environment. */
 export function leavesEventsToProduction(environment: Environment, domain: string): boolean {
   const needsThem = (other: Environment): boolean => Boolean(other.variable('EVENTS_QUEUE_NAME')) && domainOf(other.variable('MAIL_FROM') ?? '') === domain;
-  return environment.title !== 'production' && environment.others().some((other) => other.title === 'production' && needsThem(other));
+  return environment.others().some((other) => other.isProduction && needsThem(other));
 }
 
 export function sendingStep(environment: Environment, domain: string): string {
@@ -34,7 +34,7 @@ export function cloudflareSteps(environment: Environment, from: string, zoneId?:
   const domain = domainOf(from);
   const queue = environment.variable('EVENTS_QUEUE_NAME');
   if (leavesEventsToProduction(environment, domain))
-    return `The events of ${domain} are production's, so ${environment.title} gets none. To have its own, give it a MAIL_FROM at a subdomain, such as ${environment.title}.${domain}, and run \`${environment.command('deploy')}\`.`;
+    return `The events of ${domain} are production's, so ${environment.name || 'the top level'} gets none. To have its own, give it a MAIL_FROM at a subdomain, such as ${environment.name || 'test'}.${domain}, and run \`${environment.command('deploy')}\`.`;
   if (!queue)
     return `Name a queue for Cloudflare's events in EVENTS_QUEUE_NAME, add a [[${environment.table('queues.consumers')}]] for it, and run \`${environment.command('deploy')}\`.`;
   return `${sendingStep(environment, domain)}

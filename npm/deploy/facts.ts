@@ -61,8 +61,8 @@ export interface Facts {
   subdomain: string | undefined;
   /** Those of its queues that exist. */
   queues: string[];
-  /** Whether a bucket that no other environment names is seen to exist. */
-  hasBucket: boolean;
+  /** Whether a bucket that no other environment names exists; nothing if Cloudflare did not say. */
+  hasBucket: boolean | undefined;
   /** What `/health` has answered at the address of `running`, or else at the project's. */
   health: Answer<Health>;
   /** Those of the Worker with its name; nothing if there is no such Worker. */
@@ -101,7 +101,7 @@ export async function readFacts(environment: Environment, account: Account, flag
   const names = queues.map((queue) => queue.queue_name);
   const { bucket_name: bucket, jurisdiction } = environment.bucket ?? {};
   const isOwn = bucket && environment.others().every((other) => other.bucket?.bucket_name !== bucket);
-  const hasBucket = Boolean(isOwn && (await api.hasBucket(bucket, jurisdiction)));
+  const hasBucket = isOwn ? await api.hasBucket(bucket, jurisdiction) : false;
   return { environment, isAddressNew, flag, shell, kept, now: Date.now(), subdomain, queues: names, hasBucket, health, bindings, secretNames, running, newest };
 }
 

@@ -73,12 +73,16 @@ Name ${movedTo} in wrangler.toml, and run \`${environment.command('deploy')}\`. 
   if (!running) {
     const isBegun = now - Number(kept.firstBegunAt) < FIRST_DEPLOYMENT_MS;
     // People also make the bucket beforehand, so it counts only beside the secrets of a deployment.
-    const remains = facts.queues.length > 0 ? 'its queues are' : facts.hasBucket && (facts.shell.KEY_SECRETS ?? kept.keySecrets) && 'its bucket is';
+    const hasBucket = Boolean(facts.shell.KEY_SECRETS ?? kept.keySecrets) && facts.hasBucket;
+    const remains = facts.queues.length > 0 ? 'its queues are' : hasBucket && 'its bucket is';
     const sign = kept.workerUrl ? 'this machine has deployed it before' : remains && !isBegun && `${remains} there`;
     if (isAddressTaken(facts.health) && !isInUse && !sign)
       throw new Failure(`Another Sealpost answers at PUBLIC_URL, and this one would lack its mails. Nothing was uploaded.
 Give ${environment.title} an address of its own. If you have renamed the Worker and its queues, put their names back.
 To replace that Sealpost, save its mails with \`backup --close\`, and run \`${environment.command('deploy')} --await-backup\`.`);
+    if (hasBucket === undefined && !isBegun && !isInUse && !sign)
+      throw new Failure(`Cloudflare did not say whether the bucket exists, which would show that a Worker was deleted. Nothing was uploaded; run the command again.
+If it fails again, add --await-backup after a deletion, or --leave-mails for a first deployment.`);
     if (isInUse || !sign) return { epoch: 0, awaited: undefined };
     return { ...anew('await-backup'), loss: `Cloudflare has no Worker ${environment.config.name}, although ${sign}` };
   }

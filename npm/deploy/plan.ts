@@ -51,10 +51,9 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
     );
   if (!running && !terms.awaited && !turso?.hasMails && isAddressTaken(health) === undefined)
     warnings.push(`PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`);
-  if (terms.loss)
-    warnings.push(
-      `${terms.loss}. So it stays closed until a backup is restored${running ? '' : '. It has only the first two tokens, even if those had been removed: add the others under their former names'}`,
-    );
+  if (terms.loss) warnings.push(`${terms.loss}. So it stays closed until a backup is restored`);
+  if (!running && (turso?.hasMails || isBackup(terms.awaited)))
+    warnings.push('the new Worker has only the first two tokens, even if those had been removed: add the others with their former names and rules');
   if (running && running.name !== environment.config.name) warnings.push(`the Worker ${running.name} goes on running until you delete it`);
   else if (facts.flag && running?.state?.move) warnings.push(`--${facts.flag} has no effect in this run, which only finishes an earlier move`);
   else if (facts.flag && running && running.database !== environment.database && !terms.retire)

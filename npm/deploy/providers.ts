@@ -73,7 +73,7 @@ export async function connectCloudflare({ environment, account, settings: { from
     sends = await account.succeeds(['email', 'sending', 'enable', domain]);
   if (!queue || leavesEventsToProduction(environment, domain)) return cloudflareSteps(environment, from, zoneId);
   // A domain can have only one subscription.
-  for (const other of environment.title === 'production' ? environment.others() : []) {
+  for (const other of environment.isProduction ? environment.others() : []) {
     const theirs = other.variable('EVENTS_QUEUE_NAME')?.trim();
     const id = theirs && (await api.emailSubscription(theirs, domain));
     if (!id) continue;

@@ -137,7 +137,7 @@ function sharedWith(environment: Environment, other: Environment): string[] {
   const shared = environment.config.queues.consumers.filter(({ queue }) => other.config.queues.consumers.some((consumer) => consumer.queue === queue));
   const faults = shared.map(({ queue }) => `the queue ${queue} belongs to ${other.title}, too: give each environment its own`);
   if (environment.config.name === other.config.name)
-    faults.push(`${other.title} has the same Worker name, ${other.config.name}, and would be replaced: give each environment its own \`name\``);
+    faults.push(`${other.title} has the same Worker name, ${other.config.name}, and would be replaced: give the one that is not deployed another \`name\``);
   else if (environment.database === other.database) faults.push(sharedDatabase(environment, other));
   if (environment.filesAt && environment.filesAt === other.filesAt)
     faults.push(`${other.title} has the same bucket and the same ENVIRONMENT, and each Worker would delete the other's files: change one of the two`);

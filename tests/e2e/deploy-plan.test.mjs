@@ -204,6 +204,8 @@ test('a database that has lost its tables gets new ones only once the Worker wai
 test('a bucket shows that a Worker was deleted, and the kept secrets of that Worker are not overwritten', () => {
   const facts = { ...new World().facts(newMachine({ ...BROUGHT, KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' })), hasBucket: true };
   assert.match(planOf(facts).terms.loss, /its bucket is there/);
+  assert.throws(() => planOf({ ...facts, hasBucket: undefined }), /did not say whether the bucket exists/);
+  assert.match(String(planOf({ ...facts, hasBucket: undefined, flag: 'await-backup' }).warnings), /only the first two tokens/);
   for (const flag of [undefined, 'leave-mails'])
     assert.throws(() => planOf({ ...facts, flag, kept: { keySecrets: 'k1:b' } }), /KEY_SECRETS of this shell is not keySecrets/);
 });

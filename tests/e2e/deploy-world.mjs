@@ -113,7 +113,21 @@ export class World {
     const secretNames = Object.keys(this.versions.at(-1)?.secrets ?? {});
     const [newest, health] = [this.branch ?? this.versions.at(-1)?.running, isDown ? { status: 502, body: {} } : this.health(late)];
     this.now += STEP_MS;
-    return { environment, flag, shell, kept, now: this.now, queues, bindings: deployed?.bindings, secretNames, running, newest, health, turso };
+    return {
+      environment,
+      flag,
+      shell,
+      kept,
+      now: this.now,
+      queues,
+      hasBucket: false,
+      bindings: deployed?.bindings,
+      secretNames,
+      running,
+      newest,
+      health,
+      turso,
+    };
   }
 
   /** Makes the plan, and carries it out until it dies at the step `diesAt`. Throws a refusal. */

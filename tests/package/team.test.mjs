@@ -50,6 +50,7 @@ suite('a team', { concurrency: 2 }, () => {
     await says(build('shop', `${brought} npx sealpost deploy`), 1, /belongs to the Worker shop/);
     await says(build('sealpost', `${brought} npx sealpost deploy staging`), 1, /replace that with sealpost-staging/);
     await says(build('sealpost', `${AWS} npx sealpost deploy`), 1, /nobody would have .*KEY_SECRETS, RECIPIENT_SECRET/);
+    await says(`${AWS} npx sealpost deploy --await-backup`, 1, /RECIPIENT_SECRET=… npx sealpost deploy --await-backup$/m);
     await says(`CI=true ${AWS} npx sealpost deploy --dry-run`, 0, /^warning +this looks like CI/m, /^2\. create the queues/m, /Nothing was changed/);
     assert.deepEqual([account.writes, existsSync(join(project.home, '.sealpost', 'deployed.json'))], [[], false]);
 
@@ -140,5 +141,12 @@ suite('a team', { concurrency: 2 }, () => {
     assert.deepEqual(queues(), [ofStaging.replace('-staging', '')]);
     const { hasPreviews, metadata } = account.workers.sealpost;
     assert.deepEqual([hasPreviews, metadata.bindings.find(({ name }) => name === 'FILES').jurisdiction], [true, 'eu']);
+
+    project.isQuick = false;
+    project.edit(/env\.staging/g, 'env.production');
+    project.edit(/^\[+env\.production/m, '[env.production]\nname = "sealpost-staging"\n$&');
+    await says('npx sealpost deploy production', 0);
+    await says('npx sealpost deploy', 0, /so the top level gets none/);
+    assert.deepEqual(queues(), [ofStaging]);
   });
 });
