@@ -13,7 +13,8 @@ const CONTENT: &str = "virus|malware|infected|phishing|content |attachment|field
     illegal address|illegal char|missing final|invalid email address|invalid domain name|address contains|domain contains";
 
 /// Fixed phrases whose words would mislead, and what they stand for. Postfix rejects "the recipient address" for any reason.
-const IDIOMS: [(&str, &str); 6] = [
+const IDIOMS: [(&str, &str); 7] = [
+    (" your account ", " client "),
     (" mailbox size limit exceeded ", " mailbox full "),
     (" account you tried to reach ", " mailbox "),
     (" recipient address rejected ", " "),

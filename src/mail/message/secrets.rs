@@ -22,63 +22,41 @@ const IN_WORD_BYTES_MIN: usize = 4;
 const ACROSS_WORDS_BYTES_MIN: usize = 8;
 /// A part of a link may be a token from this length on if it has a digit, and otherwise from twice this length.
 const TOKEN_BYTES_MIN: usize = 6;
-/// A longer part of a link counts as a token, and never as an id or the name of a page.
-const NAME_BYTES_MAX: usize = 19;
+/// Up to this length, a part beside a longer one may be the id of an order, which subjects and tags have too.
+const ID_BYTES_MAX: usize = 19;
+/// The parameters whose value is never such an id.
+const TOKEN_NAMES: [&str; 4] = ["code", "token", "otp", "pin"];
 /// The longest character reference of HTML, without its semicolon.
 const REFERENCE_BYTES_MAX: usize = 32;
 
 /// The texts to hide. It has no `Debug`.
 #[derive(Clone, Default)]
-pub struct Secrets {
-    all: Vec<String>,
-    /// The short parts of links, which may be tokens or ids.
-    ids: Vec<String>,
-}
+pub struct Secrets(Vec<String>);
 
 impl Secrets {
-    /// These values. Of a link, also its normal form and every part that may be a token.
+    /// These values. Of a link, also its normal form and the tokens in it.
     pub fn of<'a>(values: impl IntoIterator<Item = &'a str>) -> Self {
-        let (mut all, mut ids) = (Vec::new(), Vec::new());
+        let mut all = Vec::new();
         for value in values.into_iter().map(str::trim) {
             all.push(value.to_owned());
             if let Ok(url) = Url::parse(value) {
-                let [mut in_path, mut in_query] = tokens(&url);
-                // An address to return to is not the link's token.
-                in_query.retain(|value| !["/", "%2F", "%2f", "http"].iter().any(|start| value.starts_with(start)));
-                if in_path.len() + in_query.len() > 1 {
-                    in_path.retain(|part| !is_page_name(part));
-                }
-                let likeliest = in_query.iter().max_by_key(|part| part.len()).or(in_path.last());
-                all.extend(
-                    likeliest
-                        .into_iter()
-                        .chain([&url.as_str()])
-                        .map(|part| (*part).to_owned()),
-                );
-                // That address may have a token of its own, or be a token in base64.
-                let decoded = Vec::from_iter(url.query_pairs().map(|(_, value)| value));
-                let inner = decoded.iter().flat_map(|value| value.split(['/', '?', '&', '=']));
-                let inner =
-                    inner.filter(|part| may_be_token(part) && !part.contains(['.', ':']) && !is_page_name(part));
-                for part in in_path.into_iter().chain(in_query).chain(inner) {
-                    let list = if part.len() <= NAME_BYTES_MAX {
-                        &mut ids
-                    } else {
-                        &mut all
-                    };
-                    list.push(part.to_owned());
+                let [in_path, mut in_query] = tokens(&url);
+                in_query.retain(|value| !is_address(value) && !is_name(value));
+                let likeliest = in_query.iter().max_by_key(|token| token.len()).or(in_path.last());
+                let bytes_min = likeliest.map_or(0, |token| token.len());
+                let is_token = |part: &&&str| part.len() > ID_BYTES_MAX || (is_mixed(part) && part.len() >= bytes_min);
+                let own = in_path.iter().chain(&in_query).filter(is_token).chain(likeliest);
+                all.extend(own.copied().chain([url.as_str()]).map(str::to_owned));
+                for (name, value) in url.query_pairs() {
+                    let is_called_so = TOKEN_NAMES.iter().any(|known| name.eq_ignore_ascii_case(known));
+                    // An address to return to may have a token of its own.
+                    let parts = value.split(['/', '?', '&', '=']).filter(|part| may_be_token(part));
+                    let own = parts.filter(|part| is_called_so || (part.len() > ID_BYTES_MAX && !part.contains('.')));
+                    all.extend(own.map(str::to_owned));
                 }
             }
         }
-        Self { all, ids }
-    }
-
-    /// For tags, by whose ids apps match events: a short part of a link stays, unless it is its likeliest token.
-    pub fn without_ids(self) -> Self {
-        Self {
-            ids: Vec::new(),
-            ..self
-        }
+        Self(all)
     }
 
     /// Adds what a template made of the secrets: the words and tokens of the `real` mail that the `harmless` one lacks.
@@ -86,10 +64,10 @@ impl Secrets {
         let known: BTreeSet<&str> = words(harmless).gather();
         let new: BTreeSet<&str> = words(real).filter(|word| !known.contains(word)).gather();
         for word in new.into_iter().filter(|word| word.contains(char::is_alphanumeric)) {
-            self.all.push(word.to_owned());
+            self.0.push(word.to_owned());
             if let Ok(url) = Url::parse(word) {
                 let own = tokens(&url).into_iter().flatten();
-                self.all
+                self.0
                     .extend(own.filter(|token| !harmless.contains(token)).map(str::to_owned));
             }
         }
@@ -101,26 +79,26 @@ impl Secrets {
         let spelling = |word| bytes_of(&letters(word));
         let known: BTreeSet<Vec<u8>> = words(harmless).filter(is_link).map(spelling).gather();
         let other = words(text).filter(|word| is_link(word) && !known.contains(&spelling(word)));
-        self.all.extend(other.map(str::to_owned));
+        self.0.extend(other.map(str::to_owned));
     }
 
     /// Adds each word of `text` that has a digit and the length of a secret, and so may be another code of its kind.
     pub fn add_alike(&mut self, text: &str) {
         let is_alike =
-            |word: &&str| word.contains(char::is_numeric) && self.all.iter().any(|one| one.len() == word.len());
+            |word: &&str| word.contains(char::is_numeric) && self.0.iter().any(|one| one.len() == word.len());
         let alike = text.split(|c: char| !c.is_alphanumeric()).chain(words(text));
         let alike: Vec<String> = alike.filter(is_alike).map(str::to_owned).collect();
-        self.all.extend(alike);
+        self.0.extend(alike);
     }
 
     /// The text with a stand-in wherever a secret stands in it.
     pub fn hide(&self, text: &str) -> String {
-        if self.all.is_empty() {
+        if self.0.is_empty() {
             return text.to_owned();
         }
         let letters = letters(text);
         let mut found = Vec::new();
-        for secret in self.all.iter().chain(&self.ids) {
+        for secret in &self.0 {
             found.extend(places(secret, text, &letters).map(|place| (place, stand_in(secret))));
         }
         // A link may hold a code, so the longer one goes first.
@@ -176,10 +154,19 @@ fn may_be_token(part: &str) -> bool {
     part.len() >= bytes_min && !part.contains('@') && !part.contains("%40")
 }
 
-/// Such as `reset-password`, which the mail is likely to say in words.
-fn is_page_name(part: &str) -> bool {
-    let is_mixed = part.contains(|c: char| c.is_numeric() || c.is_uppercase());
-    part.len() <= NAME_BYTES_MAX && part.contains(['-', '_']) && !is_mixed
+fn is_mixed(part: &str) -> bool {
+    part.contains(|c: char| c.is_numeric() || c.is_uppercase())
+}
+
+/// Such as `password_reset`, which the mail is likely to say in words.
+fn is_name(value: &str) -> bool {
+    value.len() <= ID_BYTES_MAX && value.contains(['-', '_']) && !is_mixed(value)
+}
+
+/// Whether a parameter's value is an address to return to.
+fn is_address(value: &str) -> bool {
+    let value = value.to_ascii_lowercase().replace("%2f", "/").replace("%3a", ":");
+    value.starts_with('/') || value.contains("://")
 }
 
 /// The parts of a link that may be tokens: those of its path, and the values of its query and its fragment.
@@ -341,9 +328,9 @@ mod tests {
     }
 
     #[test]
-    fn an_id_beside_a_token_stays_in_tags() {
-        let secrets = Secrets::of(["https://a.example/ORD-4711?user=usr_123&sig=Zx81kQpp0Zx8"]).without_ids();
-        assert_eq!(secrets.hide("ORD-4711 usr_123 Zx81kQpp0Zx8"), "ORD-4711 usr_123 ******");
+    fn an_id_beside_a_token_stays() {
+        let secrets = Secrets::of(["https://a.example/ORD-4711?user=usr_123&code=482913&sig=Zx81kQpp0Zx8"]);
+        assert_eq!(secrets.hide("ORD-4711 usr_123 482913"), "ORD-4711 usr_123 ******");
     }
 
     #[test]

@@ -179,8 +179,7 @@ impl<'a> MailView<'a> {
     /// The app's own tags. Names that only look like a secret stay, because they would collide.
     pub(crate) fn tags(&self) -> BTreeMap<String, String> {
         let tags = self.letter.tags.iter();
-        let secrets = self.secrets.clone().without_ids();
-        tags.map(|(name, value)| (secrets.hide(name), self.hide_with(secrets.clone(), value)))
+        tags.map(|(name, value)| (self.secrets.hide(name), self.hide(value)))
             .gather()
     }
 
@@ -290,13 +289,10 @@ impl<'a> MailView<'a> {
 
     /// Hides the secrets in a text of the app, such as a file's name.
     pub(crate) fn hide(&self, text: &str) -> String {
-        self.hide_with(self.secrets.clone(), text)
-    }
-
-    fn hide_with(&self, mut secrets: Secrets, text: &str) -> String {
         if self.is_withheld() {
             return HIDDEN_CODE.to_owned();
         }
+        let mut secrets = self.secrets.clone();
         if self.mail.revision > 0 && self.mail.template.is_some() {
             // A revision may have got an earlier secret in the place of its own, which is not stored.
             secrets.add_alike(text);

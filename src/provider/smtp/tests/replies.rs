@@ -191,6 +191,7 @@ fn only_a_recipient_who_does_not_exist_is_called_unknown() {
         ("552 5.2.2 Mailbox full", false),
         ("550 Your host is not found, and is blocked", false),
         ("550 Rejected", false),
+        ("550 5.1.1 Your account does not exist", false),
         ("552 5.1.1 Recipient overquota", false),
         ("550 Mailbox unavailable or access denied", false),
         ("550 5.7.1 RESOLVER.RST.AuthRequired; authentication required", false),
