@@ -25,7 +25,10 @@ const git = (...words) => execFileSync('git', words, { cwd: repository, encoding
 const { operatorToken, keySecret, recipientSecret } = stack.secrets;
 const keySecrets = `k1:${keySecret}`;
 mkdirSync(join(clone, '.sealpost'), { recursive: true });
-writeFileSync(join(clone, 'wrangler.toml'), `[vars]\nPUBLIC_URL = "${stack.settings.workerUrl}/"\n[env.staging.vars]\n`);
+writeFileSync(
+  join(clone, 'wrangler.toml'),
+  `[vars]\nPUBLIC_URL = "${stack.settings.workerUrl}/"\n[env.staging.vars]\nPUBLIC_URL = "${stack.settings.workerUrl}"\n`,
+);
 git('init', '--quiet');
 git('add', '.');
 
