@@ -1,29 +1,27 @@
 // What mails cost the database, by the counters of a real sqld. Turso's cloud runs another server, whose counts may differ.
 import { createClient } from '@libsql/client';
 import { say } from '../npm/lib/say.mjs';
-import { connectWebhook } from '../npm/lib/stack.mjs';
+import type { Outbox } from './outbox.ts';
 import type { Family } from './provider.ts';
 import { pipeline, type Recorded, type Statement, startRecorder, statementsOf } from './recorder.ts';
 import { type Stack, UNPACED } from './stack.ts';
 import type { Line } from './table.ts';
 
-const EVENTS = ['email.sent', 'email.delivered'];
 /** Longer than the default retention (ms). */
 const PAST_RETENTION_MS = 8 * 86_400_000;
 /** Mails whose requests are played back: where each comes alone and has its events, and where they come in hundreds. */
 const LONE_MAILS = 100;
 const LISTED_MAILS = 2_000;
 
-const sum = (statements: Statement[], count: 'written' | 'read'): number => statements.reduce((total, each) => total + each[count], 0);
-const flat = (requests: Recorded[]): Statement[] => requests.flatMap(({ statements }) => statements);
-const isBracket = ({ stmt }: Statement): boolean => /^(BEGIN|COMMIT|ROLLBACK)/.test(stmt.sql);
+export const sum = (statements: Statement[], count: 'written' | 'read' | 'ms'): number => statements.reduce((total, each) => total + each[count], 0);
+export const flat = (requests: Recorded[]): Statement[] => requests.flatMap(({ statements }) => statements);
+export const isBracket = ({ stmt }: Statement): boolean => /^(BEGIN|COMMIT|ROLLBACK)/.test(stmt.sql);
 
 /** Sealpost on a real sqld. `during` returns the requests that something causes; `send` takes mails through to their events. */
 async function recording(stack: Stack, variables: Record<string, string>) {
   const provider = await stack.provider(0);
   const recorder = await stack.ending(startRecorder(await stack.sqld()));
   const outbox = await stack.sealpost(provider, { databaseUrl: recorder.url, variables });
-  await connectWebhook(provider.url, outbox.webhook);
   const during = async (run: () => Promise<unknown>): Promise<Recorded[]> => {
     const from = recorder.requests.length;
     await run();
@@ -35,19 +33,13 @@ async function recording(stack: Stack, variables: Record<string, string>) {
       const mails = provider.mails(count, family);
       for (const mail of mails) await outbox.post([mail]);
       await outbox.untilIdle();
-      await provider.untilAll();
-      for (const { id } of await provider.accepted(mails)) {
-        for (const type of EVENTS) {
-          const { status } = await provider.control.deliver({ id, type });
-          if (status >= 300) throw new Error(`the Worker answered an event with ${status}`);
-        }
-      }
+      for (const event of await provider.events(mails, outbox.webhook.secret)) await outbox.hear(event);
     });
-  return { provider, outbox, during, send };
+  return { provider, outbox, recorder, during, send };
 }
 
 export async function rows(stack: Stack): Promise<Line[]> {
-  const { outbox, during, send } = await recording(stack, {});
+  const { outbox, recorder, send } = await recording(stack, {});
   const twin = await stack.sqld();
   const lines: Line[] = [];
   // The first mail of a family also writes the rows that later ones update.
@@ -65,13 +57,25 @@ export async function rows(stack: Stack): Promise<Line[]> {
     lines.push({ what: `Rows written for ${what} with two events`, unit: '', sealpost: sum(flat(requests), 'written') });
     if (family === 'ordinary') lines.push({ what: `Rows read for ${what} with two events`, unit: '', sealpost: sum(flat(requests), 'read') });
   }
+  return [
+    ...lines,
+    { what: 'Rows written for one mail when its retention ends', unit: '', sealpost: (await prunedRows(outbox, recorder.requests)) / earlier.length },
+  ];
+}
+
+/** How many more rows the tick writes that ends the retention of all mails than the next. `requests` is the recorder's. */
+export async function prunedRows(outbox: Outbox, requests: Recorded[]): Promise<number> {
   const tickAfter = async (ms: number): Promise<number> => {
     await outbox.skip(ms);
-    return sum(flat(await during(() => outbox.tick())), 'written');
+    const from = requests.length;
+    await outbox.tick();
+    await outbox.untilIdle();
+    return sum(flat(requests.slice(from)), 'written');
   };
   await tickAfter(0);
-  const [pruning, nothingToPrune] = [await tickAfter(PAST_RETENTION_MS), await tickAfter(PAST_RETENTION_MS)];
-  return [...lines, { what: 'Rows written for one mail when its retention ends', unit: '', sealpost: (pruning - nothingToPrune) / earlier.length }];
+  const pruning = await tickAfter(PAST_RETENTION_MS);
+  if (Number(await outbox.sql('SELECT count(*) FROM letters')) > 0) throw new Error('one tick did not prune all mails');
+  return pruning - (await tickAfter(PAST_RETENTION_MS));
 }
 
 function sayStatements({ run }: Stack, requests: Recorded[], entries: Map<Statement, string[]>): void {
@@ -107,7 +111,7 @@ async function indexEntries(sqldUrl: string, requests: Recorded[]): Promise<Map<
 }
 
 /** Sends recorded requests again, one after the other, and returns how long that took (ms). Fails unless they write as much as before. */
-async function playBack(sqldUrl: string, requests: Recorded[]): Promise<number> {
+export async function playBack(sqldUrl: string, requests: Recorded[]): Promise<number> {
   const answers: string[] = [];
   const began = performance.now();
   for (const { body } of requests) answers.push(await pipeline(sqldUrl, body));

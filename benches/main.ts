@@ -8,10 +8,11 @@ import { Unavailable } from '../tests/clients/sqld-server.mjs';
 import { loadBuild } from './build.ts';
 import { databaseEnd, rows } from './database.ts';
 import { first, start } from './invocations.ts';
+import { codeBesideEvents, load } from './load.ts';
 import { ABOUT_SECONDS, type MeasureName, readOptions } from './options.ts';
 import { search } from './search.ts';
 import { smtp } from './smtp.ts';
-import { Stack } from './stack.ts';
+import { type Run, Stack } from './stack.ts';
 import { type Line, table, tableLine } from './table.ts';
 import { answers, backlog, beside, burst, code, death } from './waits.ts';
 import { growth, memory, sending } from './work.ts';
@@ -30,30 +31,40 @@ const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
   start,
   rows,
   database: databaseEnd,
+  load: (stack) => load(stack, 1),
+  'load-spread': (stack) => load(stack, 4),
+  events: codeBesideEvents,
   memory,
   search,
   growth,
 };
 
+async function measure(name: MeasureName, run: Run): Promise<Line[]> {
+  const stack = new Stack(run);
+  try {
+    return await MEASURES[name](stack);
+  } catch (error) {
+    if (!(error instanceof Unavailable)) throw error;
+    sayPart('', `left out, since it needs a real sqld: ${error.message}`);
+    return [];
+  } finally {
+    await stack.stop();
+  }
+}
+
 await main(async () => {
-  const { measures, checkout = root, variables, isProfiled } = readOptions();
+  const { measures, checkout = root, other, variables, isProfiled } = readOptions();
   const [home, began] = [mkdtempSync(join(tmpdir(), 'sealpost-bench-')), performance.now()];
   process.once('exit', () => rmSync(home, { recursive: true, force: true }));
   const run = { home, build: await loadBuild(checkout, home), variables, isProfiled };
+  const otherRun = other && { ...run, build: await loadBuild(other, mkdtempSync(join(home, 'other-'))) };
   const lines: Line[] = [];
   for (const [place, name] of measures.entries()) {
     sayPart('bench', `${name}: ${place + 1} of ${measures.length}, about ${ABOUT_SECONDS[name]} s`);
-    const stack = new Stack(run);
-    try {
-      const measured = await MEASURES[name](stack);
-      if (measures.length > 1) for (const line of measured) sayPart('', tableLine(line));
-      lines.push(...measured);
-    } catch (error) {
-      if (!(error instanceof Unavailable)) throw error;
-      sayPart('', `left out, since it needs a real sqld: ${error.message}`);
-    } finally {
-      await stack.stop();
-    }
+    const [own, others] = [await measure(name, run), otherRun ? await measure(name, otherRun) : []];
+    const measured = own.flatMap((line) => [line, ...others.filter(({ what }) => what === line.what).map((same) => ({ ...same, what: 'The other build' }))]);
+    if (measures.length > 1) for (const line of measured) sayPart('', tableLine(line));
+    lines.push(...measured);
   }
   say(`\n${availableParallelism()} cores of ${cpus()[0]?.model.trim()}, ${minutes(performance.now() - began)}\n\n${table(lines)}`);
 });

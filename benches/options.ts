@@ -18,6 +18,9 @@ export const ABOUT_SECONDS = {
   start: 20,
   rows: 10,
   database: 25,
+  load: 30,
+  'load-spread': 45,
+  events: 45,
   memory: 25,
   search: 40,
   growth: 240,
@@ -28,15 +31,16 @@ export type MeasureName = keyof typeof ABOUT_SECONDS;
 const NAMES = Object.keys(ABOUT_SECONDS) as MeasureName[];
 const OPTIONS = {
   only: { type: 'string', multiple: true },
+  beside: { type: 'string' },
   build: { type: 'string' },
   set: { type: 'string', multiple: true },
   profile: { type: 'boolean' },
 } as const;
-const USAGE = `npm run bench -- [--only MEASURE,…] [--build CHECKOUT] [--set VARIABLE=VALUE] [--profile]\nThe measures are: ${NAMES.join(', ')}.`;
+const USAGE = `npm run bench -- [--only MEASURE,…] [--build CHECKOUT] [--beside CHECKOUT] [--set VARIABLE=VALUE] [--profile]\nThe measures are: ${NAMES.join(', ')}.`;
 
 export function readOptions() {
   const { values, positionals } = parsed();
-  const { only = [], build, set = [], profile = false } = values;
+  const { only = [], build, beside, set = [], profile = false } = values;
   const asked = [...only, ...positionals].flatMap((names) => names.split(','));
   const measures = (asked.length > 0 ? asked : NAMES.filter((name) => name !== 'growth')) as MeasureName[];
   const wrong = measures.find((name) => !NAMES.includes(name)) ?? set.find((setting) => !setting.includes('='));
@@ -45,6 +49,7 @@ export function readOptions() {
     measures,
     // npm runs a script in the project's root, and says where it was called.
     checkout: build && resolve(process.env.INIT_CWD ?? '', build),
+    other: beside && resolve(process.env.INIT_CWD ?? '', beside),
     variables: Object.fromEntries(set.map((setting) => setting.split(/=(.*)/s, 2))) as Record<string, string>,
     isProfiled: profile,
   };

@@ -1,6 +1,6 @@
 // One of the outboxes that the bench compares, on this machine: its Worker in workerd, and a queue of its own.
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
 import { loadSecrets } from '../npm/lib/secrets.mjs';
 import { readSettings, workerVariables } from '../npm/lib/settings.mjs';
@@ -10,7 +10,7 @@ import { fromHrana, request } from '../tests/e2e/control.mjs';
 import { freePort } from '../tests/e2e/ports.mjs';
 import { startRuntime } from '../tests/e2e/runtime.mjs';
 import { heapBytesMax, profile } from './profiler.ts';
-import { type Mail, until } from './provider.ts';
+import { type Event, type Mail, until } from './provider.ts';
 import { type Consumer, type Deliver, Queue } from './queue.ts';
 
 /** How often the schedule fires, and the longest that one run of it may take (ms). */
@@ -54,7 +54,8 @@ export class Outbox {
     this.name = options.name;
     this.queue = new Queue(options.consumer, this.#deliver);
     this.#options = options;
-    this.#secrets = loadSecrets(options.home);
+    // All of a run have the same, so that several can share a database.
+    this.#secrets = loadSecrets(dirname(options.home));
   }
 
   static async start(options: Options): Promise<Outbox> {
@@ -71,6 +72,10 @@ export class Outbox {
 
   get #url(): string {
     return `http://127.0.0.1:${this.#port}`;
+  }
+
+  get queueUrl(): string {
+    return this.#queueServer?.url ?? '';
   }
 
   /** Where the provider's events go. */
@@ -90,7 +95,7 @@ export class Outbox {
       variables: {
         ...workerVariables(settings, this.#secrets),
         PRODUCER_TOKEN: this.#secrets.producerToken,
-        QUEUE_URL: this.#queueServer?.url,
+        QUEUE_URL: this.queueUrl,
         LATENCY_MS,
         ...variables,
       },
@@ -119,6 +124,11 @@ export class Outbox {
       const { status, body } = await request(`${this.#url}/v1/intents`, { method: 'POST', headers, body: { intents: mails.slice(at, at + REQUEST_MAILS) } });
       if (status !== 202) throw new Error(`${this.name} answered ${status}: ${JSON.stringify(body).slice(0, 500)}`);
     }
+  }
+
+  async hear(event: Event): Promise<void> {
+    const { status } = await request(this.webhook.url, { method: 'POST', ...event });
+    if (status >= 300) throw new Error(`${this.name} answered an event with ${status}`);
   }
 
   /** Asks for a path that does not exist, which takes the Worker next to no time. */

@@ -1,6 +1,7 @@
 // The provider that all outboxes of a measure share, and the mails that it is to get.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { startProvider } from '../npm/lib/stack.mjs';
+import { connectWebhook, startProvider } from '../npm/lib/stack.mjs';
+import { bodyOf, serve } from '../npm/local/serve.ts';
 import { providerControl, request } from '../tests/e2e/control.mjs';
 
 /** The time between two looks at something that the bench waits for (ms). No figure depends on it: the provider notes its own times. */
@@ -15,7 +16,13 @@ export interface Mail {
   family: Family;
   idempotencyKey: string;
   to: string;
-  content: { subject: string; text: string };
+  content: { subject: string; text: string; html?: string };
+}
+
+/** A signed event, as the provider posts it. */
+export interface Event {
+  headers: Record<string, string>;
+  body: string;
 }
 
 export class Provider {
@@ -76,6 +83,21 @@ export class Provider {
     const all = (await this.control.accepted()) as { id: string; to: string[]; acceptedAt: string }[];
     const byRecipient = new Map(all.map(({ id, to, acceptedAt }) => [to[0], { id, at: Date.parse(acceptedAt) }]));
     return mails.map(({ to }) => byRecipient.get(to) ?? { id: '', at: Infinity });
+  }
+
+  /** Two events for each of these mails, once all are accepted: first that each was sent, then that each was delivered. */
+  async events(mails: Mail[], secret: string): Promise<Event[]> {
+    await this.untilAll();
+    const [accepted, events] = [await this.accepted(mails), [] as Event[]];
+    const { url, close } = await serve('127.0.0.1:0', async (call, answer) => {
+      const headers = Object.fromEntries(Object.entries(call.headers).filter(([name]) => /^(svix-|content-type)/.test(name))) as Event['headers'];
+      events.push({ headers, body: (await bodyOf(call)).toString() });
+      answer.end();
+    });
+    await connectWebhook(this.url, { url, secret });
+    for (const type of ['email.sent', 'email.delivered']) for (const { id } of accepted) await this.control.deliver({ id, type });
+    await close();
+    return events;
   }
 
   /** When the last of these mails was accepted (Unix ms), once all are. */

@@ -6,6 +6,7 @@ export interface Statement {
   stmt: { sql: string };
   written: number;
   read: number;
+  ms: number;
 }
 
 export interface Recorded {
@@ -21,7 +22,7 @@ export interface Recorder {
   stop(): Promise<void>;
 }
 
-type Counts = { rows_written: number; rows_read: number } | null | undefined;
+type Counts = { rows_written: number; rows_read: number; query_duration_ms: number } | null | undefined;
 type Request = { stmt?: Statement['stmt']; batch?: { steps: { stmt: Statement['stmt'] }[] } };
 type Result = { error?: { message: string }; response?: { result?: NonNullable<Counts> & { step_results?: Counts[] } } };
 
@@ -54,7 +55,7 @@ export function statementsOf(body: string, answer: string): Statement[] {
     const counts = response?.result?.step_results ?? [response?.result];
     return (batch?.steps ?? (stmt ? [{ stmt }] : [])).flatMap((step, at) => {
       const counted = counts[at];
-      return counted ? [{ stmt: step.stmt, written: counted.rows_written, read: counted.rows_read }] : [];
+      return counted ? [{ stmt: step.stmt, written: counted.rows_written, read: counted.rows_read, ms: counted.query_duration_ms }] : [];
     });
   });
 }

@@ -3,7 +3,7 @@
 /** One line. A figure is `Infinity` where the bench gave up waiting, and not a number where the system cannot measure it. */
 export interface Line {
   what: string;
-  unit: 'ms' | 's' | 'MB' | '';
+  unit: 'ms' | 's' | 'kB' | 'MB' | '';
   /** Sealpost on Turso's protocol, and on the Durable Object. */
   sealpost: number;
   object?: number;

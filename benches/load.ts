@@ -1,0 +1,110 @@
+// Many requests at once: what they cost a real sqld, and how long a sign-in code takes beside them.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { say } from '../npm/lib/say.mjs';
+import { flat, isBracket, playBack, prunedRows, sum } from './database.ts';
+import type { Outbox } from './outbox.ts';
+import type { Mail } from './provider.ts';
+import { type Recorded, startRecorder } from './recorder.ts';
+import { type Stack, UNPACED } from './stack.ts';
+import { type Line, median, quantile, rounded } from './table.ts';
+
+const CALLERS = 20;
+/** Mails of each of the two rounds, and how often the second is played back. */
+const ROUND_MAILS = 400;
+const PLAYBACKS = 3;
+/** The mailing whose events come in, and their rate. Codes follow each other at an interval that is out of step with them (ms). */
+const MAILING_MAILS = 2_000;
+const EVENTS_PER_SECOND = 200;
+const CODE_INTERVAL_MS = 97;
+
+type Call = (outbox: Outbox) => Promise<void>;
+
+/** Each caller makes the next call as soon as its last is answered. */
+async function atOnce(outboxes: Outbox[], calls: Call[]): Promise<void> {
+  const left = calls.values();
+  const callers = outboxes.flatMap((outbox) => Array.from({ length: CALLERS / outboxes.length }, () => outbox));
+  await Promise.all(
+    callers.map(async (outbox) => {
+      for (const call of left) await call(outbox);
+    }),
+  );
+  for (const outbox of outboxes.toReversed()) await outbox.untilIdle();
+}
+
+const posting =
+  (mail: Mail): Call =>
+  (outbox) =>
+    outbox.post([mail]);
+
+/** The second round is measured. Its mails come between the events of the first, as on a busy day. */
+export async function load(stack: Stack, isolates: number): Promise<Line[]> {
+  const provider = await stack.provider(0);
+  const { url: databaseUrl, requests } = await stack.ending(startRecorder(await stack.sqld()));
+  const first = await stack.sealpost(provider, { databaseUrl, variables: UNPACED });
+  const outboxes = [first];
+  while (outboxes.length < isolates) outboxes.push(await stack.sealpost(provider, { databaseUrl, variables: { ...UNPACED, QUEUE_URL: first.queueUrl } }));
+  const earlier = provider.mails(ROUND_MAILS, 'ordinary');
+  await atOnce(outboxes, earlier.map(posting));
+  const eventsOf = async (mails: Mail[]): Promise<Call[]> =>
+    (await provider.events(mails, first.webhook.secret)).map((event) => (outbox) => outbox.hear(event));
+  const [events, mails] = [await eventsOf(earlier), provider.mails(ROUND_MAILS, 'ordinary')];
+  const calls = mails.flatMap((mail, place) => [posting(mail), ...events.slice(2 * place, 2 * place + 2)]);
+  const [before, began] = [requests.slice(), performance.now()];
+  if (stack.run.isProfiled) say((await first.profile('load', () => atOnce(outboxes, calls))).join('\n'));
+  else await atOnce(outboxes, calls);
+  const [measured, wallMs] = [requests.slice(before.length), performance.now() - began];
+  await atOnce(outboxes, await eventsOf(mails));
+  const pruned = (await prunedRows(first, requests)) / 2;
+  await stack.stop();
+
+  const times: number[] = [];
+  while (times.length < PLAYBACKS) {
+    const sqldUrl = await stack.sqld();
+    await playBack(sqldUrl, before);
+    times.push(await playBack(sqldUrl, measured));
+    await stack.stop();
+  }
+  if (isolates === 1) sayStatements(stack, measured);
+  const statements = flat(measured).filter((each) => !isBracket(each));
+  const where = `${CALLERS} requests at once${isolates > 1 ? ` in ${isolates} isolates` : ''}`;
+  const line = (what: string, sealpost: number, unit: Line['unit'] = ''): Line => ({ what: `${where}: ${what}`, unit, sealpost });
+  return [
+    line('mails a second at which one database ends', (ROUND_MAILS * 1_000) / median(times)),
+    line('mails a second with everything on this machine', (ROUND_MAILS * 1_000) / wallMs),
+    line('requests to the database for a mail', measured.length / ROUND_MAILS),
+    line('statements for a mail', statements.length / ROUND_MAILS),
+    line('SQL for a mail', statements.reduce((bytes, { stmt }) => bytes + stmt.sql.length, 0) / 1_000 / ROUND_MAILS, 'kB'),
+    line('rows written for a mail, pruning included', (sum(statements, 'written') + pruned) / ROUND_MAILS),
+  ];
+}
+
+function sayStatements({ run }: Stack, requests: Recorded[]): void {
+  say('\nFor one mail: runs, rows written, rows read, and the time that sqld reports (ms)');
+  for (const [name, runs] of Map.groupBy(flat(requests), ({ stmt }) => run.build.nameOf(stmt.sql))) {
+    const figures = [runs.length, sum(runs, 'written'), sum(runs, 'read'), sum(runs, 'ms')];
+    say(`${figures.map((figure) => (figure / ROUND_MAILS).toFixed(2).padStart(8)).join('')}  ${name}`);
+  }
+}
+
+/** A provider does not wait for one event's answer before it posts the next. */
+export async function codeBesideEvents(stack: Stack): Promise<Line[]> {
+  const provider = await stack.provider(0);
+  const outbox = await stack.sealpost(provider, { isObject: true, variables: UNPACED });
+  const mailing = provider.mails(MAILING_MAILS, 'ordinary');
+  await outbox.post(provider.mails(1, 'sign_in'));
+  await outbox.post(mailing);
+  const events = await provider.events(mailing, outbox.webhook.secret);
+  const later = (ms: number, call: () => Promise<void>): Promise<void> => sleep(ms).then(call);
+  const codes = provider.mails(Math.floor((events.length * 1_000) / EVENTS_PER_SECOND / CODE_INTERVAL_MS), 'sign_in');
+  const began = Date.now();
+  await Promise.all([
+    ...codes.map((code, place) => later(place * CODE_INTERVAL_MS, () => outbox.post([code]))),
+    ...events.map((event, place) => later((place * 1_000) / EVENTS_PER_SECOND, () => outbox.hear(event))),
+  ]);
+  await provider.untilAll();
+  const times = (await provider.accepted(codes)).map(({ at }, place) => at - began - place * CODE_INTERVAL_MS);
+  say(`${times.length} codes, median ${rounded(median(times))} ms`);
+  return [
+    { what: `A sign-in code beside ${EVENTS_PER_SECOND} events a second, 99th percentile`, unit: 'ms', sealpost: Number.NaN, object: quantile(times, 0.99) },
+  ];
+}
