@@ -48,10 +48,13 @@ pub(crate) async fn answer<W: World>(
         return Ok(Response::not_allowed());
     }
     let hash = recipient_hash(&config.recipient_secret, &address);
-    let subscriber = Subscriber::Of(Subject {
-        recipient_hash: &hash,
-        family: &body.family,
-    });
+    let subscriber = Subscriber {
+        outbox_id: None,
+        subject: Some(Subject {
+            recipient_hash: &hash,
+            family: &body.family,
+        }),
+    };
     let kept_by = resubscribe(world.database(), subscriber, world.clock().now()).await?;
     Ok(Response::json(
         200,

@@ -7,24 +7,28 @@
 use super::unsubscribe_page::{Step, page};
 use crate::config::Config;
 use crate::db::extras::resubscribe::{Subscriber, resubscribe};
-use crate::db::extras::unsubscribe::unsubscribe;
-use crate::db::stored_mail::named_by;
+use crate::db::extras::unsubscribe::{family_of, unsubscribe};
+use crate::db::operate::suppressions::Subject;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::LogCode;
 use crate::mail::family;
 use crate::mail::id::is_uuid;
-use crate::mail::message::unsubscribe::verify;
+use crate::mail::message::unsubscribe::{SUBJECT_PARAMETER, verify, verify_subject};
 use crate::operate::failure::database_failed;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// Answers a recipient or their mail program. Every answer is a page without personal data.
 pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>, token: &str) -> Response {
     let outbox_id = verify(&config.recipient_secret, token);
+    let subject = request.parameter(SUBJECT_PARAMETER).unwrap_or_default();
+    let subject = outbox_id.and_then(|id| verify_subject(&config.recipient_secret, id, &subject));
+    let subject = subject.map(|(family, recipient_hash)| Subject { recipient_hash, family });
+    let subscriber = Subscriber { outbox_id, subject };
     let family = match outbox_id {
         // A UUID does not name its family. If the read fails, the page lacks only the family's title.
         Some(id) if is_uuid(id) => {
-            let mail = named_by(world.database(), &[id.to_owned()]).await;
-            mail.ok().flatten().and_then(|mail| family::find(&mail.family))
+            let name = family_of(world.database(), subscriber).await;
+            name.ok().flatten().and_then(|name| family::find(&name))
         }
         id => id.and_then(family::of_outbox_id),
     };
@@ -36,7 +40,6 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
         return page(Step::Ask);
     }
     if request.body == Some(AGAIN.as_bytes()) {
-        let subscriber = Subscriber::OfMail(outbox_id);
         return match resubscribe(world.database(), subscriber, world.clock().now()).await {
             Ok(None) => page(Step::Back),
             Ok(Some(_)) => page(Step::Blocked),
@@ -46,7 +49,7 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
             }
         };
     }
-    match unsubscribe(world.database(), outbox_id, world.clock().now()).await {
+    match unsubscribe(world.database(), subscriber, world.clock().now()).await {
         Ok(Some(done)) => {
             let ended = Field::count(done.ended);
             world.log().write(

@@ -36,6 +36,11 @@ const URGENT_SHARE: u32 = 2;
 /// The margin of a shorter provider window is its length divided by this, like an hour of a day.
 const MARGIN_SHARE: u32 = 24;
 
+/// A request that is repeated after its mail's deletion has the same key at the provider, who must have forgotten it by then. So
+/// this is more than the longest `PROVIDER_WINDOW_MS`, and than the week in which a delivery or a bounce is reported.
+const DELETE_AFTER_DAYS_MIN: u64 = 8;
+const DAY: Duration = Duration::from_secs(86_400);
+
 /// Times and numbers. Each is a setting with a default that fits Resend and a paid plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timing {
@@ -77,6 +82,8 @@ pub struct Timing {
     pub tick: Duration,
     /// `RETENTION_MS`: how long a settled row keeps its letter, attempts and events.
     pub retention: Duration,
+    /// `DELETE_AFTER_DAYS`: how long a settled row and its keys are kept; `None` for ever.
+    pub delete_after: Option<Duration>,
     /// `PAUSE_MS`: the first pause after a broken configuration; it doubles up to a quarter of an hour.
     pub pause: Duration,
 }
@@ -109,6 +116,7 @@ impl Timing {
             enqueued_patience: ms("ENQUEUED_PATIENCE_MS", 600_000, (10, 86_400_000))?,
             tick: ms("TICK_MS", 60_000, (10, 3_600_000))?,
             retention: ms("RETENTION_MS", 604_800_000, (3_600_000, 34_560_000_000))?,
+            delete_after: None,
             pause: ms("PAUSE_MS", 60_000, (10, 3_600_000))?,
         };
         let parts = [
@@ -120,6 +128,8 @@ impl Timing {
         timing.claim_time = parts.into_iter().fold(CLAIM_MARGIN, Duration::saturating_add);
         let lease_default = whole_ms(timing.claim_time).max(LEASE_MS_DEFAULT);
         timing.lease = ms("LEASE_MS", lease_default, (LEASE_MS_MIN, LEASE_MS_MAX))?;
+        let days = count("DELETE_AFTER_DAYS", 0, (DELETE_AFTER_DAYS_MIN, 36_500))?;
+        timing.delete_after = (days > 0).then(|| DAY.saturating_mul(days).max(timing.retention));
         timing.check()?;
         Ok(timing)
     }

@@ -74,6 +74,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "state",
     "stored_bytes",
     "stored_mail",
+    "subscriber",
     "suppression_in_force",
     "suppression_stops_intent",
     "takes_place_of_mail",

@@ -159,6 +159,7 @@ const NOT_SEEN = {
   TURNSTILE_URL: 'forms.test.mjs',
   CLOCK_SKEW_MS: 'no two clocks differ here; the rules between the settings show that it counts',
   RETENTION_MS: 'it is an hour at least',
+  DELETE_AFTER_DAYS: 'it is eight days at least',
   LONE_DEATHS_MAX: 'no mail that can be written from outside ends its Worker',
 };
 const seen = new Set(Object.keys(NOT_SEEN));

@@ -49,6 +49,7 @@ const NUMBERS: &[&str] = &[
     "ENQUEUED_PATIENCE_MS",
     "TICK_MS",
     "RETENTION_MS",
+    "DELETE_AFTER_DAYS",
     "PAUSE_MS",
     "PARKED_ALARM_AT",
 ];

@@ -27,6 +27,7 @@ mod dashboard;
 mod days;
 mod dead_letters;
 mod deaths;
+mod deletion;
 mod deployments;
 mod doubt;
 mod drain;

@@ -53,7 +53,10 @@ impl Tour {
             let body: Json = serde_json::from_str(&body).unwrap();
             for step in body["requests"][0]["batch"]["steps"].as_array().into_iter().flatten() {
                 let sql = step["stmt"]["sql"].as_str().unwrap();
-                if !["BEGIN", "COMMIT", "ROLLBACK"].iter().any(|word| sql.starts_with(word)) {
+                if !["BEGIN", "COMMIT", "ROLLBACK", "CREATE INDEX"]
+                    .iter()
+                    .any(|word| sql.starts_with(word))
+                {
                     let stmt = &step["stmt"];
                     let args = stmt["args"].as_array().or(stmt["named_args"].as_array());
                     let variables = args.map_or(0, Vec::len);
@@ -523,6 +526,8 @@ async fn no_statement_walks_a_table_that_grows() {
     tour.operators().await;
     tour.whole_messages().await;
     tour.events().await;
+    tour.world.config = config_with(crate::deletion::SETTINGS);
+    tour.tick_and_deliver().await;
     for (sql, variables) in &tour.seen {
         let walks = walks(&tour.world, sql, *variables).await;
         assert!(walks.is_empty(), "{walks:?}\nin {sql}");
@@ -547,8 +552,8 @@ async fn no_statement_walks_a_table_that_grows() {
 /// Rows that the engine visited for an intake, a batch, a tick that publishes one mail, and a click on "unsubscribe", beside
 /// so many mails: half of them are sent and are the same person's, the others wait for next year.
 async fn cost(others: i64) -> [u64; 4] {
-    // The sent ones are past their retention: with so few requests, a tick prunes the same number of them in both worlds.
-    let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "20")])).await;
+    // The sent ones are past their retention, and large: with so few requests, a tick prunes as many in both worlds.
+    let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "13")])).await;
     let id = world.notices(1).await.remove(0);
     world.deliver().await;
     let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
@@ -556,7 +561,7 @@ async fn cost(others: i64) -> [u64; 4] {
         idempotency_key, status, cause, provider, provider_scope, provider_message_id, letter_bytes, next_attempt_at,
         relay_at, created_at, updated_at, settled_at)
       SELECT 'ntc_bulk' || i, o.family, 'f', 1, 'k1', iif(i % 2, o.recipient_hash, 'other'), 'key' || i,
-        iif(i % 2, 'sent', 'retry'), 'x', 'resend', 'main', iif(i % 2, 'm' || i, NULL), 10, iif(i % 2, NULL, 9e12),
+        iif(i % 2, 'sent', 'retry'), 'x', 'resend', 'main', iif(i % 2, 'm' || i, NULL), 1e6, iif(i % 2, NULL, 9e12),
         iif(i % 2, NULL, 9e12), 1, 1, iif(i % 2, 1, NULL) FROM n, outbox o WHERE o.id = ?2";
     world.sql(many, vec![others.into(), id.clone().into()]).await;
     let attempts = "INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, closed_at, outcome)

@@ -60,6 +60,8 @@ pub const TABLES: &[Table] = &[
     table("outbox_rates_position", "id"),
     table("outbox_refusals", "app,code"),
     table("outbox_streaks", "provider"),
+    table("outbox_deletion", "id"),
+    table("outbox_links", "outbox_id"),
 ];
 
 const fn table(name: &'static str, key: &'static str) -> Table {

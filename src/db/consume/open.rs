@@ -50,6 +50,9 @@ pub struct OpeningMail<'a> {
     pub bytes: usize,
     /// The template's version; `None` for ready content.
     pub template_version: Option<&'a str>,
+    /// Whether a new request may have an unsubscribe link that names only the mail.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub link_needs_row: bool,
     /// The positions of the recipients that a new request leaves out.
     #[serde(skip_serializing_if = "<[usize]>::is_empty")]
     pub left_out: &'a [usize],

@@ -5,13 +5,21 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Who subscribes again, and to what.
+/// A recipient and a family. One of the two fields is enough.
 #[derive(Clone, Copy, Debug)]
-pub enum Subscriber<'a> {
-    /// The recipient of this mail, to mails of its family.
-    OfMail(&'a str),
-    /// This recipient, to this family.
-    Of(Subject<'a>),
+pub struct Subscriber<'a> {
+    /// The mail whose link was used.
+    pub outbox_id: Option<&'a str>,
+    /// What the link or the app names.
+    pub subject: Option<Subject<'a>>,
+}
+
+impl<'a> Subscriber<'a> {
+    /// The arguments of the fragment `subscriber`: the mail's id, the recipient's hash and the family.
+    pub(super) fn arguments(self) -> [Option<&'a str>; 3] {
+        let (hash, family) = self.subject.map(|named| (named.recipient_hash, named.family)).unzip();
+        [self.outbox_id, hash, family]
+    }
 }
 
 /// Lifts the recipient's own unsubscription and nothing else: a complaint or a permanent bounce still suppresses.
@@ -26,10 +34,7 @@ pub async fn resubscribe(
     subscriber: Subscriber<'_>,
     now: Millis,
 ) -> Result<Option<String>, DatabaseError> {
-    let (id, recipient_hash, family) = match subscriber {
-        Subscriber::OfMail(id) => (Some(id), None, None),
-        Subscriber::Of(subject) => (None, Some(subject.recipient_hash), Some(subject.family)),
-    };
+    let [id, recipient_hash, family] = subscriber.arguments();
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!(
         "extras/resubscribe",

@@ -1,10 +1,11 @@
 //! A recipient unsubscribes from a family of mails.
 
+use super::resubscribe::Subscriber;
 use crate::db::row::{derive_with, row};
-use crate::db::transaction::TransactionBuilder;
+use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The most waiting mails that one click ends, so that its transaction stays short. The others meet the suppression
 /// when they are claimed.
@@ -19,7 +20,7 @@ pub struct Unsubscribed {
     pub unknown: Vec<String>,
 }
 
-/// Unsubscribes this mail's recipient from its family, and ends their waiting mails of that family. `None` if there is
+/// Unsubscribes a recipient from a family, and ends their waiting mails of that family. `None` if there is
 /// no such mail.
 ///
 /// Repeatable: a second run writes the same suppression, and finds the waiting mails ended.
@@ -28,7 +29,7 @@ pub struct Unsubscribed {
 /// [`DatabaseError`]; the recipient is told to try again.
 pub async fn unsubscribe(
     database: &impl Database,
-    outbox_id: &str,
+    subscriber: Subscriber<'_>,
     now: Millis,
 ) -> Result<Option<Unsubscribed>, DatabaseError> {
     #[derive_with(row)]
@@ -37,15 +38,24 @@ pub async fn unsubscribe(
         status: Status,
     }
 
+    let [id, hash, family] = subscriber.arguments();
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(query!("extras/unsubscribe", id = outbox_id, now = now));
+    transaction.add(query!(
+        "extras/unsubscribe",
+        id = id,
+        recipient_hash = hash,
+        family = family,
+        now = now
+    ));
     let ended = transaction.fetch::<Ended>(query!(
         "extras/end_waiting",
-        id = outbox_id,
+        id = id,
+        recipient_hash = hash,
+        family = family,
         now = now,
         rows_max = ENDED_MAX
     ));
-    let found = transaction.fetch(query!("extras/find", id = outbox_id));
+    let found = transaction.fetch(find(subscriber));
     let results = transaction.run(database).await?;
     let ended = results.all(&ended)?;
     let found = results.count(&found)? > 0;
@@ -57,4 +67,14 @@ pub async fn unsubscribe(
             .map(|row| row.id)
             .collect(),
     }))
+}
+
+/// The family that a link is for. `None` if there is no such mail.
+pub async fn family_of(database: &impl Database, subscriber: Subscriber<'_>) -> Result<Option<String>, DatabaseError> {
+    read_first(database, find(subscriber)).await
+}
+
+fn find(subscriber: Subscriber<'_>) -> Statement {
+    let [id, hash, family] = subscriber.arguments();
+    query!("extras/find", id = id, recipient_hash = hash, family = family)
 }

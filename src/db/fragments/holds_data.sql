@@ -1,3 +1,3 @@
--- Condition: the database has a mail, a letter, a suppression or a form.
+-- Condition: the database has a mail, a letter, a suppression, a form or an unsubscribe link.
 (EXISTS (SELECT 1 FROM outbox) OR EXISTS (SELECT 1 FROM letterbox) OR EXISTS (SELECT 1 FROM suppressions)
-  OR EXISTS (SELECT 1 FROM form_submissions))
+  OR EXISTS (SELECT 1 FROM form_submissions) OR EXISTS (SELECT 1 FROM outbox_links))

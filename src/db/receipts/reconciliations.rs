@@ -14,7 +14,8 @@ pub(in crate::db) const DAY_MS: i64 = 86_400_000;
 /// How long after its end a day is reconciled, in ms. Events about its last mails are still arriving.
 const GRACE_MS: i64 = 7_200_000;
 
-/// One day's figures. `heard` counts the sent mails that have an event, or whose provider has none.
+/// One day's figures. `heard` counts the sent mails that have an event, or whose provider has none. `counted` includes
+/// the mails that were deleted on purpose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]

@@ -1,20 +1,24 @@
 //! Retention. A mail that has been settled for long enough loses its letter, attachments, attempts and all events but
-//! the last. Its row and keys stay without personal data, so a replay a year later is still a duplicate. Mails that are
+//! the last. Its row and keys stay without personal data, until `delete.rs` takes them, if that is on. Mails that are
 //! open or need an operator are never pruned. Receipts are pruned by their own age, because their effects stay in the
 //! mails and suppressions; those of an unresolved unknown mail are evidence, and stay. Closed parking entries are
 //! pruned after the same time. Open ones stay, but an unreadable event names people, so it loses its body after that
 //! time.
 
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::app_event::FAILING_FOR;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Rows that one transaction prunes at most: other writers wait for it, and each row may have megabytes of attachments.
-const ROWS_MAX: i64 = 100;
+/// Mails that one transaction may prune whatever their size. Other writers wait for it.
+pub const FEW_MAILS: i64 = 100;
+/// The most mails that it prunes, if their letters and attachments are within [`BYTES_MAX`].
+const MAILS_MAX: i64 = 500;
+const BYTES_MAX: i64 = 16_000_000;
 /// Receipts that one transaction prunes at most: a mail has several.
-const RECEIPTS_MAX: i64 = 1_000;
-/// Rows of `events` that one transaction takes out of the feed at most: far more than the mails that it prunes have.
+const RECEIPTS_MAX: i64 = 1_500;
+/// Rows of `events` that one transaction takes out of the feed at most: more than the mails that it prunes have.
 const FEED_ROWS_MAX: i64 = 5_000;
 /// The most closed parking entries that one transaction prunes: as many as ten operations can discard.
 const CLOSED_ENTRIES_MAX: i64 = 1_000;
@@ -26,27 +30,41 @@ const ORDER_KNOWN_MS: i64 = 2 * 86_400_000;
 /// How long a complaint or a permanent bounce waits for its mail, in ms: a person may say weeks later which mail it was.
 const GRAVE_NEWS_MS: i64 = 90 * 86_400_000;
 
-/// Prunes the next mails. Returns whether more may be due.
+/// Prunes up to `mails_max` mails. If more is due, it returns how many the next transaction may take.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick goes on.
-pub async fn prune(database: &impl Database, now: Millis, settled_until: Millis) -> Result<bool, DatabaseError> {
+pub async fn prune(
+    database: &impl Database,
+    now: Millis,
+    settled_until: Millis,
+    mails_max: i64,
+) -> Result<Option<i64>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    let pruned = add(&mut transaction, now, settled_until);
-    pruned.has_more(&transaction.run(database).await?)
+    let pruned = add(&mut transaction, now, settled_until, mails_max);
+    pruned.next(&transaction.run(database).await?)
+}
+
+/// The next mails that are past their retention.
+#[derive_with(row)]
+struct Due {
+    mails: i64,
+    bytes: i64,
 }
 
 /// The handles of the two statements that tell whether more is due.
 pub(super) struct Pruned {
-    mails: Handle<()>,
+    due: Handle<Due>,
     receipts: Handle<()>,
 }
 
 impl Pruned {
-    /// Whether either statement reached its limit.
-    pub(super) fn has_more(&self, results: &Results) -> Result<bool, DatabaseError> {
-        Ok(results.affected(&self.mails)? >= ROWS_MAX.unsigned_abs()
-            || results.affected(&self.receipts)? >= RECEIPTS_MAX.unsigned_abs())
+    /// How many mails the next transaction may take; `None` if nothing is due.
+    pub(super) fn next(&self, results: &Results) -> Result<Option<i64>, DatabaseError> {
+        let Due { mails, bytes } = results.one(&self.due)?;
+        let has_more = mails > 0 || results.affected(&self.receipts)? >= RECEIPTS_MAX.unsigned_abs();
+        let fitting = mails.saturating_mul(BYTES_MAX).checked_div(bytes).unwrap_or(0);
+        Ok(has_more.then_some(fitting.clamp(FEW_MAILS, MAILS_MAX)))
     }
 }
 
@@ -54,7 +72,7 @@ impl Pruned {
 /// `mark_pruned` and `mark_letters_gone` take the mails out of the selection that the statements before them share.
 ///
 /// Repeatable: a second run prunes the next rows.
-pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis) -> Pruned {
+pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis, mails_max: i64) -> Pruned {
     transaction.add(query!(
         "relay/move_feed",
         settled_until = settled_until,
@@ -69,37 +87,37 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
     transaction.add(query!(
         "relay/prune_letters",
         settled_until = settled_until,
-        rows_max = ROWS_MAX
+        rows_max = mails_max
     ));
     transaction.add(query!(
         "relay/prune_facts",
         settled_until = settled_until,
-        rows_max = ROWS_MAX
+        rows_max = mails_max
     ));
     transaction.add(query!(
         "relay/prune_attachments",
         settled_until = settled_until,
-        rows_max = ROWS_MAX
+        rows_max = mails_max
     ));
     transaction.add(query!(
         "relay/prune_in_requests",
         settled_until = settled_until,
-        rows_max = ROWS_MAX
+        rows_max = mails_max
     ));
     transaction.add(query!(
         "relay/prune_attempts",
         settled_until = settled_until,
-        rows_max = ROWS_MAX
+        rows_max = mails_max
     ));
     transaction.add(query!(
         "relay/prune_events",
         settled_until = settled_until,
-        rows_max = ROWS_MAX
+        rows_max = mails_max
     ));
-    let mails = transaction.fetch(query!(
+    transaction.add(query!(
         "relay/mark_pruned",
         settled_until = settled_until,
-        rows_max = ROWS_MAX,
+        rows_max = mails_max,
         now = now
     ));
     let receipts = transaction.fetch(query!(
@@ -111,22 +129,22 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
     transaction.add(query!(
         "relay/prune_resolved_letters",
         settled_until = settled_until,
-        rows_max = ROWS_MAX
+        rows_max = FEW_MAILS
     ));
     transaction.add(query!(
         "relay/prune_resolved_attachments",
         settled_until = settled_until,
-        rows_max = ROWS_MAX
+        rows_max = FEW_MAILS
     ));
     transaction.add(query!(
         "relay/prune_resolved_facts",
         settled_until = settled_until,
-        rows_max = ROWS_MAX
+        rows_max = FEW_MAILS
     ));
     transaction.add(query!(
         "relay/mark_letters_gone",
         settled_until = settled_until,
-        rows_max = ROWS_MAX
+        rows_max = FEW_MAILS
     ));
     transaction.add(query!(
         "relay/prune_parking",
@@ -143,5 +161,10 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
         given_until = now.get().saturating_sub(ORDER_KNOWN_MS),
         rows_max = CLOSED_ENTRIES_MAX
     ));
-    Pruned { mails, receipts }
+    let due = transaction.fetch(query!(
+        "relay/next_to_prune",
+        settled_until = settled_until,
+        rows_max = MAILS_MAX
+    ));
+    Pruned { due, receipts }
 }

@@ -1,7 +1,7 @@
 //! The transaction at the end of each tick: it records the tick, and does a portion of all housekeeping.
 
 use super::kept_back::{self, Sender};
-use super::prune;
+use super::{delete, prune};
 use crate::db::backup;
 use crate::db::operate::operator_log::{self, Linked};
 use crate::db::operate::pauses;
@@ -25,6 +25,8 @@ pub struct TickRecord<'a> {
     pub broker_error: Option<&'static str>,
     /// Rows that were settled at or before this time lose their letters, attempts and events.
     pub prune_settled_until: Millis,
+    /// Whether old mails are deleted.
+    pub deletes: bool,
     /// What this version may send.
     pub sender: Sender<'a>,
     /// The scopes of the providers that can have a pause of their own.
@@ -35,13 +37,22 @@ pub struct TickRecord<'a> {
     pub has_webhook: bool,
 }
 
+/// What a tick has still to remove.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Cleanup {
+    /// How many mails the next transaction may prune; `None` if nothing is past its retention.
+    pub prunes: Option<i64>,
+    /// Whether a pass of the deletion is due.
+    pub deletes: bool,
+}
+
 /// What a tick's end found.
 #[derive(Clone, Debug)]
 pub struct TickSeen {
     /// Rows that need no admission and are still due, counted up to 1000.
     pub remaining: i64,
-    /// Whether more rows may be past their retention.
-    pub more_to_prune: bool,
+    /// What is left to remove.
+    pub cleanup: Cleanup,
     /// Whether a day is due for reconciliation.
     pub day_is_over: bool,
     /// Alarms that are new, and those that `ALARM_URL` has not accepted yet.
@@ -84,7 +95,8 @@ pub async fn record_tick(
         transaction.add(query!("app_events/stop_webhook"));
     }
     rates::count(&mut transaction);
-    let pruned = prune::add(&mut transaction, now, tick.prune_settled_until);
+    let pruned = prune::add(&mut transaction, now, tick.prune_settled_until, prune::FEW_MAILS);
+    let deletion = tick.deletes.then(|| transaction.fetch(delete::lease(now)));
     transaction.add(query!(
         "relay/forget_provider_pauses",
         scopes = json(&tick.pause_scopes),
@@ -101,7 +113,10 @@ pub async fn record_tick(
     let (alarms, over) = alarms.read(&results)?;
     Ok(TickSeen {
         remaining: results.one(&remaining)?,
-        more_to_prune: pruned.has_more(&results)?,
+        cleanup: Cleanup {
+            prunes: pruned.next(&results)?,
+            deletes: deletion.map_or(Ok(0), |leased| results.count(&leased))? > 0,
+        },
         day_is_over: results.count(&day_due)? > 0,
         alarms,
         over,

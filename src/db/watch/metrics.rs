@@ -15,7 +15,7 @@ pub const METRIC_ROWS_MAX: i64 = 1_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Figures {
-    /// Rows that were ever recorded: none is ever removed.
+    /// Rows that were ever recorded.
     pub minted: i64,
     /// Unresolved mails with an unknown outcome; at most [`METRIC_ROWS_MAX`].
     pub quarantine: i64,

@@ -1,8 +1,9 @@
 //! The token of an unsubscribe link: `{outbox id}.{proof}`.
 //!
 //! The proof is an HMAC under the secret of the recipient hash, which is never rotated, because the link must still work years
-//! after the mail was sent. The token does not expire and holds no personal data. The outbox row, which is kept when everything
-//! else is removed, has the recipient's hash and the family.
+//! after the mail was sent. The token does not expire and holds no personal data. The outbox row has the recipient's hash and the
+//! family. Where rows are deleted, the link also has both as its *subject*, `{family}.{recipient hash}.{proof}`. That is in the
+//! query, which earlier releases ignore.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -13,36 +14,57 @@ use crate::mail::proof::keys::{Parts, Secret};
 
 /// The label keeps any other HMAC under this secret from passing as a link's.
 const LABEL: &str = "sealpost/unsubscribe/1";
+const SUBJECT_LABEL: &str = "sealpost/unsubscribe-subject/1";
 
 /// Bytes of the proof: 128 bits, too many to guess, in 22 characters.
 const PROOF_BYTES: usize = 16;
 
+/// The query parameter that has a link's subject.
+pub const SUBJECT_PARAMETER: &str = "for";
+
 /// Returns the token of one mail's link. It is safe in a URL as it is.
 pub fn token(secret: &Secret, outbox_id: &str) -> String {
-    let digest = parts(secret, outbox_id).into_mac().finalize().into_bytes();
-    let proof = digest.get(..PROOF_BYTES).unwrap_or_default();
-    format!("{outbox_id}.{}", URL_SAFE_NO_PAD.encode(proof))
+    signed(Parts::new(secret, LABEL), outbox_id)
 }
 
-/// The outbox id of a token that we made; `None` for every other text. The proof is compared in constant time.
+/// The outbox id of a token that we made; `None` for every other text.
 pub fn verify<'a>(secret: &Secret, token: &'a str) -> Option<&'a str> {
-    let (outbox_id, proof) = token.split_once('.')?;
-    if !is_outbox_id(outbox_id) {
-        return None;
-    }
+    verified(Parts::new(secret, LABEL), token).filter(|id| is_outbox_id(id))
+}
+
+/// Returns the subject of one mail's link. It is safe in a URL as it is.
+pub fn subject(secret: &Secret, outbox_id: &str, family: &str, recipient_hash: &str) -> String {
+    signed(of_mail(secret, outbox_id), &format!("{family}.{recipient_hash}"))
+}
+
+/// The family and the recipient's hash of a subject that we made for this mail; `None` for every other text.
+pub fn verify_subject<'a>(secret: &Secret, outbox_id: &str, subject: &'a str) -> Option<(&'a str, &'a str)> {
+    verified(of_mail(secret, outbox_id), subject)?.rsplit_once('.')
+}
+
+fn of_mail(secret: &Secret, outbox_id: &str) -> Parts {
+    let mut parts = Parts::new(secret, SUBJECT_LABEL);
+    parts.text(outbox_id);
+    parts
+}
+
+fn signed(mut parts: Parts, text: &str) -> String {
+    parts.text(text);
+    let digest = parts.into_mac().finalize().into_bytes();
+    let proof = digest.get(..PROOF_BYTES).unwrap_or_default();
+    format!("{text}.{}", URL_SAFE_NO_PAD.encode(proof))
+}
+
+/// The proof is compared in constant time.
+fn verified(mut parts: Parts, signed: &str) -> Option<&str> {
+    let (text, proof) = signed.rsplit_once('.')?;
     let proof = URL_SAFE_NO_PAD.decode(proof).ok()?;
     // Only the bytes that are given would be compared, so a shorter proof could be guessed.
     if proof.len() != PROOF_BYTES {
         return None;
     }
-    let mac = parts(secret, outbox_id).into_mac();
-    mac.verify_truncated_left(&proof).is_ok().then_some(outbox_id)
-}
-
-fn parts(secret: &Secret, outbox_id: &str) -> Parts {
-    let mut parts = Parts::new(secret, LABEL);
-    parts.text(outbox_id);
-    parts
+    parts.text(text);
+    parts.into_mac().verify_truncated_left(&proof).is_ok().then_some(text)
 }
 
 #[cfg(test)]
@@ -102,6 +124,19 @@ mod tests {
             let token = token(&secret(), &id);
             prop_assert_eq!(verify(&secret(), &token), Some(id.as_str()));
             prop_assert!(token.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte)));
+        }
+
+        #[test]
+        fn a_subject_holds_only_unchanged_and_for_its_mail(
+            family in "[a-z_]{1,20}", hash in "[0-9a-f]{64}", at in 0_usize..200, with in "[A-Za-z0-9_.-]"
+        ) {
+            let ours = subject(&secret(), ID, &family, &hash);
+            prop_assert_eq!(verify_subject(&secret(), ID, &ours), Some((family.as_str(), hash.as_str())));
+            prop_assert_eq!(verify_subject(&secret(), "ann_0123456789", &ours), None);
+            let at = at % ours.len();
+            let mut changed = ours.clone();
+            changed.replace_range(at..=at, &with);
+            prop_assert_eq!(verify_subject(&secret(), ID, &changed).is_some(), changed == ours);
         }
 
         #[test]

@@ -50,6 +50,8 @@ pub(super) fn route_and_render(
         let claimed = request.mails.first_mut().ok_or(Cause::LetterMissing)?;
         let template = claimed.mail.template.as_deref();
         claimed.template_version = template.and_then(|name| config.policy.version_of(name));
+        claimed.link_needs_row =
+            config.timing.delete_after.is_none() && claimed.family.is_some_and(|family| family.unsubscribe);
         let mut suppressed = surroundings.suppressed_positions(&claimed.mail, now);
         suppressed.extend(&claimed.left_out);
         let (body, left_out) = render(claimed, letter, &suppressed, provider, config, now)?;
@@ -172,12 +174,17 @@ fn unsubscribe_link(claimed: &ClaimedMail, letter: &Letter, config: &Config) -> 
     // The settings are checked before any work, but the family may have changed to shadow mode since the mail was
     // recorded.
     let public_url = config.public_url.as_deref().ok_or(Cause::PublicUrlMissing)?;
-    let token = unsubscribe::token(&config.recipient_secret, &claimed.mail.id);
+    let (secret, mail) = (&config.recipient_secret, &claimed.mail);
+    let token = unsubscribe::token(secret, &mail.id);
     // The page is shown without the letter, which is gone by then.
-    let language = letter
-        .locale
-        .as_ref()
-        .map(|locale| format!("?lang={locale}"))
-        .unwrap_or_default();
-    Ok(Some(format!("{public_url}/v1/unsubscribe/{token}{language}")))
+    let mut query = Vec::from_iter(letter.locale.iter().map(|locale| format!("lang={locale}")));
+    if !claimed.link_needs_row {
+        let subject = unsubscribe::subject(secret, &mail.id, &mail.family, &mail.recipient_hash);
+        query.push(format!("{}={subject}", unsubscribe::SUBJECT_PARAMETER));
+    }
+    let mark = if query.is_empty() { "" } else { "?" };
+    Ok(Some(format!(
+        "{public_url}/v1/unsubscribe/{token}{mark}{}",
+        query.join("&")
+    )))
 }

@@ -77,6 +77,8 @@ pub(super) struct ClaimedMail {
     /// The positions of the recipients that its request leaves out.
     pub(super) left_out: Vec<usize>,
     pub(super) template_version: Option<&'static str>,
+    /// Whether its request may have an unsubscribe link that names only the mail.
+    pub(super) link_needs_row: bool,
 }
 
 /// Groups the claimed mails by their frozen requests, the most urgent first. A mail without one gets a request of its
@@ -102,6 +104,7 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
             size: 0,
             left_out: mail.left_out.clone(),
             template_version: None,
+            link_needs_row: true,
             mail,
         };
         if let Some(known) = requests.iter_mut().find(|request| request.id == id) {
@@ -236,6 +239,7 @@ impl ProviderRequest {
                     attempt: &claimed.attempt,
                     bytes: claimed.size,
                     template_version: claimed.template_version,
+                    link_needs_row: claimed.link_needs_row,
                     left_out: &claimed.left_out,
                 })
                 .collect(),

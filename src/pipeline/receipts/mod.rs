@@ -145,7 +145,9 @@ async fn record<W: World>(
         Named::One(address) => Some(recipient_hash(&config.recipient_secret, address)),
         Named::Each(_) | Named::Several | Named::Nobody => None,
     };
-    if let (Some(subject), Some(hash)) = (&receipt.subject, &hash) {
+    // A complaint can come so late that its mail is deleted, and must not prove a newer one with the same subject.
+    let may_be_deleted = config.timing.delete_after.is_some() && receipt.event_type == EventKind::Complained;
+    if let (Some(subject), Some(hash), false) = (&receipt.subject, &hash, may_be_deleted) {
         let candidates = ambiguous_mails(world.database(), provider, hash, &receipt.message_id, |mail| {
             MailView::of(mail, config)?.sent_subject()
         })

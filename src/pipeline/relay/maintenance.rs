@@ -1,12 +1,15 @@
-//! Steps 5 and 6 of the relay: look-ups and pruning, with the time and subrequests that a tick has left. No mail waits
-//! for them.
+//! Steps 5 and 6 of the relay: look-ups, pruning and deletion, with the time and subrequests that a tick has left. No
+//! mail waits for them.
 
 use crate::config::Config;
 use crate::db::receipts::look_up::due;
+use crate::db::relay::delete::delete_page;
 use crate::db::relay::prune::prune;
+use crate::db::relay::tick::Cleanup;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::look_up::{self, LookUpRequest};
+use crate::ports::database::DatabaseError;
 use crate::ports::subrequests::{LOOK_UP, REQUEST, Subrequests};
 use crate::ports::{Clock as _, Log as _, World};
 
@@ -25,8 +28,6 @@ pub(super) async fn look_up_unknown_mail<W: World>(
 ) {
     let now = world.clock().now();
     let calls_max = subrequests.beyond(LOOK_UP).min(LOOK_UP_CALLS_MAX);
-    // Pruning leaves these alone, whether they are used or not.
-    subrequests.take(LOOK_UP + LOOK_UP_CALLS_MAX);
     let readable = config.credentials.readable();
     if readable.is_empty() || calls_max < LOOK_UP_CALLS_MIN || now >= ends_at {
         return;
@@ -40,28 +41,39 @@ pub(super) async fn look_up_unknown_mail<W: World>(
         .await
         .as_deref()
     {
-        Ok([]) => return,
+        Ok([]) => return subrequests.take(REQUEST),
         Ok([id, ..]) => look_up::look_up(world, config, &[id], &look_up_request).await.map(drop),
         Err(error) => Err(error.clone()),
     };
+    subrequests.take(LOOK_UP.saturating_add(calls_max));
     if let Err(error) = looked_up {
         world.log().warn(LogCode::LookUpFailed, error.code());
     }
 }
 
-/// Prunes until nothing is past its retention.
-pub(super) async fn prune_rest<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests, ends_at: Millis) {
-    while subrequests.try_take(REQUEST) {
-        let now = world.clock().now();
-        if now >= ends_at {
-            return;
+/// Deletes and prunes in turn, until nothing is due. If one of the two fails, the other goes on.
+pub(super) async fn clean_up<W: World>(
+    world: &W,
+    config: &Config,
+    subrequests: &mut Subrequests,
+    mut left: Cleanup,
+    ends_at: Millis,
+) {
+    // For the start of the webhook, which follows the tick.
+    subrequests.take(usize::from(!config.app_endpoints.is_empty()));
+    let mut turn = || Some(world.clock().now()).filter(|now| *now < ends_at && subrequests.try_take(REQUEST));
+    let warn = |error: &DatabaseError| world.log().warn(LogCode::PruneFailed, error.code());
+    let mut delete_after = config.timing.delete_after.filter(|_| left.deletes);
+    while delete_after.is_some() || left.prunes.is_some() {
+        if let Some(age) = delete_after {
+            let Some(now) = turn() else { return };
+            let has_more = delete_page(world.database(), now, age).await.inspect_err(warn);
+            delete_after = (has_more == Ok(true)).then_some(age);
         }
-        match prune(world.database(), now, now.minus(config.timing.retention)).await {
-            Ok(true) => {}
-            Ok(false) => return,
-            Err(error) => {
-                return world.log().warn(LogCode::PruneFailed, error.code());
-            }
+        if let Some(mails_max) = left.prunes {
+            let Some(now) = turn() else { return };
+            let next = prune(world.database(), now, now.minus(config.timing.retention), mails_max).await;
+            left.prunes = next.inspect_err(warn).unwrap_or(None);
         }
     }
 }

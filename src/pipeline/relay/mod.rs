@@ -15,7 +15,8 @@
 //!    that fails, the lines are linked all the same. The next tick makes up for any of these that a crash prevented.
 //! 5. *Look up* an unknown mail, if a key that may read is configured (see [`crate::pipeline::look_up`]). After a
 //!    crash the mail is due again ten minutes later.
-//! 6. *Prune* what step 4 left, one transaction after the other. After a crash the next tick goes on.
+//! 6. *Prune* what step 4 left and *delete* old mails, one transaction after the other. After a crash the next tick
+//!    goes on, but a deletion whose first page did not run waits an hour.
 //!
 //! Beside 0 to 3 it probes the paused providers (`consume/health_check.rs`). Between 4 and 5 it sweeps the file store, if there is one (`files.rs`).
 //!
@@ -36,7 +37,7 @@ use crate::db::operate::operator_log::link_lines;
 use crate::db::publish::{PageRequest, reserve_page};
 use crate::db::receipts::reconciliations::reconcile;
 use crate::db::relay::kept_back::Sender;
-use crate::db::relay::tick::{TickRecord, record_tick};
+use crate::db::relay::tick::{Cleanup, TickRecord, record_tick};
 use crate::db::watch::alarms::Watch;
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
@@ -94,14 +95,12 @@ pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) ->
     let subrequests = &mut subrequests_for_pages(config);
     let pages = publish_pages(world, broker, config, subrequests, TICK_TIME_MAX, ROOM_TIME_MAX);
     let ((), (mut tick, refused)) = join(check_paused_providers(world, config), pages).await;
-    let more_to_prune = finish_tick(world, broker, config, subrequests, &mut tick, refused).await;
+    let cleanup = finish_tick(world, broker, config, subrequests, &mut tick, refused).await;
     log_tick(world, &tick);
     files::sweep(world, config, subrequests).await;
     let ends_at = began.plus(TICK_TIME_MAX);
     maintenance::look_up_unknown_mail(world, config, subrequests, ends_at).await;
-    if more_to_prune {
-        maintenance::prune_rest(world, config, subrequests, ends_at).await;
-    }
+    maintenance::clean_up(world, config, subrequests, cleanup, ends_at).await;
     tick
 }
 
@@ -217,7 +216,7 @@ async fn adopt_and_publish<W: World>(world: &W, broker: &impl Broker, config: &C
     }
 }
 
-/// Step 4. Returns whether more is left to prune.
+/// Step 4. Returns what is left to remove.
 async fn finish_tick<W: World>(
     world: &W,
     broker: &impl Broker,
@@ -225,7 +224,7 @@ async fn finish_tick<W: World>(
     subrequests: &mut Subrequests,
     tick: &mut Tick,
     refused: Option<BrokerError>,
-) -> bool {
+) -> Cleanup {
     // The tick is recorded even if the queue does not report its backlog in time.
     let backlog = match select(pin!(broker.backlog()), pin!(world.clock().sleep(BACKLOG_TIME_MAX))).await {
         Either::Left((backlog, _)) => backlog,
@@ -240,6 +239,7 @@ async fn finish_tick<W: World>(
         moved: tick.moved,
         broker_error: refused.map(|error| error.code()),
         prune_settled_until: now.minus(config.timing.retention),
+        deletes: config.timing.delete_after.is_some(),
         sender: Sender {
             held_families: config.policy.held_families(),
             providers: &json!(config.providers.open().collect::<Vec<_>>()).to_string(),
@@ -258,7 +258,7 @@ async fn finish_tick<W: World>(
         Ok(seen) => seen,
         Err(error) => {
             tick.stopped_by = Some(error.code());
-            return false;
+            return Cleanup::default();
         }
     };
     // The backlog and the record have used two.
@@ -281,7 +281,7 @@ async fn finish_tick<W: World>(
     if seen.day_is_over {
         subrequests.take(RECONCILIATION);
         match reconcile(world.database(), now).await {
-            Ok(()) => return seen.more_to_prune,
+            Ok(()) => return seen.cleanup,
             // The day is tried at every tick, and must not keep the operator log from being linked.
             Err(error) => world.log().warn(LogCode::DayNotReconciled, error.code()),
         }
@@ -289,7 +289,7 @@ async fn finish_tick<W: World>(
     if let Err(error) = link_lines(world.database(), &seen.unlinked).await {
         world.log().warn(LogCode::LogNotLinked, error.code());
     }
-    seen.more_to_prune
+    seen.cleanup
 }
 
 /// The tick's own line in the log.

@@ -5,9 +5,9 @@ UPDATE outbox
 SET status = iif(doubts > 0, 'unknown', 'suppressed'), cause = 'unsubscribed', last_error = 'unsubscribed',
   settled_at = iif(doubts = 0, :now, NULL), claim_token = NULL, claim_expires_at = NULL, suspect = 0,
   lone_claim = 0, next_attempt_at = NULL, relay_at = NULL, updated_at = :now
-WHERE id IN (SELECT o.id FROM outbox known JOIN outbox o ON o.recipient_hash = known.recipient_hash
+WHERE id IN (SELECT o.id FROM {subscriber} known CROSS JOIN outbox o ON o.recipient_hash = known.recipient_hash
   AND o.family = known.family
-  WHERE known.id = :id AND o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now
+  WHERE o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now
     AND o.settled_at IS NULL AND NOT (o.bulk = 0 AND o.doubts > 0 AND o.request_id <> o.idempotency_key)
     AND NOT EXISTS (SELECT 1 FROM outbox_recipients r WHERE r.outbox_id = o.id)
   LIMIT :rows_max)

@@ -1,2 +1,2 @@
--- Whether there is such a mail.
-SELECT id FROM outbox WHERE id = :id
+-- The family that an unsubscribe link is for. There is no row if its mail is not known.
+SELECT family FROM {subscriber}

@@ -1,9 +1,9 @@
 -- Suppresses the mail's family for its recipient. A suppression of all families is another row and stays untouched. A
 -- permanent suppression that is in force keeps its reason; one that was lifted or has an end is renewed.
 INSERT INTO suppressions (recipient_hash, family, reason, fact_at, outbox_id, created_at)
-SELECT o.recipient_hash, o.family, 'unsubscribed', :now, o.id, :now
-FROM outbox o
-WHERE o.id = :id
+SELECT recipient_hash, family, 'unsubscribed', :now, :id, :now
+FROM {subscriber}
+WHERE true
 ON CONFLICT (recipient_hash, family) DO UPDATE SET
   reason = excluded.reason, until = NULL, lifted_at = NULL, fact_at = excluded.fact_at,
   outbox_id = excluded.outbox_id,

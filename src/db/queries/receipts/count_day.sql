@@ -1,6 +1,6 @@
 -- The figures of a day's reconciliation. It is the only regular statement that reads every row, by the narrowest index.
 SELECT :day AS day, :now AS at, coalesce((SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), 0) AS recorded,
-  (SELECT count(*) FROM outbox) AS counted,
+  (SELECT count(*) FROM outbox) + coalesce((SELECT deleted FROM outbox_deletion WHERE id = 1), 0) AS counted,
   (SELECT count(*) FROM outbox WHERE settled_at >= :day AND settled_at < :end AND pruned_at IS NULL
     AND status = 'sent') AS sent,
   (SELECT count(*) FROM outbox

@@ -8,7 +8,7 @@ WITH RECURSIVE waiting (family) AS (SELECT (SELECT min(family) FROM {bulk_by_dom
     FROM (SELECT * FROM events INDEXED BY events_settled
       WHERE from_status = 'processing' AND to_status IN ('sent', 'failed') AND seq > 0
       ORDER BY seq DESC LIMIT :rows_max) AS s)
-SELECT (SELECT coalesce(max(seq), 0) FROM outbox) AS minted,
+SELECT coalesce((SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), 0) AS minted,
   (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL
       AND seq > 0 LIMIT :rows_max)) AS quarantine,
   (SELECT count(gap) FROM page) AS gaps,

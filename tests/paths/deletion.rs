@@ -1,0 +1,316 @@
+//! `DELETE_AFTER_DAYS`: what goes, what stays, and what still works afterwards. Also how much one tick removes.
+
+use sealpost_testkit::{
+    AckOrRetry, DAY, HOUR, MINUTE, PRODUCER, Request, TestWorld, config_with, hear, hear_from_queue, integer, items,
+    look, message_ids, notice_to, notice_with_key, ok, order, resolve, try_config, unknown_rows,
+};
+use serde_json::{Value as Json, json};
+
+pub const SETTINGS: &[(&str, &str)] = &[("DELETE_AFTER_DAYS", "10")];
+
+async fn deleting() -> TestWorld {
+    TestWorld::with(config_with(SETTINGS)).await
+}
+
+async fn number(world: &TestWorld, sql: &'static str) -> i64 {
+    integer(&world.sql(sql, vec![]).await[0][0])
+}
+
+async fn mails(world: &TestWorld) -> i64 {
+    number(world, "SELECT count(*) FROM outbox").await
+}
+
+async fn after_days(world: &TestWorld, days: u32) {
+    world.run_for(days * DAY, days * DAY).await;
+    assert_eq!(world.notes.count("prune_failed"), 0);
+}
+
+fn announcement(key: &str, to: &str) -> Json {
+    let mut intent = notice_to(key, to);
+    (intent["family"], intent["locale"]) = (json!("announcement"), json!("en"));
+    intent
+}
+
+/// Sends a mail, and returns its state.
+async fn send(world: &TestWorld, intent: Json) -> String {
+    let id = world.record(&[intent]).await.remove(0);
+    world.run_for(MINUTE, MINUTE).await;
+    world.status(&id).await
+}
+
+#[tokio::test]
+async fn the_size_stays_level_for_200_days() {
+    let mut world = TestWorld::with(crate::webhook::config()).await;
+    world.config.timing = config_with(SETTINGS).timing;
+    let mut sizes = Vec::new();
+    for day in 0..200 {
+        let key = |kind: &str| format!("{kind}-{day:03}");
+        let several = notice_to(&key("several"), json!(["ada@example.com", "bo@example.com"]));
+        let news = announcement(&key("news"), &format!("reader{day}@example.com"));
+        world.record(&[notice_with_key(&key("plain")), several, news]).await;
+        world
+            .put_letter(&key("letter"), &notice_with_key(&key("letter")).to_string())
+            .await;
+        let replay = json!({ "batch": "nightly", "intents": [notice_with_key(&key("replay"))] });
+        assert_eq!(world.post("/v1/replays", PRODUCER, &replay).await.status, 202);
+        world.tick().await;
+        world.deliver().await;
+        let last = message_ids(&world).pop().unwrap();
+        hear(&world, &key("event"), &last, "email.delivered", json!({})).await;
+        assert_eq!(world.run_webhook().await.len(), 6);
+        world.clock.advance(DAY);
+        if [39, 199].contains(&day) {
+            let is_daily = |row: &String| row.starts_with("outbox_rates:") || row.starts_with("reconciliations:");
+            let rows = world
+                .everything()
+                .await
+                .into_iter()
+                .filter(|row| !is_daily(row))
+                .count();
+            sizes.push((rows, number(&world, "SELECT * FROM pragma_page_count").await));
+        }
+    }
+    assert_eq!(sizes[0].0, sizes[1].0, "rows, but for the daily counts");
+    assert!(
+        sizes[1].1 <= sizes[0].1 + 12,
+        "the daily counts take a few pages: {sizes:?}"
+    );
+    world.tick().await;
+    assert_eq!(
+        number(&world, "SELECT sum(sent) FROM outbox_rates WHERE day >= 0").await,
+        1_000
+    );
+    assert_eq!(
+        number(&world, "SELECT max(abs(recorded - counted)) FROM reconciliations").await,
+        0
+    );
+    assert_eq!((world.mailer.accepted(), world.notes.count("prune_failed")), (1_000, 0));
+}
+
+#[tokio::test]
+async fn nothing_is_deleted_or_indexed_without_the_setting() {
+    let world = TestWorld::new().await;
+    let ids = world.notices(1).await;
+    world.deliver().await;
+    after_days(&world, 4_000).await;
+    assert_eq!(world.notices(1).await, ids);
+    assert_eq!(
+        number(
+            &world,
+            "SELECT count(*) FROM sqlite_schema WHERE tbl_name = 'intent_keys'"
+        )
+        .await,
+        1
+    );
+    assert!(try_config(&[("DELETE_AFTER_DAYS", "7")]).is_err());
+    let longer = config_with(&[SETTINGS[0], ("RETENTION_MS", "2592000000")]);
+    assert_eq!(longer.timing.delete_after, Some(30 * DAY));
+}
+
+#[tokio::test]
+async fn a_repetition_after_the_deletion_is_a_new_mail_with_new_numbers() {
+    let world = deleting().await;
+    let first = world.notices(1).await;
+    world.deliver().await;
+    after_days(&world, 9).await;
+    assert_eq!(world.notices(1).await, first);
+    let last_event = number(&world, "SELECT max(seq) FROM events").await;
+    after_days(&world, 1).await;
+    assert!(!world.everything().await.iter().any(|row| row.contains(&first[0])));
+    assert_eq!(world.deliver_ids(&[&first[0]]).await, [AckOrRetry::Acknowledge]);
+    ok(world.get("/v1/events", PRODUCER).await);
+    assert_eq!(number(&world, "SELECT kept_after FROM outbox_feed").await, last_event);
+    assert_eq!(send(&world, notice_with_key("n0")).await, "sent");
+    assert_eq!(
+        (number(&world, "SELECT seq FROM outbox").await, world.mailer.accepted()),
+        (2, 2)
+    );
+    assert_eq!(number(&world, "SELECT min(seq) FROM events").await, last_event + 1);
+}
+
+#[tokio::test]
+async fn a_lost_row_is_still_told_from_a_deleted_one() {
+    let world = deleting().await;
+    world.notices(3).await;
+    world.deliver().await;
+    after_days(&world, 10).await;
+    world.lose_row(&world.notices(2).await[0]).await;
+    after_days(&world, 2).await;
+    let day = items(&world, "/v1/reconciliation").await.remove(0);
+    assert_eq!(json!([day["recorded"], day["missing"]]), json!([5, 1]));
+    let found = ok(look(&world, &format!("/v1/reconciliation/{}", day["day"].as_str().unwrap())).await);
+    assert_eq!(found["missing"], json!([{ "firstSeq": 4, "lastSeq": 4 }]));
+}
+
+#[tokio::test]
+async fn a_link_works_after_the_deletion_whenever_it_was_sent() {
+    for (settings, kept) in [(SETTINGS, 0), (&[], 1)] {
+        let mut world = TestWorld::with(config_with(settings)).await;
+        let news = |key| announcement(key, "ada@example.com");
+        send(&world, news("first")).await;
+        let header = world.mailer.messages()[0]["headers"]["List-Unsubscribe"].clone();
+        let link = header.as_str().unwrap().trim_matches(['<', '>']);
+        let (path, query) = link
+            .trim_start_matches("https://mail.example.com")
+            .split_once('?')
+            .unwrap();
+        world.config = config_with(SETTINGS);
+        after_days(&world, 400).await;
+        assert_eq!(
+            (
+                mails(&world).await,
+                number(&world, "SELECT count(*) FROM outbox_links").await
+            ),
+            (0, kept)
+        );
+        let waiting = world.record(&[news("waits")]).await.remove(0);
+        for (body, key, status) in [("", "unwanted", "suppressed"), ("again=yes", "wanted", "sent")] {
+            let request = Request {
+                method: "POST",
+                path,
+                query: Some(query),
+                body: Some(body.as_bytes()),
+                ..Request::default()
+            };
+            assert_eq!(world.ask(&request).await.status, 200);
+            assert_eq!(world.state(&waiting).await.1, "unsubscribed");
+            assert_eq!(send(&world, news(key)).await, status);
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_late_complaint_suppresses_and_proves_no_other_mail() {
+    for provider in ["resend", "cloudflare"] {
+        let world = TestWorld::with(config_with(&[
+            SETTINGS[0],
+            ("PROVIDER", provider),
+            ("EMAIL", "a binding"),
+        ]))
+        .await;
+        send(&world, notice_with_key("n0")).await;
+        after_days(&world, 10).await;
+        let alike = unknown_rows(&world, 1).await.remove(0);
+        let deleted = message_ids(&world).remove(0);
+        if provider == "resend" {
+            hear(&world, "late", &deleted, "email.complained", json!({})).await;
+        } else {
+            hear_from_queue(&world, &deleted, "email.complained").await;
+        }
+        after_days(&world, 400).await;
+        assert_eq!(world.status(&alike).await, "unknown", "{provider}");
+        assert_eq!(
+            send(&world, notice_to("next", "n0@example.com")).await,
+            "suppressed",
+            "{provider}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
+    let world = deleting().await;
+    let unknown = unknown_rows(&world, 2).await;
+    assert!(
+        resolve(
+            &world,
+            &unknown[0],
+            &json!({ "verdict": "send_again", "note": "a test" })
+        )
+        .await
+        .status
+            < 300
+    );
+    let mut later = notice_with_key("later");
+    later["notBefore"] = json!(world.clock.now().plus(25 * DAY).to_string());
+    let ids = world
+        .record(&[
+            later,
+            notice_with_key("dead"),
+            notice_with_key("copied"),
+            notice_with_key("corrects"),
+        ])
+        .await;
+    ok(world.cancel(&ids[0]).await);
+    world.spoil_letter(&ids[1], None).await;
+    let corrects = "UPDATE outbox SET revision = 1, not_after = 9e12 WHERE id = ?1";
+    world.sql(corrects, vec![ids[3].as_str().into()]).await;
+    for (flow, body) in [
+        ("invitations", crate::deployments::invitation(0)),
+        ("pledges", crate::deployments::pledge()),
+        (
+            "applications",
+            json!({ "id": "app-0001", "name": "Ada", "email": "ada@example.com", "programme": "Art" }),
+        ),
+        ("applications/app-0001/decision", json!({ "decision": "accepted" })),
+    ] {
+        assert_eq!(
+            world.post(&format!("/v1/flows/{flow}"), PRODUCER, &body).await.status,
+            202
+        );
+    }
+    world.run_for(MINUTE, MINUTE).await;
+    assert_eq!(crate::send_again::again(&world, &ids[2], json!({})).await.status, 202);
+    let needed = mails(&world).await;
+    send(&world, notice_with_key("plain")).await;
+    after_days(&world, 20).await;
+    assert_eq!(mails(&world).await, needed);
+    after_days(&world, 20).await;
+    assert_eq!(mails(&world).await, needed - 1, "the canceled mail's time has passed");
+}
+
+#[tokio::test]
+async fn a_mail_waits_for_the_webhook_its_last_receipt_and_a_backup() {
+    let mut world = TestWorld::with(crate::webhook::config()).await;
+    world.config.timing = config_with(SETTINGS).timing;
+    world.run_webhook().await;
+    send(&world, notice_with_key("one")).await;
+    after_days(&world, 20).await;
+    assert_eq!(world.run_webhook().await.len(), 1);
+    hear(&world, "late", &message_ids(&world)[0], "email.opened", json!({})).await;
+    assert_eq!(world.run_webhook().await.len(), 1);
+    after_days(&world, 6).await;
+    world
+        .sql("UPDATE outbox_backup SET reading = 'b', read_at = 9e12", vec![])
+        .await;
+    after_days(&world, 2).await;
+    assert_eq!(mails(&world).await, 1);
+    world.sql("UPDATE outbox_backup SET reading = NULL", vec![]).await;
+    world.run_for(HOUR, HOUR).await;
+    assert_eq!(mails(&world).await, 0);
+}
+
+/// The rows are as an earlier release leaves them.
+#[tokio::test]
+async fn a_tick_with_the_default_budget_prunes_or_deletes_20000_mails() {
+    let budget = ("SUBREQUEST_BUDGET", "");
+    let mut world = TestWorld::with(config_with(&[budget])).await;
+    let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 24000)
+      INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
+        idempotency_key, status, cause, provider_message_id, letter_bytes, created_at, updated_at, settled_at)
+      SELECT 'ntc_years' || i, 'notice', 'f', 1, 'k1', 'h' || i, 'key' || i, 'sent', 'x', 'm' || i, 30000, 1, 1, 1 FROM n";
+    world.sql(many, vec![]).await;
+    world
+        .sql(
+            "INSERT INTO intent_keys SELECT 'k' || seq, 'k1', id FROM outbox",
+            vec![],
+        )
+        .await;
+    for left in [
+        "SELECT count(*) FROM outbox WHERE pruned_at IS NULL",
+        "SELECT count(*) FROM outbox",
+    ] {
+        for wanted in [1..=4_000, 0..=0] {
+            world.tick().await;
+            assert!(world.transport.take_requests() < 50);
+            let left = number(&world, left).await;
+            assert!(wanted.contains(&left), "{left}");
+        }
+        world.config = config_with(&[budget, SETTINGS[0]]);
+    }
+    sealpost_testkit::click(&world, "ntc_years1").await;
+    world.lose_mails(1_000_000).await;
+    world.notices(1).await;
+    let found = ok(order(&world, "/v1/mails/search", &json!({})).await);
+    assert_eq!(found["next"], Json::Null, "a search does not page through the gap");
+}
