@@ -31,7 +31,7 @@ export function versionWithMails({ environment, running, newest, health: { body 
   if (!running || !newest || newest.database === running.database) return running;
   const { state, vars } = running;
   const troubles = (body.deployment ?? undefined) === vars.DEPLOYMENT_ID ? body.troubles : undefined;
-  const isOpen = state ? !state.isClosed : troubles?.every((trouble) => !/^(database_|setting)/.test(trouble));
+  const isOpen = state ? !state.isClosed : troubles?.every((trouble) => !/^(database_(?!full)|setting)/.test(trouble));
   if (isOpen || state?.move === null) return running;
   // Only `deploy` gives these new values. An upload of a branch lacks or inherits them, but so do most versions of 0.4.0.
   const hasRun = ['DEPLOYMENT_ID', 'AWAITED_BACKUP'].some((name) => newest.vars[name] && newest.vars[name] !== vars[name]);

@@ -16,7 +16,7 @@ use crate::db::guard::SCHEMA_VERSION;
 use crate::db::hrana::{Hrana, Reply, Transport, TransportError};
 use crate::db::migrations::{MIGRATIONS, MigrateError, migrate};
 use crate::mail::codes::LogCode;
-use crate::ports::database::DatabaseObject;
+use crate::ports::database::{DatabaseObject, Room};
 use crate::ports::{Clock as _, Field, Level, Log as _};
 
 /// The status for a request of which nothing ran, and that may be sent again.
@@ -37,9 +37,10 @@ pub(super) struct Object {
     /// The Worker's bindings, or within the object the object itself.
     target: JsValue,
     timeout: Duration,
+    limit_bytes: u64,
     offered: RefCell<Option<(String, bool)>>,
     has_taken: Cell<bool>,
-    bytes: Cell<u64>,
+    room: Cell<Room>,
 }
 
 impl Transport for DatabaseTransport {
@@ -90,13 +91,14 @@ async fn bring_up_to_date(object: Rc<Object>) -> Result<(), u16> {
 }
 
 impl Object {
-    pub(super) fn new(target: JsValue, timeout: Duration) -> Self {
+    pub(super) fn new(target: JsValue, timeout: Duration, limit_mb: u64) -> Self {
         Self {
             target,
             timeout,
+            limit_bytes: limit_mb.saturating_mul(1_000_000),
             offered: RefCell::default(),
             has_taken: Cell::default(),
-            bytes: Cell::default(),
+            room: Cell::default(),
         }
     }
 
@@ -114,18 +116,37 @@ impl Object {
             body.into(),
             version.saturating_as::<u32>().into(),
             timeout_ms.into(),
+            (self.limit_bytes as f64).into(),
             id.into(),
             is_urgent.into(),
         ];
         let answer = script::call("callObject", &arguments).await;
-        let answer = answer.map_err(|_| TransportError::Disconnected)?;
+        let answer = answer.map_err(|fault| failed(&fault))?;
         let member = |name: &str| Reflect::get(&answer, &name.into()).unwrap_or_default();
         self.has_taken
             .set(self.has_taken.get() || member("hasTaken").is_truthy());
-        self.bytes
-            .set(member("bytes").as_f64().unwrap_or_default().saturating_as());
+        let number = |name: &str| member(name).as_f64().filter(|number| number.is_finite());
+        self.room.set(Room {
+            bytes: number("bytes").map_or(0, az::saturating_cast),
+            limit_bytes: number("limitBytes").map_or(self.limit_bytes, az::saturating_cast),
+            is_full: member("isFull").is_truthy(),
+            is_short: member("isShort").is_truthy(),
+            days_left: number("daysLeft").map(az::saturating_cast),
+        });
         Ok(member("body").dyn_ref().map(Uint8Array::to_vec))
     }
+}
+
+/// Logs a `Fault` of `object/calls.ts`.
+fn failed(fault: &JsValue) -> TransportError {
+    let (line, error) = match fault.as_string().as_deref() {
+        Some("overloaded") => (LogCode::DatabaseOverloaded, TransportError::Overloaded),
+        Some("full") => (LogCode::DatabaseFull, TransportError::Disconnected),
+        Some("reset") => (LogCode::DatabaseReset, TransportError::Disconnected),
+        _ => return TransportError::Disconnected,
+    };
+    EdgeLog.write(Level::Warn, line, &[]);
+    error
 }
 
 impl DatabaseObject for Object {
@@ -137,7 +158,7 @@ impl DatabaseObject for Object {
         self.has_taken.get()
     }
 
-    fn bytes(&self) -> u64 {
-        self.bytes.get()
+    fn room(&self) -> Room {
+        self.room.get()
     }
 }

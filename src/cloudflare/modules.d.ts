@@ -28,6 +28,7 @@ declare module 'cloudflare:workers' {
 
   export interface Storage {
     sql: SqlStorage;
+    kv: { get<T>(key: string): T | undefined; put(key: string, value: unknown): void };
     transactionSync<T>(work: () => T): T;
   }
 }

@@ -62,7 +62,7 @@ impl EdgeWorld {
                 (DatabaseTransport::Server(DatabaseServer { url, token, timeout }), None)
             }
             None => {
-                let object = Rc::new(Object::new(object.clone(), timeout));
+                let object = Rc::new(Object::new(object.clone(), timeout, config.database_limit_mb));
                 (DatabaseTransport::Object(Rc::clone(&object)), Some(object))
             }
         };

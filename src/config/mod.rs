@@ -51,6 +51,8 @@ pub struct Config {
     pub sender: Sender,
     /// Where the database is, as an `http(s)` address without a trailing slash; `None` for the Durable Object `DATABASE`.
     pub database_url: Option<String>,
+    /// `DATABASE_LIMIT_MB`: the size that the Durable Object can reach.
+    pub database_limit_mb: u64,
     /// `DATABASE_ALARM_MB`: the size of the Durable Object that raises an alarm.
     pub database_alarm_mb: u64,
     /// `AWAITED_BACKUP`: the backup that a move has yet to restore into this database. Until then the Worker does no other work.
@@ -143,8 +145,8 @@ const PUBLIC_URL_BYTES_MAX: usize = 512;
 const PARKED_ALARM_AT_MAX: u64 = 1_000;
 /// The largest Durable Object.
 const OBJECT_MB_MAX: u64 = 10_000;
-/// The default of `DATABASE_ALARM_MB`. It also comes before the 5 GB of an account on the free plan.
-const DATABASE_ALARM_MB: u64 = 4_000;
+/// The default of `DATABASE_ALARM_MB`, as a share of `DATABASE_LIMIT_MB`.
+const DATABASE_ALARM_PERCENT: u64 = 40;
 /// The highest `DATABASE_EPOCH`, which JavaScript still reads exactly.
 const EPOCH_MS_MAX: u64 = 1 << 52;
 /// How `AWAITED_BACKUP` begins after `sealpost deploy --leave-mails`.
@@ -167,12 +169,15 @@ impl Config {
         apps::check_families(&apps, policy)?;
         let backup = read::optional(lookup, "AWAITED_BACKUP");
         let (keys, recipient_secret) = (keys(lookup)?, recipient_secret(lookup)?);
+        let database_limit_mb = read::number(lookup, "DATABASE_LIMIT_MB", OBJECT_MB_MAX, (1, OBJECT_MB_MAX))?;
+        let alarm_mb = database_limit_mb.saturating_mul(DATABASE_ALARM_PERCENT).div_ceil(100);
         Ok(Self {
             forms: Forms::read(lookup, &sender)?,
             sender,
             public_url,
             database_url,
-            database_alarm_mb: read::number(lookup, "DATABASE_ALARM_MB", DATABASE_ALARM_MB, (1, OBJECT_MB_MAX))?,
+            database_limit_mb,
+            database_alarm_mb: read::number(lookup, "DATABASE_ALARM_MB", alarm_mb, (1, OBJECT_MB_MAX))?,
             awaited_backup: backup.clone().filter(|id| !id.starts_with(LEFT_BEHIND)),
             left_behind: backup.filter(|id| id.starts_with(LEFT_BEHIND)),
             deployment: read::optional(lookup, "DEPLOYMENT_ID"),

@@ -17,9 +17,12 @@ use crate::mail::time::Millis;
 use crate::operate::queues::FamilyStats;
 use crate::operate::watch::ReconciledDay;
 use crate::ports::World;
+use crate::ports::database::Room;
 
 /// Samples of a day.
 const BARS: i64 = 144;
+/// A week's growth says nothing about more days than these.
+const DAYS_SHOWN_MAX: u32 = 1_000;
 /// The list of the mails that are under way.
 const WAITING: &str = "/dashboard/mails?which=waiting";
 
@@ -80,6 +83,9 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
                     (table(&["Family", "Mails", "Longest wait"], &stats.families, "", &family))
                 }
             }
+            @if let Some(object) = context.world.database_object().filter(|_| stats.is_some()) {
+                p { small { (room(object.room())) } }
+            }
             @if let Some(day) = days.iter().flat_map(|days| &days.items).next() {
                 p { small {
                     (link("/dashboard/reconciliation", "Daily check")) " of " (date(&day.day)) ": "
@@ -89,6 +95,22 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         }
     };
     visit.page(200, "", &plain("Overview"), &body)
+}
+
+/// Says how full the Durable Object is, and how long its room lasts.
+fn room(room: Room) -> String {
+    let outlook = match room.days_left {
+        _ if room.is_full => "The rest is kept for accepted and more urgent mails".to_owned(),
+        None => "It has not grown lately".to_owned(),
+        Some(0) => "At its recent growth, the room lasts less than a day".to_owned(),
+        Some(DAYS_SHOWN_MAX..) => format!(
+            "At its recent growth, the room lasts {} or more",
+            counted(DAYS_SHOWN_MAX, "day")
+        ),
+        Some(days) => format!("At its recent growth, the room lasts {}", counted(days, "day")),
+    };
+    let [used, limit] = [room.bytes, room.limit_bytes].map(|bytes| grouped(bytes.div_ceil(1_000_000)));
+    format!("The database uses {used} of {limit} MB. {outlook}.")
 }
 
 /// Draws one value of each sample of the last day.

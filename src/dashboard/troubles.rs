@@ -322,6 +322,7 @@ const fn about(alarm: Alarm) -> (&'static str, &'static str) {
         Alarm::ProviderDown => ("A provider is paused, and the fallback takes over", "pauses"),
         Alarm::BouncesHigh => ("The bounce rate is high", "rates"),
         Alarm::DatabaseLarge => ("The database is filling up", ""),
+        Alarm::DatabaseFull => ("The database is full", ""),
         Alarm::ComplaintsHigh => ("The complaint rate is high", "rates"),
     }
 }

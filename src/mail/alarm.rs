@@ -58,11 +58,13 @@ pub enum Alarm {
     ComplaintsHigh,
     /// The Durable Object has grown to so many megabytes.
     DatabaseLarge,
+    /// It refuses new mails.
+    DatabaseFull,
 }
 
 impl Alarm {
     /// Every alarm.
-    pub const ALL: [Self; 17] = [
+    pub const ALL: [Self; 18] = [
         Self::RowsLate,
         Self::LettersLate,
         Self::QueueStuck,
@@ -80,6 +82,7 @@ impl Alarm {
         Self::BouncesHigh,
         Self::ComplaintsHigh,
         Self::DatabaseLarge,
+        Self::DatabaseFull,
     ];
 
     /// The alarm of this name.
@@ -107,6 +110,7 @@ impl Alarm {
             Self::BouncesHigh => "bounces_high",
             Self::ComplaintsHigh => "complaints_high",
             Self::DatabaseLarge => "database_large",
+            Self::DatabaseFull => "database_full",
         }
     }
 
@@ -162,7 +166,10 @@ impl Alarm {
                 "At least 0.06% of the recent mails were marked as spam, and Resend may stop an account at 0.08%. Run sealpost rates to see which family it is, and pause it if its mails are unwanted."
             }
             Self::DatabaseLarge => {
-                "The database has this many megabytes. A Durable Object takes no more mail at 10,000, and on the free plan sooner. Lower RETENTION_MS, or move to Turso."
+                "The database has this many megabytes. The dashboard says how long its room lasts. Lower RETENTION_MS, or move to Turso."
+            }
+            Self::DatabaseFull => {
+                "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails still go out, which makes room. If it lasts, lower RETENTION_MS, or move to Turso."
             }
         }
     }

@@ -4,15 +4,16 @@ use super::dry_run::{OperationWorld, Options};
 use crate::http::message::Response;
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::ports::database::DatabaseError;
-use crate::ports::{Field, Level, Log as _, World};
+use crate::ports::{Log as _, World};
 
 /// Logs a database failure and returns its answer. For every transient failure, the advice is to repeat the same request.
 pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Response {
-    world.log().write(
-        Level::Warn,
-        LogCode::DatabaseFailed,
-        &[("error", Field::Code(error.code()))],
-    );
+    let line = if *error == DatabaseError::Full {
+        LogCode::DatabaseFull
+    } else {
+        LogCode::DatabaseFailed
+    };
+    world.log().warn(line, error.code());
     let code = error.refusal();
     match error {
         DatabaseError::Busy => {
@@ -26,6 +27,11 @@ pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Res
         DatabaseError::Refused { .. } | DatabaseError::SchemaMismatch => Response::problem(
             code,
             "Nothing was written. The service cannot use its database; its operators have to act.",
+        )
+        .with_header("retry-after", "60"),
+        DatabaseError::Full => Response::problem(
+            code,
+            "Nothing was written. The database is full, and keeps its last room for the mails that it has accepted. Repeat the request later.",
         )
         .with_header("retry-after", "60"),
         DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } | DatabaseError::Shape => Response::problem(
@@ -62,6 +68,7 @@ pub(crate) fn operation_failed<W: World>(
         }
         DatabaseError::Busy
         | DatabaseError::Refused { .. }
+        | DatabaseError::Full
         | DatabaseError::SchemaMismatch
         | DatabaseError::Constraint { .. }
         | DatabaseError::Failed { .. }

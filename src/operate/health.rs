@@ -16,7 +16,7 @@ use crate::mail::providers::{PAUSE_PREFIX, pause_scope};
 use crate::mail::time::Millis;
 use crate::operate::pauses::{ShownPause, listed};
 use crate::operate::story::time;
-use crate::ports::database::DatabaseError;
+use crate::ports::database::{DatabaseError, DatabaseObject};
 use crate::ports::{Clock as _, World};
 use crate::provider::code::ends_by_itself;
 use crate::provider::webhook_secrets::WebhookSecrets;
@@ -53,6 +53,7 @@ const fn trouble_of(error: &DatabaseError) -> Trouble {
     match error {
         DatabaseError::Busy => Trouble::DatabaseBusy,
         DatabaseError::Refused { .. } => Trouble::DatabaseRefused,
+        DatabaseError::Full => Trouble::DatabaseFull,
         DatabaseError::SchemaMismatch => Trouble::SchemaMismatch,
         DatabaseError::Constraint { .. } => Trouble::DatabaseConstraint,
         DatabaseError::Failed { .. } => Trouble::DatabaseStatementFailed,
@@ -134,6 +135,10 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
             WebhookSecrets::Closed | WebhookSecrets::Open(_) => troubles.push(Trouble::ReceiptDoorClosed),
         }
     }
+    let room = world.database_object().map(DatabaseObject::room);
+    if room.is_some_and(|room| room.is_full) && !troubles.contains(&Trouble::DatabaseFull) {
+        troubles.push(Trouble::DatabaseFull);
+    }
     let memory = world.memory().map(|memory| memory.usage(now)).unwrap_or_default();
     if memory.waiting_since.is_some_and(|at| now.since(at) > MEMORY_WAIT_MAX)
         || memory.refused_at.is_some_and(|at| now.since(at) <= REFUSAL_SHOWN_FOR)
@@ -159,6 +164,11 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
             waiting: memory.waiting,
             stalled_uploads: memory.stalled,
         },
+        database: room.map(|room| DatabaseRoom {
+            bytes: room.bytes,
+            limit_bytes: room.limit_bytes,
+            days_left: room.days_left,
+        }),
         queue_error: health.broker_error.clone(),
         parked: health.parked,
         unknown: health.unknown,
@@ -207,6 +217,15 @@ answers! {
         stalled_uploads: usize,
     }
 
+    /// How full the Durable Object is.
+    struct DatabaseRoom {
+        bytes: u64,
+        /// `DATABASE_LIMIT_MB`, or the lower limit that the object has found.
+        limit_bytes: u64,
+        /// Whole days until it refuses bulk mails; null if it does not grow.
+        days_left: Option<u32>,
+    }
+
     /// What only an operator sees.
     struct HealthDetails {
         schema_version: Option<i64>,
@@ -216,6 +235,8 @@ answers! {
         pauses: Vec<ShownPause>,
         bulk: BulkBacklog,
         memory: InstanceMemory,
+        /// Null on Turso.
+        database: Option<DatabaseRoom>,
         queue_error: Option<String>,
         parked: i64,
         unknown: i64,

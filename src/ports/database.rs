@@ -108,6 +108,8 @@ impl<A: Argument> Argument for Option<A> {
 pub enum Repeat {
     /// Running it twice leaves what running it once leaves; the caller's comment says why.
     Safe,
+    /// The same, and it is also sent again to an overloaded database, because nobody else knows what it records.
+    EvenIfOverloaded,
     /// A lost answer is reported as [`DatabaseError::Ambiguous`].
     Never,
 }
@@ -152,13 +154,16 @@ pub enum DatabaseError {
     /// Nothing ran: the write lock could not be had, or the server refused the connection for now.
     #[error("database_busy")]
     Busy,
-    /// Nothing was committed: the server refuses us (token, address, protocol), or accepts no writes at all (quota,
-    /// disk). The operator has to fix it.
+    /// Nothing was committed: the server refuses us (token, address, protocol), or accepts no writes at all (quota).
+    /// The operator has to fix it.
     #[error("database_refused")]
     Refused {
         /// HTTP status; 0 where the request could not be made, 200 where the answer itself says so.
         status: u16,
     },
+    /// Nothing was committed: the database is full, or keeps its last room for the mails that it has accepted.
+    #[error("database_full")]
+    Full,
     /// Program and schema do not fit, and nothing was written. The operator has to run the migrations, or deploy.
     #[error("schema_mismatch")]
     SchemaMismatch,
@@ -197,6 +202,7 @@ impl DatabaseError {
         match self {
             Self::Busy => RefusalCode::DatabaseBusy,
             Self::Refused { .. } => RefusalCode::DatabaseRefused,
+            Self::Full => RefusalCode::DatabaseFull,
             Self::SchemaMismatch => RefusalCode::SchemaMismatch,
             Self::Constraint { .. } => RefusalCode::DatabaseConstraint,
             Self::Failed { .. } => RefusalCode::DatabaseStatementFailed,
@@ -234,8 +240,23 @@ pub trait DatabaseObject {
     /// Whether it has taken the mail that was offered.
     fn has_taken(&self) -> bool;
 
-    /// Its size in bytes, as of its last answer.
-    fn bytes(&self) -> u64;
+    /// How full it is, as of its last answer.
+    fn room(&self) -> Room;
+}
+
+/// How full a Durable Object is. `cloudflare/object/room.ts` has the rules.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Room {
+    /// Its size, without free pages.
+    pub bytes: u64,
+    /// `DATABASE_LIMIT_MB`, or the lower limit that it has found.
+    pub limit_bytes: u64,
+    /// Whether it refuses new mails, at least bulk mails.
+    pub is_full: bool,
+    /// Whether finished mails are to be pruned before their retention ends.
+    pub is_short: bool,
+    /// Whole days until it is full; `None` if it does not grow.
+    pub days_left: Option<u32>,
 }
 
 impl Statement {

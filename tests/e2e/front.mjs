@@ -48,8 +48,8 @@ export class SealpostDatabase extends onThisMachine(Database) {
     };
   }
 
-  async run(body, version, offer) {
-    const answer = await super.run(body, version, offer);
+  async run(body, version, offer, ...more) {
+    const answer = await super.run(body, version, offer, ...more);
     if (offer) console.log(JSON.stringify({ offered: offer.id, hasTaken: answer.hasTaken }));
     return answer;
   }

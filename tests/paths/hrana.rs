@@ -99,6 +99,15 @@ async fn after_a_lost_answer_only_what_may_run_twice_is_sent_again() {
     assert_eq!((result, script.requests()), (Err(DatabaseError::Ambiguous), 3));
 }
 
+#[tokio::test]
+async fn a_refusal_says_nothing_about_an_earlier_try_whose_answer_was_lost() {
+    for refusal in [http(200, refused_whole("SQLITE_FULL")), http(429, ""), http(401, "")] {
+        let script = Script::of([vec![Err(TransportError::TimedOut)], vec![refusal; 5]].concat());
+        let result = run(&script, Transaction::repeatable_write(one())).await;
+        assert_eq!(result, Err(DatabaseError::Ambiguous));
+    }
+}
+
 /// Each answer, what it means for a write that must not run twice, and after how many requests.
 #[tokio::test]
 async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
@@ -123,8 +132,9 @@ async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
         (http(200, failed_at(1, "SQLITE_BUSY_SNAPSHOT")), busy.clone(), 1),
         (http(200, failed_at(1, "TRANSACTION_TIMEOUT")), busy, 1),
         // A quota that is used up lets BEGIN pass and refuses the first write.
-        (http(200, failed_at(1, "BLOCKED")), refused.clone(), 1),
-        (http(200, refused_whole("SQLITE_FULL")), refused, 1),
+        (http(200, failed_at(1, "BLOCKED")), refused, 1),
+        (http(200, refused_whole("SQLITE_FULL")), DatabaseError::Full, 1),
+        (http(200, failed_at(1, "SQLITE_FULL")), DatabaseError::Full, 1),
         // What COMMIT came to is another question.
         (http(200, failed_at(2, "SQLITE_FULL")), DatabaseError::Ambiguous, 1),
     ] {

@@ -1,4 +1,5 @@
 // How the Worker calls the object. A new Worker can meet the object of the version before, so what is sent here may only grow.
+import type { Report } from './room.ts';
 
 /** A mail that the transaction records, and that leaves at once. */
 export interface Offer {
@@ -8,17 +9,15 @@ export interface Offer {
   stamp: string;
 }
 
-export interface Answer {
+export interface Answer extends Report {
   /** Nothing if the schema is older than the caller needs; the request has not run then. */
   body: Uint8Array | undefined;
-  /** The size of the database. */
-  bytes: number;
   hasTaken: boolean;
 }
 
 export interface Database {
   /** Runs a request of Turso's protocol, if the schema has at least this version. RPC would count a string's characters twice. */
-  run(body: string | Uint8Array, version: number, offer?: Offer): Promise<Answer>;
+  run(body: string | Uint8Array, version: number, offer?: Offer, limitBytes?: number): Promise<Answer>;
 }
 
 interface Namespace {
@@ -63,12 +62,27 @@ export async function stampOf(env: object): Promise<string> {
   return stamp;
 }
 
+/** How long this isolate leaves an overloaded object alone, in ms. Each call waits up to as long again, so that they do not come together. */
+const OVERLOAD_PAUSE_MS = 1_000;
+let pausedUntil = 0;
+
+/** What a failed call is rejected with. */
+type Fault = 'overloaded' | 'full' | 'reset' | 'other';
+
+function faultOf(error: unknown): Fault {
+  const { overloaded, retryable, durableObjectReset, message } = Object(error) as Record<string, unknown>;
+  if (overloaded) return 'overloaded';
+  if (String(message).includes('SQLITE_FULL')) return 'full';
+  return retryable || durableObjectReset ? 'reset' : 'other';
+}
+
 /** For src/cloudflare/database.rs. `target` is the Worker's bindings, or within the object the object itself. */
 export async function callObject(
   target: Env | Database,
   body: string,
   version: number,
   timeoutMs: number,
+  limitBytes: number,
   id: string | undefined,
   isUrgent: boolean,
 ): Promise<Answer> {
@@ -77,8 +91,14 @@ export async function callObject(
   const { promise: late, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(reject, timeoutMs);
   try {
+    const pauseMs = pausedUntil - Date.now();
+    if (pauseMs > 0) await Promise.race([new Promise((resolve) => setTimeout(resolve, pauseMs + Math.random() * OVERLOAD_PAUSE_MS)), late]);
     // A stub that has failed stays broken, so each call takes a new one.
-    return await Promise.race([objectOf(target).run(new TextEncoder().encode(body), version, offer), late]);
+    return await Promise.race([objectOf(target).run(new TextEncoder().encode(body), version, offer, limitBytes), late]);
+  } catch (error) {
+    const fault = faultOf(error);
+    if (fault === 'overloaded') pausedUntil = Date.now() + OVERLOAD_PAUSE_MS;
+    throw fault;
   } finally {
     clearTimeout(timer);
   }

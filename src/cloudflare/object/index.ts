@@ -3,6 +3,7 @@ import { DurableObject } from 'cloudflare:workers';
 import { wholeInstance } from '../instance.ts';
 import { type Answer, type Database, type Offer, stampOf } from './calls.ts';
 import { Engine } from './engine.ts';
+import { Room } from './room.ts';
 
 /** Mails that it sends at a time. They share its six connections, and each may need two. The caller sends any further one itself. */
 const SENDING_MAX = 3;
@@ -11,18 +12,23 @@ const SENDING_MS_MAX = 30_000;
 
 export class SealpostDatabase extends DurableObject implements Database {
   readonly #engine = new Engine(this.ctx.storage);
+  readonly #room = new Room(this.ctx.storage, () => false);
   readonly #sending = new Set<{ since: number }>();
 
-  async run(body: string | Uint8Array, version: number, offer?: Offer): Promise<Answer> {
+  async run(body: string | Uint8Array, version: number, offer?: Offer, limitBytes?: number): Promise<Answer> {
+    if (limitBytes) this.#room.settingBytes = limitBytes;
     const fits = offer && offer.stamp === (await stampOf(this.env));
     const [text, isCommitted] = (await this.transact(typeof body === 'string' ? body : new TextDecoder().decode(body), version)) ?? [];
     const hasTaken = Boolean(fits && isCommitted && this.#take(offer));
-    return { body: text === undefined ? undefined : new TextEncoder().encode(text), bytes: this.ctx.storage.sql.databaseSize, hasTaken };
+    return { body: text === undefined ? undefined : new TextEncoder().encode(text), ...this.#room.report(), hasTaken };
   }
 
   /** The answer, and whether it was committed; nothing if the schema is older. Tests put their faults here. */
   async transact(body: string, version: number): Promise<[string, boolean] | undefined> {
-    return this.#engine.hasVersion(version) ? this.#engine.run(body) : undefined;
+    this.#room.prepare();
+    if (!this.#engine.hasVersion(version)) return undefined;
+    // Migrations name no version, and may find no tables.
+    return version > 0 ? this.#room.guard(() => this.#engine.run(body)) : this.#engine.run(body);
   }
 
   /** The platform lets no call to the provider out before the writes that precede it are stored. */

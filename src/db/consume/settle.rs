@@ -42,7 +42,7 @@ pub async fn settle(
     changes: &[Change],
     findings: &Findings,
 ) -> Result<Settled, DatabaseError> {
-    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
+    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::EvenIfOverloaded);
     let mut written = Written::add(&mut transaction, token, now, changes, findings);
     written.wake(&mut transaction, now);
     written.read(&transaction.run(database).await?, now)

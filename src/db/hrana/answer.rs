@@ -24,6 +24,8 @@ pub enum WireError {
     BeginBusy,
     /// The server gave up a transaction that had not committed; nothing of it is left.
     Aborted,
+    /// The database has too much to do. The transaction may have been committed.
+    Overloaded,
     /// A constraint refused the statement at this position, and everything was rolled back.
     Constraint(usize),
     /// The statement at this position failed for another reason, and everything was rolled back.
@@ -160,10 +162,16 @@ impl StepError {
             .iter()
             .any(|code| self.starts_with(code))
     }
-}
 
-/// The server took the request, and refused what was in it.
-const REFUSED: WireError = WireError::Database(DatabaseError::Refused { status: 200 });
+    /// Which of those it is.
+    fn refusal(&self) -> WireError {
+        WireError::Database(if self.starts_with("SQLITE_FULL") {
+            DatabaseError::Full
+        } else {
+            DatabaseError::Refused { status: 200 }
+        })
+    }
+}
 
 /// Reads the answer to a transaction of `count` statements.
 ///
@@ -187,7 +195,7 @@ pub fn read_answer(body: &[u8], count: usize) -> TransactionResult {
         Some(Err(error)) if error.is_lost_lock() => Err(WireError::Aborted),
         // This request opened the stream. If the stream is gone, we cannot know how far the transaction got.
         Some(Err(error)) if error.starts_with("STREAM_") => Err(ambiguous()),
-        Some(Err(error)) if error.is_refusal() => Err(REFUSED),
+        Some(Err(error)) if error.is_refusal() => Err(error.refusal()),
         Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { guard: None })),
         None => Err(ambiguous()),
     };
@@ -210,7 +218,7 @@ pub(super) fn read_sequence(body: &[u8]) -> (Result<(), WireError>, Option<Leake
         Some(Ok(_)) => Err(ambiguous()),
         Some(Err(error)) if error.is_lost_lock() => Err(WireError::BeginBusy),
         Some(Err(error)) if error.starts_with("STREAM_") => Err(ambiguous()),
-        Some(Err(error)) if error.is_refusal() => Err(REFUSED),
+        Some(Err(error)) if error.is_refusal() => Err(error.refusal()),
         Some(Err(error)) if error.starts_with("SQLITE_CONSTRAINT") => {
             Err(WireError::Database(DatabaseError::Constraint { guard: None }))
         }
@@ -264,11 +272,11 @@ fn first_failure(batch: &BatchResult, count: usize) -> WireError {
     };
     match step.checked_sub(1) {
         None if error.is_lost_lock() => WireError::BeginBusy,
-        None if error.is_refusal() => REFUSED,
+        None if error.is_refusal() => error.refusal(),
         None => WireError::Database(DatabaseError::Failed { guard: None }),
         Some(_) if error.is_lost_lock() => WireError::Aborted,
         Some(statement) if statement >= count => commit_failure(batch, count, error),
-        Some(_) if error.is_refusal() => REFUSED,
+        Some(_) if error.is_refusal() => error.refusal(),
         Some(statement) if error.starts_with("SQLITE_CONSTRAINT") => WireError::Constraint(statement),
         Some(statement) => WireError::Failed(statement),
     }

@@ -4,6 +4,7 @@ use core::time::Duration;
 
 use super::answer::{LeakedStream, WireError, read_answer, read_sequence};
 use super::request::{close_request, sequence_request, transaction_request};
+use crate::db::guard::SCHEMA;
 use crate::ports::Clock;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Rows, Statement, Transaction};
 
@@ -15,7 +16,7 @@ const BUSY_PAUSE_MS: u64 = 50;
 /// How often a repeatable transaction is sent again after a lost answer. A gateway often fails once, and rarely twice.
 const LOST_TRIES_MAX: u32 = 2;
 
-/// Why no whole answer arrived. In both cases the server may have committed.
+/// Why no whole answer arrived. In each case the server may have committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TransportError {
     /// The time limit, which covers the body too, ran out.
@@ -24,6 +25,9 @@ pub enum TransportError {
     /// No connection, a reset, or a body that broke off.
     #[error("database_disconnected")]
     Disconnected,
+    /// The Durable Object has too much to do. The transport delays the next request.
+    #[error("database_overloaded")]
+    Overloaded,
 }
 
 /// A whole HTTP answer.
@@ -144,7 +148,12 @@ impl<T: Transport> Exchange for Pipeline<T> {
         let reply = self
             .post(transaction_request(transaction))
             .await
-            .map_err(|_: TransportError| WireError::Database(DatabaseError::Ambiguous))?;
+            .map_err(|error| match error {
+                TransportError::Overloaded => WireError::Overloaded,
+                TransportError::TimedOut | TransportError::Disconnected => {
+                    WireError::Database(DatabaseError::Ambiguous)
+                }
+            })?;
         match reply.status {
             200 => {}
             // Too many connections, or the lock queue is full: refused at the endpoint, nothing ran.
@@ -166,7 +175,7 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
         }
         let repeatable = match transaction.mode {
             Mode::Read | Mode::DryRun => true,
-            Mode::Write => transaction.repeat == Repeat::Safe,
+            Mode::Write => transaction.repeat != Repeat::Never,
         };
         let (mut busy, mut lost) = (0u32, 0u32);
         loop {
@@ -188,10 +197,20 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
                     lost = lost.saturating_add(1);
                     repeatable && lost <= LOST_TRIES_MAX
                 }
+                WireError::Overloaded => {
+                    lost = lost.saturating_add(1);
+                    transaction.repeat == Repeat::EvenIfOverloaded && lost <= LOST_TRIES_MAX
+                }
                 WireError::Constraint(_) | WireError::Failed(_) | WireError::Database(_) => false,
             };
             if !again {
-                return Err(database_error(error, &transaction.statements));
+                let error = database_error(error, &transaction.statements);
+                let may_have_written = lost > 0 && transaction.mode == Mode::Write;
+                return Err(if may_have_written && claims_nothing_written(&error) {
+                    DatabaseError::Ambiguous
+                } else {
+                    error
+                });
             }
             let doublings = busy.saturating_add(lost).saturating_sub(1);
             self.clock
@@ -201,6 +220,14 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
     }
 }
 
+/// Whether callers are told that nothing was written. That is known only of the last try.
+fn claims_nothing_written(error: &DatabaseError) -> bool {
+    matches!(
+        error,
+        DatabaseError::Busy | DatabaseError::Refused { .. } | DatabaseError::Full
+    ) || error.refused_by() == Some(SCHEMA)
+}
+
 /// The error that callers see. The protocol reports a failed statement by its position, and callers get its name.
 fn database_error(error: WireError, statements: &[Statement]) -> DatabaseError {
     let name = |position: usize| statements.get(position).and_then(|statement| statement.guard);
@@ -208,6 +235,7 @@ fn database_error(error: WireError, statements: &[Statement]) -> DatabaseError {
         WireError::Constraint(position) => DatabaseError::Constraint { guard: name(position) },
         WireError::Failed(position) => DatabaseError::Failed { guard: name(position) },
         WireError::BeginBusy | WireError::Aborted => DatabaseError::Busy,
+        WireError::Overloaded => DatabaseError::Ambiguous,
         WireError::Database(error) => error,
     }
 }

@@ -91,6 +91,8 @@ pub struct Watch {
     pub stuck: i64,
     /// The size of the Durable Object in MB, once it has reached `DATABASE_ALARM_MB`; 0 otherwise.
     pub large_mb: i64,
+    /// Whether it refuses new mails.
+    pub is_full: bool,
 }
 
 /// An alarm whose reason is gone.
@@ -126,6 +128,7 @@ impl AlarmCheck {
             parked_alarm_at = watch.parked_alarm_at,
             stuck = watch.stuck,
             large_mb = watch.large_mb,
+            is_full = watch.is_full,
             rate_rules = json(&alarm_rules(now)),
             no_queue = BrokerError::NotConfigured.code(),
             passing = passing(),

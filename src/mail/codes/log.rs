@@ -31,6 +31,12 @@ codes! {
         "alarm" => DecisionNotTaken = "decision_not_taken", MessageWithoutDecision = "message_without_decision";
         /// An [alarm](monitoring.md#alarms) has begun or ended. `alarm` is its name, and `figure` its size.
         "alarm, warn, info" => AlarmRaised = "alarm_raised", AlarmOver = "alarm_over";
+        /// A request found [no room](runbook.md#a-full-database) in the database.
+        "warn" => DatabaseFull = "database_full";
+        /// The Durable Object has more requests than it can take. The caller gets `database_ambiguous`, and this instance of the Worker waits one to two seconds before it asks again.
+        "warn" => DatabaseOverloaded = "database_overloaded";
+        /// The Durable Object was restarted during a request, as at each deployment, or the connection to it broke. The request is repeated if that is safe.
+        "warn" => DatabaseReset = "database_reset";
         /// A request to the database, the queue or R2 failed, and `error` says how. The step is repeated automatically.
         "warn" =>
             DatabaseFailed = "database_failed",

@@ -141,6 +141,8 @@ codes! {
             WorkerBusy = "worker_busy";
         /// The request may have been recorded. Send exactly the same request again.
         503 => DatabaseAmbiguous = "database_ambiguous";
+        /// Nothing was written. The database [has no room](runbook.md#a-full-database) for these mails. Repeat the request later.
+        503 => DatabaseFull = "database_full";
         /// Nothing was written. Operators find the reason in [`/health`](monitoring.md#troubles-of-health).
         503 =>
             DatabaseRefused = "database_refused",

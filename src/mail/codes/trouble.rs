@@ -35,6 +35,8 @@ codes! {
         SchemaMismatch = "schema_mismatch";
         /// The database is closed for a [move or a restore](backups.md), and takes no mail. `sealpost check` says what to do.
         DatabaseClosed = "database_closed";
+        /// The Durable Object is [nearly full](runbook.md#a-full-database), and refuses new mails, bulk mails first. Accepted mails still go out.
+        DatabaseFull = "database_full";
         /// The database is busy or did not answer, which usually passes. If it does not, check the database's status and latency, and `DATABASE_TIMEOUT_MS`.
         DatabaseBusy = "database_busy", DatabaseAmbiguous = "database_ambiguous";
         /// The database refuses requests. Check `DATABASE_URL`, `DATABASE_TOKEN` and the usage of your Turso plan.

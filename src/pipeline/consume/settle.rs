@@ -151,6 +151,7 @@ fn may_be_one_row(error: &DatabaseError) -> bool {
         DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } => true,
         DatabaseError::Busy
         | DatabaseError::Refused { .. }
+        | DatabaseError::Full
         | DatabaseError::SchemaMismatch
         | DatabaseError::Ambiguous
         | DatabaseError::Shape => false,

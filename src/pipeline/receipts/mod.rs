@@ -194,6 +194,7 @@ async fn record<W: World>(
         Err(
             error @ (DatabaseError::Busy
             | DatabaseError::Refused { .. }
+            | DatabaseError::Full
             | DatabaseError::SchemaMismatch
             | DatabaseError::Ambiguous),
         ) => Err(error),

@@ -232,7 +232,8 @@ async fn finish_tick<W: World>(
     };
     let now = world.clock().now();
     let stuck = backlog.filter(|backlog| backlog.oldest_at.is_some_and(|oldest| now.since(oldest) > LATE_MAX));
-    let megabytes = world.database_object().map(|object| object.bytes() / 1_000_000);
+    let room = world.database_object().map(|object| object.room());
+    let megabytes = room.map(|room| room.bytes / 1_000_000);
     let large_mb = megabytes.filter(|size| *size >= config.database_alarm_mb);
     let record = TickRecord {
         published: tick.published,
@@ -251,6 +252,7 @@ async fn finish_tick<W: World>(
             several_providers: config.providers.are_several(),
             stuck: stuck.map_or(0, |backlog| backlog.messages),
             large_mb: large_mb.map_or(0, az::saturating_cast),
+            is_full: room.is_some_and(|room| room.is_full),
         },
         has_webhook: !config.app_endpoints.is_empty(),
     };

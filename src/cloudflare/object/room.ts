@@ -1,0 +1,207 @@
+// Keeps room for the mails that were accepted. A transaction that records a mail, by whichever way, is rolled back unless the
+// database and the reserve of its waiting mails stay within a share of the limit. A repeated request records none, and passes.
+import type { Storage } from 'cloudflare:workers';
+import { freeBytes, PROBE_BYTES } from './free-space.ts';
+import { DAY_MS, daysLeft, HOUR_MS, type Size, withSize } from './growth.ts';
+import { countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
+
+/** Up to which share of the limit new mails are taken. The rest is for late events, operations and backups. */
+const SHARES = { bulk: 0.8, ordinary: 0.9, urgent: 0.95 };
+/** From which share the letters of earlier versions are compressed. */
+const COMPRESS_SHARE = 0.5;
+/** From which share finished mails are pruned early. A mailing cannot cause that, and other mails do not wait for the retention. */
+const PRUNE_SHARE = 0.85;
+
+/** The pause between two portions of old letters, in which requests are served. */
+const COMPRESS_PAUSE_MS = 50;
+/** A count is reused for this long for each mail that it has read, up to `RECHECK_MS`. */
+const COUNT_MS_PER_MAIL = 1;
+const RECHECK_MS = 60_000;
+/** A refusal that nobody repeats is forgotten after this time. */
+const REFUSAL_MS = HOUR_MS;
+/** The most mails that a new instance has to add to the saved count. */
+const UNSAVED_MAILS_MAX = 100;
+/** With less free space the notes are not saved: that write would reset a full object. */
+const SAVE_BYTES_MIN = 16_000;
+
+const KEY = 'room';
+const FULL = '"code":"SQLITE_FULL"';
+const NO_ROOM = new Error('no room');
+
+/** An answer, and whether it was committed. */
+type Result = [string, boolean];
+
+export interface Report {
+  /** The size of the database, without free pages. */
+  bytes: number;
+  limitBytes: number;
+  /** Whether new mails are refused, at least bulk mails. */
+  isFull: boolean;
+  /** Whether finished mails are to be pruned before their retention ends. */
+  isShort: boolean;
+  daysLeft: number;
+}
+
+/** What outlasts an instance, which ends after seconds without a request. Whatever a death loses of it is found again. */
+interface Notes {
+  /** A size that the object can reach, and whether it can reach no more. */
+  reach: Size & { isLimit: boolean };
+  waiting: Waiting;
+  /** The room that the last refused request needs, with the share that it has to leave free. */
+  refusal: Size | undefined;
+  sizes: Size[];
+  isCompressed: boolean;
+}
+
+const FIRST_NOTES: Notes = {
+  reach: { at: 0, bytes: 0, isLimit: false },
+  waiting: { seq: 0, mails: 0, bodyBytes: 0 },
+  refusal: undefined,
+  sizes: [],
+  isCompressed: false,
+};
+
+export class Room {
+  /** `DATABASE_LIMIT_MB`, as the last caller has read it. */
+  settingBytes = Number.POSITIVE_INFINITY;
+  readonly #storage: Storage;
+  readonly #compressNext: () => boolean;
+  #notes: Notes;
+  #saved: Notes;
+  #countableAt = 0;
+  #isCompressing = false;
+
+  /** `compressNext` compresses a portion of old letters, and says whether more are left. */
+  constructor(storage: Storage, compressNext: () => boolean) {
+    this.#storage = storage;
+    this.#compressNext = compressNext;
+    this.#saved = { ...FIRST_NOTES, ...storage.kv.get<Notes>(KEY) };
+    this.#notes = { ...this.#saved };
+  }
+
+  /** Looks for a lower limit, and makes room. It comes before each request, also before a migration. */
+  prepare(): void {
+    const { at, bytes, isLimit } = this.#notes.reach;
+    const ahead = bytes - this.#used;
+    // A limit can rise with the plan. One that a probe cannot reach any more is believed for a day.
+    const isDue = isLimit ? Date.now() - at > (ahead < PROBE_BYTES ? RECHECK_MS : DAY_MS) : ahead < PROBE_BYTES / 2;
+    if (isDue && bytes < this.settingBytes) this.#probe();
+    if (!this.#isCompressing) this.#compress();
+  }
+
+  /** Runs a request on the migrated database. */
+  guard(run: () => Result): Result {
+    const notes = this.#notes;
+    const before = this.#used;
+    notes.sizes = withSize(notes.sizes, { at: Date.now(), bytes: before });
+    this.#catchUp();
+    try {
+      const [text, isCommitted] = this.#storage.transactionSync(() => {
+        const result = run();
+        this.#admit(before);
+        return result;
+      });
+      if (!isCommitted && text.includes(FULL)) this.#hitLimit();
+      return [text, isCommitted];
+    } catch (error) {
+      if (error !== NO_ROOM) throw error;
+      return [`{"results":[{"type":"error","error":{${FULL}}}]}`, false];
+    }
+  }
+
+  /** Ends a request: saves what has changed, and says how full the object is. */
+  report(): Report {
+    const notes = this.#notes;
+    const [now, limitBytes] = [{ at: Date.now(), bytes: this.#used }, this.#limit];
+    const { refusal } = notes;
+    if (refusal && (now.at - refusal.at > REFUSAL_MS || this.#fits((waiting) => now.bytes + reserveBytes(waiting) + refusal.bytes <= limitBytes)))
+      notes.refusal = undefined;
+    this.#save();
+    const isFull = notes.refusal !== undefined || now.bytes > limitBytes * SHARES.bulk;
+    const isShort = notes.isCompressed && now.bytes > limitBytes * PRUNE_SHARE;
+    return { bytes: now.bytes, limitBytes, isFull, isShort, daysLeft: isFull ? 0 : daysLeft(notes.sizes, now, limitBytes * SHARES.bulk) };
+  }
+
+  get #used(): number {
+    return this.#storage.sql.databaseSize;
+  }
+
+  get #limit(): number {
+    const { bytes, isLimit } = this.#notes.reach;
+    return isLimit ? Math.min(bytes, this.settingBytes) : this.settingBytes;
+  }
+
+  /** Throws if the transaction has recorded mails for which there is no room. `before` is the size at its start. */
+  #admit(before: number): void {
+    const notes = this.#notes;
+    const recorded = recordedAfter(this.#storage.sql, notes.waiting.seq);
+    if (!recorded) return;
+    const needed = this.#used + this.#limit * (1 - SHARES[recorded.kind]);
+    if (!this.#fits((waiting) => needed + reserveBytes(sum(waiting, recorded)) <= this.#limit) && !this.#isRestoring()) {
+      notes.refusal = { at: Date.now(), bytes: needed - before + reserveBytes(recorded) };
+      throw NO_ROOM;
+    }
+    notes.waiting = sum(notes.waiting, recorded);
+  }
+
+  /** Asks with the upper bound, and counts only if that is too much. */
+  #fits(isEnough: (waiting: Waiting) => boolean): boolean {
+    const notes = this.#notes;
+    if (!isEnough(notes.waiting) && Date.now() >= this.#countableAt) this.#count(notes.waiting.seq);
+    return isEnough(notes.waiting);
+  }
+
+  #count(seq: number): void {
+    const notes = this.#notes;
+    notes.waiting = countWaiting(this.#storage.sql, seq);
+    this.#countableAt = Date.now() + Math.min(notes.waiting.mails * COUNT_MS_PER_MAIL, RECHECK_MS);
+  }
+
+  /** Adds the mails that were recorded since the notes were saved. After an upgrade or a restore it counts anew. */
+  #catchUp(): void {
+    const [notes, { sql }] = [this.#notes, this.#storage];
+    const seq = newestSeq(sql);
+    const unseen = seq - notes.waiting.seq;
+    if (unseen === 0) return;
+    const recorded = unseen <= UNSAVED_MAILS_MAX && recordedAfter(sql, notes.waiting.seq);
+    if (recorded) notes.waiting = sum(notes.waiting, recorded);
+    else this.#count(seq);
+  }
+
+  /** Only a restore writes mails into a closed database, and those were accepted long ago. */
+  #isRestoring(): boolean {
+    return Number(this.#storage.sql.exec('SELECT serves_from FROM schema_migrations WHERE version = 1').one().serves_from) > 1;
+  }
+
+  /** SQLite has refused a transaction, which therefore needs more than is free. */
+  #hitLimit(): void {
+    this.#probe();
+    this.#notes.refusal = { at: Date.now(), bytes: this.#notes.reach.bytes - this.#used + 1 };
+  }
+
+  #probe(): void {
+    const free = freeBytes(this.#storage);
+    this.#notes.reach = { at: Date.now(), bytes: this.#used + free, isLimit: free < PROBE_BYTES };
+  }
+
+  #compress(): void {
+    const notes = this.#notes;
+    this.#isCompressing = false;
+    if (notes.isCompressed || this.#used < this.#limit * COMPRESS_SHARE) return;
+    notes.isCompressed = !this.#compressNext();
+    this.#save();
+    this.#isCompressing = true;
+    setTimeout(() => this.#compress(), COMPRESS_PAUSE_MS);
+  }
+
+  #save(): void {
+    const [notes, saved] = [this.#notes, this.#saved];
+    const hasChanged =
+      (['reach', 'sizes', 'isCompressed'] as const).some((name) => notes[name] !== saved[name]) ||
+      Math.abs((notes.refusal?.at ?? 0) - (saved.refusal?.at ?? 0)) > RECHECK_MS ||
+      Math.abs(notes.waiting.seq - saved.waiting.seq) > UNSAVED_MAILS_MAX;
+    if (!hasChanged || (notes.reach.isLimit && notes.reach.bytes - this.#used < SAVE_BYTES_MIN)) return;
+    this.#storage.kv.put(KEY, notes);
+    this.#saved = { ...notes };
+  }
+}
