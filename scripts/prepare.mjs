@@ -31,8 +31,9 @@ async function makePackage() {
     await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [join(root, 'npm', source), ...esbuild, `--outfile=${join(dist, `${name}.mjs`)}`]);
   }
 
-  // Of the packages in these bundles, this one alone asks for its notice; the others are under MIT-0.
+  // Of the packages in these bundles and in the Worker, these ask for their notice; the others are under MIT-0.
   cpSync(nodeModule('punycode.js', 'LICENSE-MIT.txt'), join(dist, 'LICENSE-punycode.txt'));
+  cpSync(nodeModule('fflate', 'LICENSE'), join(dist, 'LICENSE-fflate.txt'));
 
   // From this one file alone, whose exports spell their types out.
   const declare = ['--ignoreConfig', '--declaration', '--emitDeclarationOnly', '--noCheck', '--noResolve', '--rootDir', join(root, 'npm'), '--outDir', dist];

@@ -52,6 +52,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "is_in_stored_request",
     "is_of_renamed_app_apart",
     "known_mail",
+    "letter_size",
     "listed_letter",
     "live_copies",
     "mail_and_resends",

@@ -1,5 +1,6 @@
 // The object's SQLite behind the two requests that src/db/hrana/request.rs writes: a transaction and a migration's script.
 import type { Storage, Value } from 'cloudflare:workers';
+import { Letters } from './letters.ts';
 import { isTooLong, LongTexts } from './long-texts.ts';
 
 type WireValue = { type: 'null' } | { type: 'integer' | 'text'; value: string } | { type: 'float'; value: number } | { type: 'blob'; base64: string };
@@ -27,6 +28,11 @@ const PREPARED_MAX = 1_000;
 /** The column in which a statement returns only the start of a body. It does not get its long parts back. */
 const START_ONLY = 'body_start';
 
+const INSERTS_LETTERS = /INSERT INTO letters\b/;
+
+/** What a parameter of each type is cast to. */
+const CASTS = { null: 'TEXT', text: 'TEXT', integer: 'INTEGER', float: 'REAL', blob: 'BLOB' };
+
 const I64_MAX = 2n ** 63n - 1n;
 const NO_ROWS = { cols: [], rows: [], affected_row_count: 0 };
 
@@ -36,12 +42,19 @@ const DRY_RUN = new Error('dry run');
 export class Engine {
   readonly #storage: Storage;
   readonly #longTexts: LongTexts;
+  readonly #letters: Letters;
   readonly #prepared = new Map<string, Prepared>();
   #version = 0;
 
   constructor(storage: Storage) {
     this.#storage = storage;
     this.#longTexts = new LongTexts(storage.sql);
+    this.#letters = new Letters(storage, this.#longTexts.mark);
+  }
+
+  /** Wins room from the next letters that release 0.4.0 stored, also in a full object. Returns false once it has seen all. */
+  compressOldLetters(): boolean {
+    return this.#letters.compressOld();
   }
 
   /** Whether the schema has this version or a later one. */
@@ -73,6 +86,7 @@ export class Engine {
     try {
       this.#storage.transactionSync(() => {
         // Before the first statement, because some ask for the changes of the one before.
+        this.#compressLetters(statements);
         const hasLongTexts = this.#storeLongTexts(statements);
         for (const statement of statements) results.push(this.#statement(statement));
         if (isDryRun) throw DRY_RUN;
@@ -96,6 +110,12 @@ export class Engine {
     }
   }
 
+  #compressLetters(statements: Statement[]): void {
+    for (const { name, value } of statements.filter(({ sql }) => INSERTS_LETTERS.test(sql)).flatMap((statement) => statement.named_args ?? [])) {
+      if (value.type === 'text') value.value = this.#letters.compressed(name, value.value);
+    }
+  }
+
   #storeLongTexts(statements: Statement[]): boolean {
     let hasAny = false;
     for (const { name, value } of statements.flatMap((statement) => statement.named_args ?? [])) {
@@ -115,7 +135,8 @@ export class Engine {
     // The cursor's own count includes indexes and triggers.
     const affected = cursor.rowsWritten > 0 ? this.#storage.sql.exec('SELECT changes() AS rows').one().rows : 0;
     const names = cursor.columnNames;
-    const whole = (value: Value, column: number): Value => (typeof value === 'string' && names[column] !== START_ONLY ? this.#longTexts.whole(value) : value);
+    const whole = (value: Value, column: number): Value =>
+      typeof value === 'string' && names[column] !== START_ONLY ? this.#letters.expanded(this.#longTexts.whole(value)) : value;
     return {
       cols: names.map((name) => ({ name })),
       rows: rows.map((row) => row.map((value, column) => toWire(whole(value, column)))),
@@ -123,9 +144,12 @@ export class Engine {
     };
   }
 
-  /** The object binds every number as REAL. So an integer is bound as its digits, and cast; the plus takes the cast's affinity away. */
+  /**
+   * Casts every parameter; the plus takes the cast's affinity away. The object binds every number as REAL, so an integer is bound as its
+   * digits. And SQLite compiles a statement again at each run if it has compared a bare parameter with the condition of a partial index.
+   */
   #prepare(text: string, given: Map<string | number, WireValue>): Prepared {
-    const key = `${[...given.values()].map(({ type }) => Number(type === 'integer')).join('')}${text}`;
+    const key = `${[...given.values()].map(({ type }) => CASTS[type][0]).join('')}${text}`;
     const known = this.#prepared.get(key);
     if (known) return known;
     const parameters: Prepared['parameters'] = [];
@@ -133,7 +157,7 @@ export class Engine {
       if (!parameter) return token;
       const name = parameter.startsWith(':') ? parameter.slice(1) : Number(parameter.slice(1) || parameters.length + 1) - 1;
       const place = `?${parameters.indexOf(name) + 1 || parameters.push(name)}`;
-      return given.get(name)?.type === 'integer' ? `(+CAST(${place} AS INTEGER))` : place;
+      return `(+CAST(${place} AS ${CASTS[given.get(name)?.type ?? 'null']}))`;
     });
     if (this.#prepared.size >= PREPARED_MAX) this.#prepared.clear();
     const prepared = { sql: sql.trimEnd(), parameters };

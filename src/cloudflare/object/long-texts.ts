@@ -2,6 +2,7 @@
 // Its long parts go into a table of their own, and a small JSON object takes the place of each. Statements can thus read and change
 // the body as on Turso, and every text that they return gets its parts back. Triggers count how many rows name each part.
 import type { SqlStorage } from 'cloudflare:workers';
+import { closingQuote } from './compression.ts';
 
 /** What Cloudflare documents for one value, in bytes. */
 const VALUE_BYTES_MAX = 2_000_000;
@@ -21,7 +22,7 @@ export function isTooLong(text: string, bytesMax = VALUE_BYTES_MAX): boolean {
 export class LongTexts {
   readonly #sql: SqlStorage;
   /** The one member of an object that stands for a part. It is random and never leaves the database, so no mail can contain it. */
-  readonly #mark: string;
+  readonly mark: string;
   readonly #references: RegExp;
 
   constructor(sql: SqlStorage) {
@@ -32,14 +33,14 @@ export class LongTexts {
       CREATE INDEX IF NOT EXISTS object_parts_unused ON object_parts (id) WHERE uses = 0;
       CREATE TABLE IF NOT EXISTS object_pieces (id TEXT NOT NULL REFERENCES object_parts (id) ON DELETE CASCADE,
         start INTEGER NOT NULL, text TEXT NOT NULL, PRIMARY KEY (id, start))`);
-    this.#mark = String(sql.exec('SELECT mark FROM object_mark').one().mark);
-    this.#references = new RegExp(`\\{"${this.#mark}":"([\\w-]+)"\\}`, 'g');
+    this.mark = String(sql.exec('SELECT mark FROM object_mark WHERE rowid = 1').one().mark);
+    this.#references = new RegExp(`\\{"${this.mark}":"([\\w-]+)"\\}`, 'g');
   }
 
   /** Makes the triggers, once the migrations have made the tables. */
   watchTables(): void {
-    const has = (row: string): string => `instr(${row}.body, '${this.#mark}')`;
-    const named = (row: string): string => `id IN (SELECT atom FROM json_tree(${row}.body) WHERE key = '${this.#mark}')`;
+    const has = (row: string): string => `instr(${row}.body, '${this.mark}')`;
+    const named = (row: string): string => `id IN (SELECT atom FROM json_tree(${row}.body) WHERE key = '${this.mark}')`;
     const use = `UPDATE object_parts SET uses = uses + 1 WHERE ${named('NEW')};`;
     const release = `UPDATE object_parts SET uses = uses - 1 WHERE ${named('OLD')}; DELETE FROM object_parts WHERE uses = 0 AND ${named('OLD')};`;
     for (const table of TABLES) {
@@ -54,7 +55,7 @@ export class LongTexts {
     if (!isTooLong(body, BODY_BYTES_MAX)) return body;
     let [short, done] = ['', 0];
     for (const [start, end] of partsOf(body)) {
-      short += `${body.slice(done, start)}{"${this.#mark}":"${this.#store(body.slice(start, end))}"}`;
+      short += `${body.slice(done, start)}{"${this.mark}":"${this.#store(body.slice(start, end))}"}`;
       done = end;
     }
     return short + body.slice(done);
@@ -67,7 +68,7 @@ export class LongTexts {
 
   /** A text with the parts that it names. */
   whole(text: string): string {
-    if (!text.includes(this.#mark)) return text;
+    if (!text.includes(this.mark)) return text;
     return text.replace(this.#references, (_, id: string) => {
       const pieces = this.#sql.exec('SELECT text FROM object_pieces WHERE id = ? ORDER BY start', id);
       return pieces.raw().toArray().join('');
@@ -95,7 +96,7 @@ function* partsOf(json: string): Generator<[number, number]> {
     const character = json[at];
     if (character === '"') {
       const start = at;
-      for (at += 1; at < json.length && json[at] !== '"'; at += 1) if (json[at] === '\\') at += 1;
+      at = closingQuote(json, at);
       if (!isList && at - start >= STRING_UNITS_MIN && json[at + 1] !== ':') yield [start, at + 1];
     } else if (character === '{' || character === '[') {
       depth += 1;

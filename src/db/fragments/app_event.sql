@@ -9,5 +9,5 @@ e.seq, e.outbox_id, coalesce(e.news, e.to_status) AS word, e.news IS NOT NULL AS
         CROSS JOIN outbox first ON first.id = coalesce(earlier.resend_of, earlier.copy_of)
       WHERE earlier.resend_of IS NOT NULL OR first.cause = 'replaced_by_copy')
     SELECT id FROM earlier ORDER BY seq LIMIT 1)) AS email_id,
-  iif(json_valid(l.body), iif(e.news IN ('bounced', 'failed', 'suppressed') AND length(CAST(l.body AS BLOB)) <= 40000,
+  iif(json_valid(l.body), iif(e.news IN ('bounced', 'failed', 'suppressed') AND {letter_size} <= 40000,
     l.body, json_remove(l.body, '$.content.html', '$.content.text')), NULL) AS letter

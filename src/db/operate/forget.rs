@@ -270,6 +270,7 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
         kind: String,
         id: String,
         edits: i64,
+        bytes: usize,
         text: String,
     }
     let [word, label] = person.address.literal_parts();
@@ -286,12 +287,14 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
             bytes_max = PAGE_BYTES_MAX
         );
         let mut bytes = 0usize;
-        for Text { kind, id, edits, text } in read_all(database, page).await? {
-            bytes = bytes.saturating_add(text.len());
+        let texts: Vec<Text> = read_all(database, page).await?;
+        for one in texts {
+            bytes = bytes.saturating_add(one.bytes);
+            let (kind, id) = (one.kind, one.id);
             match kind.as_str() {
-                _ if !person.address.is_in(&text) => {}
+                _ if !person.address.is_in(&one.text) => {}
                 "parked" => found.parked.push(id.clone()),
-                "refused" => found.refused.push((id.clone(), edits)),
+                "refused" => found.refused.push((id.clone(), one.edits)),
                 "waiting" => found.waiting = found.waiting.saturating_add(1),
                 _ => found.naming_mails.push(id.clone()),
             }
@@ -312,6 +315,7 @@ async fn search_letters(
     #[derive_with(row)]
     struct Hit {
         place: i64,
+        bytes: usize,
         id: String,
         family: String,
         body: String,
@@ -337,22 +341,16 @@ async fn search_letters(
         ));
         let results = transaction.run(database).await?;
         let (mut next, mut bytes): (Option<i64>, usize) = (results.first(&after)?, 0);
-        for Hit {
-            place,
-            id,
-            family,
-            body,
-        } in results.all(&hits)?
-        {
-            bytes = bytes.saturating_add(body.len());
+        for hit in results.all::<Hit>(&hits)? {
+            bytes = bytes.saturating_add(hit.bytes);
             if bytes >= PAGE_BYTES_MAX {
-                next = Some(place.saturating_sub(1));
+                next = Some(hit.place.saturating_sub(1));
             }
-            if !person.is_named_in(&family, &body) || found.naming_mails.contains(&id) {
+            if !person.is_named_in(&hit.family, &hit.body) || found.naming_mails.contains(&hit.id) {
                 continue;
             }
             if person.erases_elsewhere {
-                found.naming_mails.push(id);
+                found.naming_mails.push(hit.id);
             } else {
                 found.elsewhere = found.elsewhere.saturating_add(1);
             }

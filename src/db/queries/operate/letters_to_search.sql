@@ -1,8 +1,9 @@
 -- Among the next :rows_max letters, the newest first, those to other people that have :literal, until :bytes_max is
--- reached. No index knows whom a letter names, because that would cost every mail a row.
-SELECT hit.place, o.id, o.family, l.body
-FROM (SELECT place, sum(bytes) OVER (ORDER BY place DESC) - bytes AS bytes_before
-  FROM (SELECT rowid AS place, length(CAST(body AS BLOB)) AS bytes FROM letters
+-- reached. No index knows whom a letter names, because that would cost every mail a row. A compressed letter has
+-- its addresses in the clear.
+SELECT hit.place, hit.bytes, o.id, o.family, l.body
+FROM (SELECT place, bytes, sum(bytes) OVER (ORDER BY place DESC) - bytes AS bytes_before
+  FROM (SELECT rowid AS place, {letter_size} AS bytes FROM letters l
     WHERE rowid IN (SELECT rowid FROM letters WHERE rowid <= :first ORDER BY rowid DESC LIMIT :rows_max)
       AND instr(lower(body), :literal) AND outbox_id NOT IN {mails_to_recipient}
     ORDER BY rowid DESC LIMIT :rows_max) AS sized) AS hit
