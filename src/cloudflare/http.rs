@@ -54,7 +54,7 @@ pub(super) async fn handle(request: worker::Request, env: Env, context: Context)
         context.wait_until(async move { webhook::run(&config, &env, &own, handover).await });
         return Ok(HttpResponse::empty()?.with_status(202));
     }
-    let world = EdgeWorld::with_form_users(&config, &env);
+    let world = EdgeWorld::with_form_users(&config, &env).sharing(&env);
     match file_key(&world, &config, &plain).await {
         Some(Ok(key)) => return Ok(transfer(&env, &key, &request).await?.into()),
         Some(Err(refusal)) => return respond(&refusal),

@@ -8,6 +8,7 @@ mod clock;
 mod database;
 mod files;
 mod gate;
+mod groups;
 mod http;
 mod log;
 mod memory;

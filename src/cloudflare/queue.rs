@@ -53,7 +53,7 @@ async fn route_batch(name: &str, env: &Env, context: &Context, received: &[Recei
             return retry_all(received);
         }
     };
-    let world = EdgeWorld::new(&config, env);
+    let world = EdgeWorld::new(&config, env).sharing(env);
     let decisions = if name == config.queue_name {
         consume(&world, &config, received).await
     } else if name == config.dead_letter_queue_name {

@@ -20,11 +20,12 @@ use crate::config::Config;
 use crate::db::hrana::Hrana;
 use crate::ports::database::DatabaseObject;
 use crate::ports::file_store::FileStore;
+use crate::ports::groups::{Call, Groups, Member};
 use crate::ports::key_cache::KeyCache;
 use crate::ports::memory::Memory;
 use crate::ports::proxy::Proxy;
 use crate::ports::webhook::WebhookSender;
-use crate::ports::{AlarmSink, World};
+use crate::ports::{AlarmSink, Clock as _, World};
 use crate::provider::smtp;
 
 /// Everything that a path asks of the Worker.
@@ -36,6 +37,7 @@ pub(super) struct EdgeWorld {
     gate: EdgeGate,
     file_store: Option<EdgeFileStore>,
     memory: Memory,
+    groups: Option<Rc<Groups>>,
     webhook_sender: EdgeWebhookSender,
 }
 
@@ -45,6 +47,14 @@ impl EdgeWorld {
         Self {
             gate: EdgeGate::of(env),
             ..Self::new(config, env)
+        }
+    }
+
+    /// The same world, whose transactions may be shared with other invocations.
+    pub(super) fn sharing(self, env: &Env) -> Self {
+        Self {
+            groups: super::groups::of(env),
+            ..self
         }
     }
 
@@ -79,6 +89,7 @@ impl EdgeWorld {
             gate: EdgeGate::default(),
             file_store: EdgeFileStore::of(env),
             memory: memory::of_instance(),
+            groups: None,
             webhook_sender: EdgeWebhookSender(env.clone()),
         }
     }
@@ -135,6 +146,10 @@ impl World for EdgeWorld {
 
     fn memory(&self) -> Option<&Memory> {
         Some(&self.memory)
+    }
+
+    fn join_group(&self, call: Call) -> Option<Member> {
+        self.groups.as_ref()?.join(call, EdgeClock.now())
     }
 
     fn webhook_sender(&self) -> &impl WebhookSender {

@@ -26,6 +26,7 @@ pub mod publish;
 pub mod receipts;
 pub mod relay;
 pub mod row;
+mod shared;
 pub mod stored_mail;
 mod transaction;
 mod waits;

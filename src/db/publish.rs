@@ -1,15 +1,19 @@
 //! Publication: which mails are due for the queue, and which it has accepted.
 
+use core::time::Duration;
+
 use serde::Serialize;
 
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
+use crate::db::shared::{Item, share};
 use crate::db::transaction::TransactionBuilder;
 use crate::db::waits::doubling_waits;
 use crate::mail::facts::Pause;
 use crate::mail::order::Order;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
+use crate::ports::{Clock as _, World};
 
 /// A mail that is to be published.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -42,27 +46,44 @@ pub enum Haste {
     Urgent,
 }
 
-/// Marks mails that the queue has accepted: pending, retry -> enqueued, unless they have changed since they were read.
+impl Item for Reservation {
+    fn touches(&self) -> Vec<String> {
+        vec![self.id.clone()]
+    }
+
+    fn bytes(&self) -> usize {
+        0
+    }
+}
+
+/// Marks mails that the queue has accepted: pending, retry -> enqueued, unless they have changed since they were read. The relay
+/// leaves them alone for the time of `patience`.
 ///
-/// Returns the ids that were marked. Repeatable: a second run finds nothing left to mark.
+/// Repeatable: a second run finds nothing left to mark.
 ///
 /// # Errors
 /// [`DatabaseError`]; unmarked mails are published once more later, which the claim absorbs.
 pub async fn mark_published(
-    database: &impl Database,
+    world: &impl World,
     reservations: &[Reservation],
-    now: Millis,
-    relay_at: Millis,
-) -> Result<Vec<String>, DatabaseError> {
-    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    let marked = transaction.fetch(query!(
-        "publish/mark_published",
-        reservations = json(&reservations),
-        now = now,
-        relay_at = relay_at
-    ));
-    transaction.add(query!("publish/queue_takes"));
-    transaction.run(database).await?.all(&marked)
+    patience: Duration,
+    may_share: bool,
+) -> Result<(), DatabaseError> {
+    let mark = async |list: &[Reservation], now: Millis| {
+        let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
+        transaction.add(query!(
+            "publish/mark_published",
+            reservations = json(&list),
+            now = now,
+            relay_at = now.plus(patience)
+        ));
+        transaction.add(query!("publish/queue_takes"));
+        transaction.run(world.database()).await.map(drop)
+    };
+    let lane = may_share.then(|| "publications".to_owned());
+    share(world, lane, reservations, world.clock().now(), mark)
+        .await
+        .map(drop)
 }
 
 /// How long a dead letter rests before another version tries it, in ms. Otherwise two versions that run side by side,

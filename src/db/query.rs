@@ -61,6 +61,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "mails_to_forget",
     "mails_to_recipient",
     "may_be_callers",
+    "new_events",
     "other_fingerprint",
     "other_meaning",
     "pace_has_room",

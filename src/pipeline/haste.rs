@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use crate::config::Config;
 use crate::db::intake::record::NewIntent;
-use crate::db::publish::Haste;
+use crate::db::publish::{Haste, Reservation};
 use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::subrequests::{CONSUMER, INTAKE, REQUEST};
@@ -18,11 +18,26 @@ const OFFERED_BYTES_MAX: usize = 128 * 1024;
 pub(super) const CLAIM_TIME_MAX: Duration = Duration::from_secs(25);
 /// The least of that time that must be left for the database and the pace, beside one call.
 const SPARE_TIME_MIN: Duration = Duration::from_secs(3);
+/// The most requests in one transaction whose mails still try to leave at once. Each try is a claim of its own, and the pace
+/// seldom has room for more.
+const REQUESTS_MAX: usize = 4;
+
+/// Whether its family is urgent.
+pub(super) fn is_urgent(intent: &NewIntent, config: &Config) -> bool {
+    config.policy.family(&intent.family).is_some_and(|family| family.urgent)
+}
+
+/// Takes the haste from mails that were recorded together with too many `requests`. Urgent ones never are.
+pub(super) fn leave_to_queue(mails: &mut [Reservation], requests: usize) {
+    if requests > REQUESTS_MAX {
+        mails.iter_mut().for_each(|mail| mail.haste = Haste::None);
+    }
+}
 
 /// Decides for one of a request's `mails`. An urgent one leaves at once, and so may the only mail of a request to Resend's API.
 pub(super) fn haste(intent: &NewIntent, mails: usize, config: &Config, now: Millis) -> Haste {
     let timing = &config.timing;
-    let is_urgent = config.policy.family(&intent.family).is_some_and(|family| family.urgent);
+    let is_urgent = is_urgent(intent, config);
     let is_single = intent.via_emails && mails == 1;
     let is_due = intent.not_before.is_none_or(|at| at <= now.get());
     let has_time = timing.provider_timeout.saturating_add(timing.skew) <= CLAIM_TIME_MAX.saturating_sub(SPARE_TIME_MIN);

@@ -28,6 +28,12 @@ const INTAKE_TRIES: u32 = 3;
 /// The pause before the second try; it doubles.
 const INTAKE_PAUSE: Duration = Duration::from_millis(200);
 
+#[derive(Clone, Copy)]
+enum Publisher {
+    Intake,
+    Relay,
+}
+
 /// The result of publishing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Published {
@@ -41,7 +47,7 @@ pub struct Published {
 
 /// Publishes what an intake has just recorded.
 pub(super) async fn publish_new<W: World>(world: &W, broker: &impl Broker, config: &Config, mails: &[Reservation]) {
-    publish(world, broker, &config.timing, mails, INTAKE_TRIES).await;
+    publish(world, broker, &config.timing, mails, Publisher::Intake).await;
 }
 
 /// Gives published mails one more message, each with its delay in seconds. If that fails, the first message or the relay brings
@@ -63,7 +69,7 @@ pub(crate) async fn publish_page<W: World>(
     config: &Config,
     reservations: &[Reservation],
 ) -> Published {
-    publish(world, broker, &config.timing, reservations, 1).await
+    publish(world, broker, &config.timing, reservations, Publisher::Relay).await
 }
 
 async fn publish<W: World>(
@@ -71,8 +77,13 @@ async fn publish<W: World>(
     broker: &impl Broker,
     timing: &Timing,
     reservations: &[Reservation],
-    tries: u32,
+    publisher: Publisher,
 ) -> Published {
+    // The relay counts each of its subrequests, and a group that fails costs its leader one more.
+    let (tries, may_share) = match publisher {
+        Publisher::Intake => (INTAKE_TRIES, true),
+        Publisher::Relay => (1, false),
+    };
     let mut published = Published::default();
     for chunk in reservations.chunks(BATCH_MAX) {
         if let Err(error) = send(world, broker, chunk, tries).await {
@@ -84,9 +95,8 @@ async fn publish<W: World>(
         published.taken = published.taken.saturating_add(chunk.len());
     }
     let (taken, _) = reservations.split_at(published.taken);
-    let now = world.clock().now();
     if !taken.is_empty()
-        && let Err(error) = mark_published(world.database(), taken, now, now.plus(timing.enqueued_patience)).await
+        && let Err(error) = mark_published(world, taken, timing.enqueued_patience, may_share).await
     {
         published.unmarked = Some(error.code());
         world.log().warn(LogCode::MarkPublishedFailed, error.code());

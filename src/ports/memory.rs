@@ -1,7 +1,7 @@
 //! The memory that all invocations of one instance share, and the order in which they get it. An isolate has 128 MB, and the
 //! platform ends all its invocations when that is used up.
 //!
-//! The platform does not let one invocation wake another, so nothing here waits: whoever wants a share asks until it gets it.
+//! Nothing here waits: whoever wants a share asks until it gets it.
 
 use core::cell::RefCell;
 use core::pin::pin;

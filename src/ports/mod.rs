@@ -9,6 +9,7 @@
 
 pub mod database;
 pub mod file_store;
+pub mod groups;
 pub mod handover;
 pub mod intl;
 pub mod key_cache;
@@ -282,6 +283,11 @@ pub trait World {
 
     /// The memory that this invocation shares with others; `None` where it has no limit.
     fn memory(&self) -> Option<&Memory> {
+        None
+    }
+
+    /// Lets a call share its transaction with those of other invocations; `None` if it runs alone.
+    fn join_group(&self, _call: groups::Call) -> Option<groups::Member> {
         None
     }
 

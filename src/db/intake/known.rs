@@ -11,7 +11,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
 /// The positions of the intents whose key is known with another meaning. It is called only after
-/// [`MeaningConflict`](super::record::Recorded::MeaningConflict).
+/// [`MeaningConflict`](super::request::Recorded::MeaningConflict).
 pub async fn conflicting_positions(
     database: &impl Database,
     intents: &[NewIntent],

@@ -5,6 +5,7 @@ mod identities;
 pub mod known;
 pub mod origin;
 pub mod record;
+pub mod request;
 pub mod revisions;
 mod send_secrets;
 pub mod statuses;

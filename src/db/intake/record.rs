@@ -18,7 +18,7 @@ use crate::mail::facts::Recipient;
 use crate::mail::message::attachment::Bytes;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Guard};
+use crate::ports::database::{Database, DatabaseError};
 
 /// A mail to insert, with its key under each accepted secret.
 #[derive(Clone, Debug, Serialize)]
@@ -159,58 +159,8 @@ pub struct RecordedIntent {
     pub secret: Option<String>,
 }
 
-/// What became of a request.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Recorded {
-    /// Every intent has its row.
-    Committed(Vec<RecordedIntent>),
-    /// A known key came with another meaning; nothing was written.
-    MeaningConflict,
-}
-
 /// How long a key of Resend's API is remembered, as at Resend.
 pub(super) const EMAILS_KEY_TIME: Duration = Duration::from_secs(24 * 3_600);
-
-/// Refuses a request in which a known key comes with another meaning.
-const OTHER_MEANING: Guard = Guard("other_meaning");
-
-/// Records the intents. The number of statements does not depend on the number of intents, except for one more for
-/// about every two megabytes of letters or of attachments.
-///
-/// Repeatable: the ids are chosen beforehand, mails and keys are inserted only if no key is known, and the answer is
-/// read back by key. A second run so finds the mails of the first under the same ids.
-pub async fn record(
-    database: &impl Database,
-    intents: &[NewIntent],
-    revisions: &[RevisionKey],
-    now: Millis,
-) -> Result<Recorded, DatabaseError> {
-    let recording = Recording::new(
-        intents,
-        now,
-        Options {
-            revisions,
-            ..Options::default()
-        },
-    );
-    let mut transaction = recording.begin();
-    transaction.guard(
-        OTHER_MEANING,
-        query!("intake/refuse_other_meaning", intents = recording.identities()),
-    );
-    if intents.len() > 1 && intents.iter().any(|intent| intent.via_emails) {
-        transaction.guard(
-            OTHER_MEANING,
-            query!("intake/refuse_partly_known", intents = recording.identities()),
-        );
-    }
-    recording.insert(&mut transaction);
-    match recording.commit(transaction, database).await {
-        Ok((recorded, _)) => Ok(Recorded::Committed(recorded)),
-        Err(error) if error.refused_by() == Some(OTHER_MEANING) => Ok(Recorded::MeaningConflict),
-        Err(error) => Err(error),
-    }
-}
 
 /// How one recording differs from a plain one.
 #[derive(Default)]

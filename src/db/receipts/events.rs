@@ -8,14 +8,17 @@
 use std::sync::OnceLock;
 
 use libsql::Value;
+use serde::Serialize;
 
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
+use crate::db::shared::{Item, share};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::delivery::{BounceKind, Details, EventKind};
 use crate::mail::order::Gather;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
+use crate::ports::World;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// How far back the relay looks for receipts that may have found their row meanwhile, in ms.
@@ -68,6 +71,8 @@ pub enum About<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct StoredEvent {
+    /// Its position among the events of its transaction.
+    pub position: usize,
     /// The row, where there is one.
     pub outbox_id: Option<String>,
     /// The row's state now.
@@ -84,82 +89,130 @@ pub struct StoredEvent {
     pub known: bool,
 }
 
+/// An event as the statements read it.
+#[derive(Clone, Serialize)]
+struct Listed {
+    event_id: String,
+    news: &'static str,
+    detail: Option<&'static str>,
+    at: i64,
+    provider: String,
+    provider_scope: String,
+    message_id: String,
+    tagged_id: Option<String>,
+    recipient_hash: Option<String>,
+    of_the_row: bool,
+    is_exact: bool,
+    is_refusal: bool,
+    #[serde(skip)]
+    details: Details,
+    /// Whether it goes into the short transaction.
+    #[serde(skip)]
+    is_ordinary: bool,
+}
+
+impl Item for Listed {
+    /// Ordinary events change only a delivery, which does not depend on their order.
+    fn touches(&self) -> Vec<String> {
+        let about = [&self.message_id]
+            .into_iter()
+            .chain(&self.tagged_id)
+            .chain(&self.recipient_hash);
+        about
+            .filter(|_| !self.is_ordinary)
+            .chain([&self.event_id])
+            .cloned()
+            .collect()
+    }
+
+    fn bytes(&self) -> usize {
+        self.details
+            .values()
+            .chain([&self.event_id, &self.message_id])
+            .chain(&self.tagged_id)
+            .map(String::len)
+            .sum()
+    }
+}
+
 /// Records an event in one transaction: the receipt, what it proves, the delivery, the suppression, and its mark as
 /// processed.
 ///
 /// Nearly all events are *ordinary*: they suppress nobody, and are about a mail whose acceptance is recorded. A short transaction
-/// tries that first. If it finds no such mail it writes nothing, and the whole one follows.
+/// tries that first. If it finds no such mail it writes nothing, and the whole one follows. Either may be shared with other events.
 ///
 /// Repeatable: the event's id is there once, and every effect follows from the stored receipts.
 ///
 /// # Errors
 /// [`DatabaseError`]; then nothing of the event was written, unless it is `Ambiguous`.
 pub async fn store_event(
-    database: &impl Database,
+    world: &impl World,
     receipt: &NewReceipt<'_>,
     now: Millis,
 ) -> Result<StoredEvent, DatabaseError> {
-    let event_id = receipt.event_id;
-    let (recipient, of_the_row) = match receipt.about {
-        About::Recipient(hash) => (Some(hash), false),
-        About::TheRow => (None, true),
-        About::Unclear => (None, false),
+    let mut event = Listed {
+        event_id: receipt.event_id.to_owned(),
+        news: receipt.event_type.as_str(),
+        detail: receipt.bounce.map(BounceKind::as_str),
+        at: receipt.at.get(),
+        provider: receipt.provider.to_owned(),
+        provider_scope: receipt.provider_scope.to_owned(),
+        message_id: receipt.message_id.to_owned(),
+        tagged_id: receipt.tagged_id.map(str::to_owned),
+        recipient_hash: match receipt.about {
+            About::Recipient(hash) => Some(hash.to_owned()),
+            About::TheRow | About::Unclear => None,
+        },
+        of_the_row: receipt.about == About::TheRow,
+        is_exact: receipt.is_exact,
+        is_refusal: receipt.is_refusal,
+        details: receipt.details.clone(),
+        is_ordinary: !receipt.event_type.is_worse(),
     };
-    macro_rules! record {
-        ($file:literal) => {
-            query!(
-                $file,
-                event_id = event_id,
-                news = receipt.event_type.as_str(),
-                detail = receipt.bounce.map(BounceKind::as_str),
-                at = receipt.at,
-                now = now,
-                provider = receipt.provider,
-                provider_scope = receipt.provider_scope,
-                message_id = receipt.message_id,
-                tagged_id = receipt.tagged_id,
-                recipient_hash = recipient,
-                of_the_row = of_the_row,
-                is_exact = receipt.is_exact,
-                is_refusal = receipt.is_refusal
-            )
-        };
-    }
-    if !receipt.event_type.is_worse() {
-        let mut transaction = TransactionBuilder::repeatable_write();
-        transaction.add(record!("receipts/record_ordinary"));
-        transaction.add(delivery(now, Some(event_id), None));
-        keep_details(&mut transaction, receipt);
-        let result = transaction.fetch(query!("receipts/ordinary_result", event_id = event_id, now = now));
-        if let Some(stored) = transaction.run(database).await?.first(&result)? {
-            return Ok(stored);
+    loop {
+        let lane = if event.is_ordinary { "ordinary events" } else { "events" };
+        let store = async |list: &[Listed], now| store_list(world.database(), list, now).await;
+        let shared = share(world, Some(lane.to_owned()), core::slice::from_ref(&event), now, store).await?;
+        match shared.result.iter().find(|stored| stored.position == shared.first) {
+            Some(stored) => return Ok(stored.clone()),
+            None if event.is_ordinary => event.is_ordinary = false,
+            None => return Err(DatabaseError::Shape),
         }
     }
+}
+
+async fn store_list(
+    database: &impl Database,
+    events: &[Listed],
+    now: Millis,
+) -> Result<Vec<StoredEvent>, DatabaseError> {
+    let ids = json(&Vec::from_iter(events.iter().map(|event| &event.event_id)));
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(record!("receipts/record_event"));
-    transaction.add_all(effects(now));
-    keep_details(&mut transaction, receipt);
-    let result = transaction.fetch(query!("receipts/event_result", event_id = event_id, now = now));
-    transaction.run(database).await?.one(&result)
-}
-
-fn keep_details(transaction: &mut TransactionBuilder, receipt: &NewReceipt<'_>) {
-    if !receipt.details.is_empty() {
-        transaction.add(query!(
-            "receipts/keep_details",
-            event_id = receipt.event_id,
-            details = json(receipt.details)
-        ));
+    let result = if events.iter().all(|event| event.is_ordinary) {
+        transaction.add(query!("receipts/record_ordinary", events = json(&events), now = now));
+        transaction.add(delivery(now, Some(&ids), None));
+        query!("receipts/ordinary_result", event_ids = ids, now = now)
+    } else {
+        transaction.add(query!("receipts/record_event", events = json(&events), now = now));
+        transaction.add_all(effects(now));
+        query!("receipts/event_result", event_ids = ids, now = now)
+    };
+    let detailed = events.iter().filter(|event| !event.details.is_empty());
+    let details = Vec::from_iter(detailed.map(|event| (&event.event_id, &event.details)));
+    if !details.is_empty() {
+        transaction.add(query!("receipts/keep_details", details = json(&details)));
     }
+    let result = transaction.fetch(result);
+    transaction.run(database).await?.all(&result)
 }
 
-/// Updates the delivery of the mails with receipts that are not processed, of the mail of this event, and of the mail `id`.
-pub(super) fn delivery(now: Millis, event_id: Option<&str>, id: Option<&str>) -> Statement {
+/// Updates the delivery of the mails with receipts that are not processed, of the mails of these events, and of the mail `id`.
+pub(super) fn delivery(now: Millis, event_ids: Option<&Value>, id: Option<&str>) -> Statement {
     query!(
         "receipts/delivery",
         now = now,
         ranks = ranks(),
-        event_id = event_id,
+        event_ids = event_ids,
         id = id
     )
 }

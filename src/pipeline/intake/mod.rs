@@ -25,7 +25,8 @@ pub(crate) use rows::{default_deadlines, hashed, mark_as_bulk, new_intents, new_
 
 use crate::config::Config;
 use crate::db::intake::known::{conflicting_positions, known};
-use crate::db::intake::record::{NewIntent, Recorded, RecordedIntent, record};
+use crate::db::intake::record::{NewIntent, RecordedIntent};
+use crate::db::intake::request::{Intake, Recorded, record};
 use crate::db::intake::revisions::RevisionKey;
 use crate::db::publish::Reservation;
 use crate::mail::codes::{FieldCode, LogCode, RefusalCode};
@@ -35,7 +36,7 @@ use crate::mail::problem::{FieldError, Problem};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files;
-use crate::pipeline::haste::{haste, offer};
+use crate::pipeline::haste::{haste, is_urgent, leave_to_queue, offer};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -106,15 +107,20 @@ pub(crate) async fn record_parsed<W: World>(
     let first_of = first_positions(&new);
     let unique = distinct_intents(&new, &first_of);
     files::write(world, &unique).await?;
-    offer(world, &new, config, now);
-    let recorded = match record(world.database(), &unique, revisions, now).await? {
-        Recorded::Committed(recorded) => recorded,
-
+    let intake = Intake {
+        intents: &unique,
+        revisions,
+        is_urgent: unique.iter().any(|intent| is_urgent(intent, config)),
+        when_alone: &|| offer(world, &new, config, now),
+    };
+    let (recorded, requests) = match record(world, intake, now).await? {
+        Recorded::Committed { rows, requests } => (rows, requests),
         Recorded::MeaningConflict => return Err(explain_conflict(world, &unique, &new).await),
     };
     files::delete_duplicates(world, &unique, &recorded).await;
-    let accepted = build_answer(&new, &unique, &first_of, &recorded, config, now)
+    let mut accepted = build_answer(&new, &unique, &first_of, &recorded, config, now)
         .ok_or(IntakeError::Database(DatabaseError::Shape))?;
+    leave_to_queue(&mut accepted.to_publish, requests);
     let duplicates = accepted.receipts.iter().filter(|receipt| receipt.duplicate).count();
     let expired = new.iter().filter(|intent| intent.status == Status::Expired).count();
     let fields = [

@@ -177,7 +177,7 @@ async fn record<W: World>(
         },
         is_exact: hash.is_some() && provider.events_name_their_recipient(),
     };
-    match store_event(world.database(), &new, now).await {
+    match store_event(world, &new, now).await {
         Ok(recorded) => {
             log_event(world, &receipt, &recorded);
             Ok(match (recorded.known, recorded.outbox_id) {

@@ -73,7 +73,7 @@ static LAST_WORD: Planted = Planted {
     sql: &[
         (
             "WHERE r.outbox_id IN (SELECT id FROM touched)",
-            "WHERE (r.processed_at IS NULL OR r.event_id = :event_id) AND r.outbox_id IN (SELECT id FROM touched)",
+            "WHERE (r.processed_at IS NULL OR instr(:event_ids, json_quote(r.event_id))) AND r.outbox_id IN (SELECT id FROM touched)",
         ),
         ("AND delivery IS NOT NULL),\nweighed", "AND false),\nweighed"),
     ],

@@ -9,4 +9,3 @@ FROM json_each(:reservations) r
 WHERE outbox.id = r.value ->> 'id' AND outbox.status IN ('pending', 'retry')
   AND outbox.publish_count = r.value ->> 'publish_count' AND outbox.claim_count = r.value ->> 'claim_count'
   AND coalesce(outbox.next_attempt_at, 0) <= r.value ->> 'due_at'
-RETURNING id

@@ -6,7 +6,8 @@
 -- same way. The last condition on the ids is redundant, but without it the planner scans the whole outbox.
 WITH touched (id) AS MATERIALIZED (
   SELECT outbox_id FROM receipts WHERE outbox_id IS NOT NULL AND processed_at IS NULL
-  UNION ALL SELECT outbox_id FROM receipts WHERE event_id = :event_id UNION ALL SELECT :id),
+  UNION ALL SELECT outbox_id FROM receipts WHERE event_id IN (SELECT value FROM json_each(:event_ids))
+  UNION ALL SELECT :id),
 said (id, person, news, at, detail, is_refusal) AS (
   SELECT r.outbox_id, (SELECT one.recipient_hash FROM outbox_recipients one
       WHERE one.outbox_id = r.outbox_id AND one.recipient_hash = r.recipient_hash AND {event_is_about_one}),

@@ -1,5 +1,5 @@
--- What recording an event has changed.
-SELECT r.outbox_id, o.status, r.received_at <> :now AS known,
+-- What recording each event has changed.
+SELECT j.key AS position, r.outbox_id, o.status, r.received_at <> :now AS known,
   coalesce(o.cause = 'proved_by_receipt' AND o.settled_at IS NOT NULL AND EXISTS (
       SELECT 1 FROM events e WHERE e.outbox_id = o.id AND e.cause = 'proved_by_receipt' AND e.at = :now),
       0) AS proved,
@@ -7,5 +7,4 @@ SELECT r.outbox_id, o.status, r.received_at <> :now AS known,
   EXISTS (SELECT 1 FROM events e WHERE e.outbox_id = o.id AND e.cause = 'duplicate_seen'
     AND e.at = :now) AS second_mail,
   NOT {event_is_about_one} AS recipient_unclear
-FROM receipts r LEFT JOIN outbox o ON o.id = r.outbox_id
-WHERE r.event_id = :event_id
+FROM json_each(:event_ids) j CROSS JOIN receipts r ON r.event_id = j.value LEFT JOIN outbox o ON o.id = r.outbox_id

@@ -1,12 +1,10 @@
--- Stores an event with its mail, if that can be found. A known event changes nothing, unless it had no mail and has one
--- now.
-WITH RECURSIVE event (provider, provider_scope, message_id, tagged_id) AS (
-  SELECT :provider, :provider_scope, :message_id, :tagged_id),
+-- Stores events, each with its mail if that can be found. A known event changes nothing, unless it had no mail and has
+-- one now.
+WITH RECURSIVE {new_events},
 {accounts}
-INSERT INTO receipts (event_id, news, detail, at, received_at, provider, provider_scope, message_id, tagged_id,
-  recipient_hash, of_the_row, is_exact, is_refusal, outbox_id)
-SELECT :event_id, :news, :detail, :at, :now, :provider, :provider_scope, :message_id, :tagged_id, :recipient_hash,
-  :of_the_row, :is_exact, :is_refusal, {mail_of_event}
+INSERT INTO receipts (event_id, news, detail, at, provider, provider_scope, message_id, tagged_id, recipient_hash,
+  of_the_row, is_exact, is_refusal, received_at, outbox_id)
+SELECT event.*, :now, {mail_of_event}
 FROM event
 WHERE true
 ON CONFLICT (event_id) DO UPDATE SET outbox_id = excluded.outbox_id

@@ -1,0 +1,113 @@
+//! Records the intents of an app's request, alone or in one list with its other requests.
+
+use super::former::owners;
+use super::record::{NewIntent, Options, RecordedIntent, Recording};
+use super::revisions::RevisionKey;
+use crate::db::row::text_of;
+use crate::db::shared::{Item, share};
+use crate::mail::time::Millis;
+use crate::ports::World;
+use crate::ports::database::{DatabaseError, Guard};
+
+/// Refuses a request in which a known key comes with another meaning.
+const OTHER_MEANING: Guard = Guard("other_meaning");
+
+/// A request to record.
+pub struct Intake<'a> {
+    /// Its distinct intents.
+    pub intents: &'a [NewIntent],
+    /// The keys of facts whose lower revisions are to be canceled.
+    pub revisions: &'a [RevisionKey],
+    /// Whether it must wait for no other request.
+    pub is_urgent: bool,
+    /// Called right before a transaction that has no other request.
+    pub when_alone: &'a dyn Fn(),
+}
+
+/// What became of a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Recorded {
+    /// Every intent has its row.
+    Committed {
+        /// Those rows.
+        rows: Vec<RecordedIntent>,
+        /// How many requests the transaction had.
+        requests: usize,
+    },
+    /// A known key came with another meaning; nothing was written.
+    MeaningConflict,
+}
+
+impl Item for NewIntent {
+    fn touches(&self) -> Vec<String> {
+        let keys = self.keys.iter().map(|key| &key.key);
+        let former = &self.former;
+        let lists = [
+            &self.facts,
+            &former.shared_keys,
+            &former.former_facts,
+            &former.former_send_ids,
+        ];
+        keys.chain(lists.into_iter().flatten())
+            .chain(&self.send_id)
+            .cloned()
+            .collect()
+    }
+
+    fn bytes(&self) -> usize {
+        self.letter_bytes
+    }
+}
+
+/// Records the intents. The number of statements does not depend on the number of intents, except for one more for
+/// about every two megabytes of letters or of attachments.
+///
+/// Repeatable: the ids are chosen beforehand, mails and keys are inserted only if no key is known, and the answer is
+/// read back by key. A second run so finds the mails of the first under the same ids.
+pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Result<Recorded, DatabaseError> {
+    let Intake { intents, revisions, .. } = intake;
+    let is_batch = intents.len() > 1 && intents.iter().any(|intent| intent.via_emails);
+    let record_list = async |list: &[NewIntent], now| {
+        let options = Options {
+            revisions,
+            ..Options::default()
+        };
+        let recording = Recording::new(list, now, options);
+        let mut transaction = recording.begin();
+        transaction.guard(
+            OTHER_MEANING,
+            query!("intake/refuse_other_meaning", intents = recording.identities()),
+        );
+        if is_batch {
+            transaction.guard(
+                OTHER_MEANING,
+                query!("intake/refuse_partly_known", intents = recording.identities()),
+            );
+        }
+        recording.insert(&mut transaction);
+        if list.len() == intents.len() {
+            (intake.when_alone)();
+        }
+        Ok(recording.commit(transaction, world.database()).await?.0)
+    };
+    // The statements for batches and revisions take their list for one request, and those with `:owners` for one app's.
+    let may_share = !intake.is_urgent && !is_batch && revisions.is_empty();
+    let lane = may_share.then(|| format!("intakes {}", text_of(&owners(intents)).unwrap_or_default()));
+    match share(world, lane, intents, now, record_list).await {
+        Ok(shared) => {
+            let own = shared.result.iter().filter_map(|row| {
+                let position = row.position.checked_sub(shared.first)?;
+                (position < intents.len()).then(|| RecordedIntent {
+                    position,
+                    ..row.clone()
+                })
+            });
+            Ok(Recorded::Committed {
+                rows: own.collect(),
+                requests: shared.callers,
+            })
+        }
+        Err(error) if error.refused_by() == Some(OTHER_MEANING) => Ok(Recorded::MeaningConflict),
+        Err(error) => Err(error),
+    }
+}

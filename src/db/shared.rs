@@ -1,0 +1,124 @@
+//! Runs the lists of concurrent callers as one list, in one transaction. [`crate::ports::groups`] decides whose.
+//!
+//! If a member dies, its items are written all the same, as if it had died with its own request under way. If the leader dies,
+//! each member repeats its own list. So the transaction must be repeatable, also for a part of its list.
+
+use core::any::Any;
+use std::rc::Rc;
+
+use crate::mail::time::Millis;
+use crate::ports::World;
+use crate::ports::database::DatabaseError;
+use crate::ports::groups::{Call, ITEM_BYTES_MIN, Turn};
+
+/// An item of a list that callers can share.
+pub(in crate::db) trait Item: Clone + 'static {
+    /// See [`Call::touches`].
+    fn touches(&self) -> Vec<String>;
+
+    /// The size of its long texts.
+    fn bytes(&self) -> usize;
+}
+
+/// The result of a list, as one of its callers gets it.
+pub(in crate::db) struct Shared<R> {
+    /// For the whole list.
+    pub(in crate::db) result: Rc<R>,
+    /// The position of this caller's first item.
+    pub(in crate::db) first: usize,
+    /// How many callers the list had.
+    pub(in crate::db) callers: usize,
+}
+
+struct Part<T> {
+    items: Vec<T>,
+    now: Millis,
+}
+
+struct Outcome<R> {
+    result: Result<Rc<R>, DatabaseError>,
+    /// The position of each member's first item.
+    firsts: Vec<usize>,
+}
+
+/// Has `items` written by `run`: this caller's, or that of another in the same `lane`. Without a lane they are written alone.
+/// `run` gets a list, and the latest time that one of its callers has named.
+pub(in crate::db) async fn share<T: Item, R: 'static>(
+    world: &impl World,
+    lane: Option<String>,
+    items: &[T],
+    now: Millis,
+    run: impl AsyncFn(&[T], Millis) -> Result<R, DatabaseError>,
+) -> Result<Shared<R>, DatabaseError> {
+    let call = lane.map(|lane| Call {
+        lane,
+        touches: items.iter().flat_map(T::touches).collect(),
+        bytes: items.iter().map(|item| item.bytes().max(ITEM_BYTES_MIN)).sum(),
+        part: Rc::new(Part {
+            items: items.to_vec(),
+            now,
+        }),
+    });
+    let mut may_be_written = false;
+    if let Some(member) = call.and_then(|call| world.join_group(call)) {
+        let outcome = match member.turn(world.clock()).await {
+            Turn::Leads(parts) => Some(member.lead(world.clock(), Box::pin(run_all(parts, now, &run))).await),
+            Turn::Served(outcome) => Some(outcome),
+            Turn::Deserted => None,
+        };
+        match outcome.as_deref().and_then(<dyn Any>::downcast_ref::<Outcome<R>>) {
+            Some(Outcome {
+                result: Err(error),
+                firsts,
+            }) if firsts.len() > 1 && may_be_one_callers(error) => may_be_written = *error == DatabaseError::Shape,
+            Some(Outcome { result, firsts }) => {
+                return Ok(Shared {
+                    result: result.clone()?,
+                    first: *firsts.get(member.place).ok_or(DatabaseError::Ambiguous)?,
+                    callers: firsts.len(),
+                });
+            }
+            None => may_be_written = true,
+        }
+    }
+    match run(items, now).await {
+        Ok(result) => Ok(Shared {
+            result: Rc::new(result),
+            first: 0,
+            callers: 1,
+        }),
+        Err(_) if may_be_written => Err(DatabaseError::Ambiguous),
+        Err(error) => Err(error),
+    }
+}
+
+async fn run_all<T: Item, R: 'static>(
+    parts: Vec<Rc<dyn Any>>,
+    mut now: Millis,
+    run: &impl AsyncFn(&[T], Millis) -> Result<R, DatabaseError>,
+) -> Rc<dyn Any> {
+    let (mut list, mut firsts) = (Vec::new(), Vec::new());
+    for part in parts.iter().map_while(|part| part.downcast_ref::<Part<T>>()) {
+        firsts.push(list.len());
+        list.extend_from_slice(&part.items);
+        now = now.max(part.now);
+    }
+    let result = run(&list, now).await.map(Rc::new);
+    Rc::new(Outcome { result, firsts })
+}
+
+/// Whether one caller's items may have caused the error, so that the others succeed alone. A database that is down or overloaded
+/// is not asked once more by each.
+const fn may_be_one_callers(error: &DatabaseError) -> bool {
+    match error {
+        DatabaseError::Constraint { .. }
+        | DatabaseError::Failed { .. }
+        | DatabaseError::Full
+        | DatabaseError::Shape
+        | DatabaseError::Refused { status: 400 | 413 } => true,
+        DatabaseError::Busy
+        | DatabaseError::Refused { .. }
+        | DatabaseError::SchemaMismatch
+        | DatabaseError::Ambiguous => false,
+    }
+}
