@@ -2,13 +2,13 @@
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
 import { Environment } from './environment.ts';
-import { replaceIn } from './toml.ts';
+import { addTo, replaceIn } from './toml.ts';
 
 /** The longest that a queue keeps a message on each plan, in seconds. */
 const RETENTION_S = { paid: 1_209_600, free: 86_400 };
 
-/** The free plan's limits: a batch that stays near a consumer's 10 ms of CPU time (5 mails take 14 to 23), and the requests of one invocation. */
-const FREE_MAX = { max_batch_size: 5, SUBREQUEST_BUDGET: 50 };
+/** The free plan's limits: a batch near a consumer's 10 ms of CPU time (5 mails take 14 to 23), an invocation's requests, and an object's size. */
+const FREE_MAX = { max_batch_size: 5, SUBREQUEST_BUDGET: 50, DATABASE_LIMIT_MB: 1_000 };
 
 /** Makes the queues that are missing. On the free plan, it lowers in wrangler.toml what that plan cannot run. */
 export async function createQueues(account: Account, environment: Environment, existing: string[]): Promise<void> {
@@ -28,12 +28,19 @@ export async function createQueues(account: Account, environment: Environment, e
 function fitFreePlan(environment: Environment): void {
   lower(environment.table('queues.consumers'), 'max_batch_size');
   lower(environment.table('vars'), 'SUBREQUEST_BUDGET');
+  lower(environment.table('vars'), 'DATABASE_LIMIT_MB');
+  if (environment.object && !('DATABASE_LIMIT_MB' in environment.config.vars))
+    addTo(environment.table('vars'), `DATABASE_LIMIT_MB = "${FREE_MAX.DATABASE_LIMIT_MB}" # for the free plan; remove it on a paid one`);
   const fitted = new Environment(environment.name);
   const isTooLarge = fitted.config.queues.consumers.some(({ max_batch_size: size = 0 }) => size > FREE_MAX.max_batch_size);
   if (isTooLarge || Number(fitted.variable('SUBREQUEST_BUDGET')) > FREE_MAX.SUBREQUEST_BUDGET) {
     const cure = `set max_batch_size of each consumer to ${FREE_MAX.max_batch_size} and SUBREQUEST_BUDGET to ${FREE_MAX.SUBREQUEST_BUDGET} in wrangler.toml`;
     throw new Failure(`Your account is on Cloudflare's free plan: ${cure}, and run \`${environment.command('deploy')}\` again.`);
   }
+  if (fitted.object && !(Number(fitted.variable('DATABASE_LIMIT_MB')) <= FREE_MAX.DATABASE_LIMIT_MB))
+    throw new Failure(
+      `Your account is on Cloudflare's free plan: set DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB} in wrangler.toml, and run \`${environment.command('deploy')}\` again.`,
+    );
   sayPart(
     'plan',
     `free: wrangler.toml now has batches of ${FREE_MAX.max_batch_size} for ${environment.title}. Commit that change. This plan is for trying Sealpost; production needs Workers Paid.`,

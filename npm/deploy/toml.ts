@@ -11,3 +11,9 @@ export function replaceIn(table: string, pattern: RegExp, replacement: (found: s
   });
   writeFileSync(projectConfig, text);
 }
+
+/** Adds a line at the top of a table, if that has a heading. */
+export function addTo(table: string, line: string): void {
+  const lineEnd = readFileSync(projectConfig, 'utf8').includes('\r\n') ? '\r\n' : '\n';
+  replaceIn(table, /^\s*\[.*/, (heading) => heading + lineEnd + line);
+}

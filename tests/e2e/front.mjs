@@ -35,11 +35,12 @@ function refuseLong(values) {
   return values;
 }
 
-/** The object, with that limit for what goes in and out. With `TEST_GATE`, its requests pass object-gate.mjs. */
+/** The object, with that limit for what goes in and out. With `TEST_GATE`, its requests pass object-gate.mjs. It ends at `TEST_PAGES`. */
 export class SealpostDatabase extends onThisMachine(Database) {
   constructor(context, env) {
     super(context, env);
     const { sql } = context.storage;
+    if (env.TEST_PAGES) sql.setMaxPageCountForTest(env.TEST_PAGES);
     const exec = sql.exec.bind(sql);
     sql.exec = (text, ...values) => {
       const cursor = exec(text, ...refuseLong(values));
@@ -69,9 +70,24 @@ export class SealpostDatabase extends onThisMachine(Database) {
   }
 }
 
+/** The next calls of the object that contain `text` fail with the properties `error`, `count` times. `calls` are the times of all such calls. */
+let objectFault;
+
+const withFault = (namespace) => ({
+  idFromName: (name) => namespace.idFromName(name),
+  getByName: (name) => namespace.getByName(name),
+  get: (id) => ({
+    async run(body, ...more) {
+      const { text, count, error, calls } = objectFault;
+      if (new TextDecoder().decode(body).includes(text) && calls.push(Date.now()) <= count) throw Object.assign(new Error(), error);
+      return namespace.get(id).run(body, ...more);
+    },
+  }),
+});
+
 export default class extends onThisMachine(Worker) {
   constructor(context, env) {
-    super(context, { ...env, ...settings, ...(refusing && { OUTBOX_QUEUE: new WorkerQueue() }) });
+    super(context, { ...env, ...settings, ...(refusing && { OUTBOX_QUEUE: new WorkerQueue() }), ...(objectFault && { DATABASE: withFault(env.DATABASE) }) });
   }
 
   async queue(batch) {
@@ -89,7 +105,9 @@ export default class extends onThisMachine(Worker) {
     if (!pathname.startsWith(PATH)) return super.fetch(request);
     const order = await request.json();
     if (pathname === `${PATH}transact`) return new Response(await this.env.DATABASE.getByName('sealpost').pastTheGate(JSON.stringify(order), order.version));
+    if (pathname === `${PATH}object-calls`) return Response.json(objectFault.calls);
     if (pathname === `${PATH}queue`) refusing = order.refuse;
+    else if (pathname === `${PATH}object-fault`) objectFault = { ...order, calls: [] };
     else if (pathname === `${PATH}settings`) settings = order;
     else if (pathname === `${PATH}stop`) consumer.stopped = true;
     // Bytes come as a list of numbers, the rest as it is.

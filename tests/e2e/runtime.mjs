@@ -47,6 +47,7 @@ export async function startRuntime({ home, name, config, main, front, port, vari
           ...options,
           ...(!hasFiles && { r2Buckets: {} }),
           ...(hasObject && { durableObjects: { DATABASE: { className: 'SealpostDatabase', useSQLite: true } } }),
+          ...(variables?.TEST_PAGES && { compatibilityFlags: [...(options.compatibilityFlags ?? []), 'experimental'] }),
           name,
           serviceBindings: { ...options.serviceBindings, ...services },
           modules,

@@ -118,7 +118,8 @@ export class Room {
       notes.refusal = undefined;
     this.#save();
     const isFull = notes.refusal !== undefined || now.bytes > limitBytes * SHARES.bulk;
-    const isShort = notes.isCompressed && now.bytes > limitBytes * PRUNE_SHARE;
+    // Compressing comes first, unless the next instance could not know that it is done.
+    const isShort = (notes.isCompressed || !this.#canSave) && now.bytes > limitBytes * PRUNE_SHARE;
     return { bytes: now.bytes, limitBytes, isFull, isShort, daysLeft: isFull ? 0 : daysLeft(notes.sizes, now, limitBytes * SHARES.bulk) };
   }
 
@@ -129,6 +130,11 @@ export class Room {
   get #limit(): number {
     const { bytes, isLimit } = this.#notes.reach;
     return isLimit ? Math.min(bytes, this.settingBytes) : this.settingBytes;
+  }
+
+  get #canSave(): boolean {
+    const { bytes, isLimit } = this.#notes.reach;
+    return !isLimit || bytes - this.#used >= SAVE_BYTES_MIN;
   }
 
   /** Throws if the transaction has recorded mails for which there is no room. `before` is the size at its start. */
@@ -200,7 +206,7 @@ export class Room {
       (['reach', 'sizes', 'isCompressed'] as const).some((name) => notes[name] !== saved[name]) ||
       Math.abs((notes.refusal?.at ?? 0) - (saved.refusal?.at ?? 0)) > RECHECK_MS ||
       Math.abs(notes.waiting.seq - saved.waiting.seq) > UNSAVED_MAILS_MAX;
-    if (!hasChanged || (notes.reach.isLimit && notes.reach.bytes - this.#used < SAVE_BYTES_MIN)) return;
+    if (!hasChanged || !this.#canSave) return;
     this.#storage.kv.put(KEY, notes);
     this.#saved = { ...notes };
   }
