@@ -7,6 +7,7 @@
 
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
+use crate::db::watch::rates;
 use crate::mail::app_event::FAILING_FOR;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
@@ -43,6 +44,23 @@ pub async fn prune(
     let mut transaction = TransactionBuilder::write();
     let pruned = add(&mut transaction, now, settled_until, mails_max);
     pruned.next(&transaction.run(database).await?)
+}
+
+/// Prunes the oldest finished mails whatever their age, to make room. Returns whether there may be more.
+///
+/// # Errors
+/// [`DatabaseError`]; the next tick goes on.
+pub async fn prune_early(database: &impl Database, now: Millis) -> Result<bool, DatabaseError> {
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "relay/prune_receipts_early",
+        settled_until = now,
+        rows_max = FEW_MAILS
+    ));
+    // Events that the rates have not counted would stay.
+    rates::count(&mut transaction);
+    let mails = add_mails(&mut transaction, now, now, FEW_MAILS);
+    Ok(transaction.run(database).await?.affected(&mails)? >= FEW_MAILS.unsigned_abs())
 }
 
 /// The next mails that are past their retention.
@@ -84,42 +102,7 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
         tried_until = now.minus(FAILING_FOR),
         rows_max = RECEIPTS_MAX
     ));
-    transaction.add(query!(
-        "relay/prune_letters",
-        settled_until = settled_until,
-        rows_max = mails_max
-    ));
-    transaction.add(query!(
-        "relay/prune_facts",
-        settled_until = settled_until,
-        rows_max = mails_max
-    ));
-    transaction.add(query!(
-        "relay/prune_attachments",
-        settled_until = settled_until,
-        rows_max = mails_max
-    ));
-    transaction.add(query!(
-        "relay/prune_in_requests",
-        settled_until = settled_until,
-        rows_max = mails_max
-    ));
-    transaction.add(query!(
-        "relay/prune_attempts",
-        settled_until = settled_until,
-        rows_max = mails_max
-    ));
-    transaction.add(query!(
-        "relay/prune_events",
-        settled_until = settled_until,
-        rows_max = mails_max
-    ));
-    transaction.add(query!(
-        "relay/mark_pruned",
-        settled_until = settled_until,
-        rows_max = mails_max,
-        now = now
-    ));
+    add_mails(transaction, now, settled_until, mails_max);
     let receipts = transaction.fetch(query!(
         "relay/prune_receipts",
         received_until = settled_until,
@@ -167,4 +150,44 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
         rows_max = MAILS_MAX
     ));
     Pruned { due, receipts }
+}
+
+/// Adds the statements for the mails' own rows. The handle counts the mails.
+fn add_mails(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis, mails_max: i64) -> Handle<()> {
+    transaction.add(query!(
+        "relay/prune_letters",
+        settled_until = settled_until,
+        rows_max = mails_max
+    ));
+    transaction.add(query!(
+        "relay/prune_facts",
+        settled_until = settled_until,
+        rows_max = mails_max
+    ));
+    transaction.add(query!(
+        "relay/prune_attachments",
+        settled_until = settled_until,
+        rows_max = mails_max
+    ));
+    transaction.add(query!(
+        "relay/prune_in_requests",
+        settled_until = settled_until,
+        rows_max = mails_max
+    ));
+    transaction.add(query!(
+        "relay/prune_attempts",
+        settled_until = settled_until,
+        rows_max = mails_max
+    ));
+    transaction.add(query!(
+        "relay/prune_events",
+        settled_until = settled_until,
+        rows_max = mails_max
+    ));
+    transaction.fetch(query!(
+        "relay/mark_pruned",
+        settled_until = settled_until,
+        rows_max = mails_max,
+        now = now
+    ))
 }

@@ -4,7 +4,7 @@
 use crate::config::Config;
 use crate::db::receipts::look_up::due;
 use crate::db::relay::delete::delete_page;
-use crate::db::relay::prune::prune;
+use crate::db::relay::prune::{prune, prune_early};
 use crate::db::relay::tick::Cleanup;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
@@ -51,7 +51,8 @@ pub(super) async fn look_up_unknown_mail<W: World>(
     }
 }
 
-/// Deletes and prunes in turn, until nothing is due. If one of the two fails, the other goes on.
+/// Deletes and prunes in turn, until nothing is due. If one of the two fails, the other goes on. Then it prunes early
+/// while the Durable Object is short of room, also after a tick that found none for its record.
 pub(super) async fn clean_up<W: World>(
     world: &W,
     config: &Config,
@@ -74,6 +75,12 @@ pub(super) async fn clean_up<W: World>(
             let Some(now) = turn() else { return };
             let next = prune(world.database(), now, now.minus(config.timing.retention), mails_max).await;
             left.prunes = next.inspect_err(warn).unwrap_or(None);
+        }
+    }
+    while world.database_object().is_some_and(|object| object.room().is_short) {
+        let Some(now) = turn() else { return };
+        if prune_early(world.database(), now).await.inspect_err(warn) != Ok(true) {
+            return;
         }
     }
 }
