@@ -115,7 +115,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
   });
 
   test("gets Resend's webhook made, tells an app of the same zone, and moves to Turso and back", async (context) => {
-    const project = await newProject(context, { init: `--database cloudflare --from '${MAIL_FROM}'` });
+    const project = await newProject(context, { init: `--database cloudflare --from '${MAIL_FROM}'`, isFree: true });
     const { account, says } = project;
     const resend = await project.ending(startProvider({ home: project.home, ratePerSecond: 0 }));
     const edge = await project.edge('sealpost', resend.url);
@@ -133,6 +133,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     project.edit(/^compatibility_flags.*$/m, '');
     project.edit('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "https://app.acme.workers.dev/hook"');
     await says('RESEND_API_KEY=re_sends npx sealpost deploy', 0, /Left to do.*resend\.com\/webhooks/);
+    assert.equal(account.workers.sealpost.metadata.bindings.find(({ name }) => name === 'DATABASE_LIMIT_MB').text, '1000');
     project.set({ PUBLIC_URL: 'https://sealpost.acmee.workers.dev' });
     await says('RESEND_API_KEY=re_full npx sealpost deploy', 1, /that is https:\/\/sealpost\.acme\.workers\.dev\. Nothing was uploaded/);
     project.set({ PUBLIC_URL: 'https://sealpost.acme.workers.dev' });

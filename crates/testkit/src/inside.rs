@@ -10,6 +10,7 @@ pub use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
 pub use sealpost::db::migrations::migrate;
 pub use sealpost::db::migrations::{MIGRATIONS, MigrateError, Migration};
 pub use sealpost::db::operate::once;
+pub use sealpost::db::relay::prune::prune_early;
 pub use sealpost::db::watch::samples;
 pub use sealpost::mail::intent::BODY_BYTES_MAX as INTAKE_BYTES_MAX;
 pub use sealpost::mail::message::attachment::DATABASE_BYTES_MAX;

@@ -12,7 +12,7 @@ const SENDING_MS_MAX = 30_000;
 
 export class SealpostDatabase extends DurableObject implements Database {
   readonly #engine = new Engine(this.ctx.storage);
-  readonly #room = new Room(this.ctx.storage, () => false);
+  readonly #room = new Room(this.ctx.storage, () => this.#engine.compressOldLetters());
   readonly #sending = new Set<{ since: number }>();
 
   async run(body: string | Uint8Array, version: number, offer?: Offer, limitBytes?: number): Promise<Answer> {

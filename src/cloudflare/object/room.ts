@@ -23,6 +23,13 @@ const REFUSAL_MS = HOUR_MS;
 const UNSAVED_MAILS_MAX = 100;
 /** With less free space the notes are not saved: that write would reset a full object. */
 const SAVE_BYTES_MIN = 16_000;
+/** What a migration or the relay's pruning needs to run at all, and how many portions of letters one request may take to win it. */
+const FREE_BYTES_MIN = 64_000;
+const PORTIONS_MAX = 8;
+
+/** The first step of pruning, for 100 mails. It needs neither a free page nor the newest schema. */
+const DELETE_LETTERS = `DELETE FROM letters WHERE outbox_id IN (SELECT id FROM outbox INDEXED BY outbox_prunable
+  CROSS JOIN letters ON outbox_id = id WHERE settled_at > 0 AND pruned_at IS NULL ORDER BY settled_at LIMIT 100)`;
 
 const KEY = 'room';
 const FULL = '"code":"SQLITE_FULL"';
@@ -86,6 +93,12 @@ export class Room {
     // A limit can rise with the plan. One that a probe cannot reach any more is believed for a day.
     const isDue = isLimit ? Date.now() - at > (ahead < PROBE_BYTES ? RECHECK_MS : DAY_MS) : ahead < PROBE_BYTES / 2;
     if (isDue && bytes < this.settingBytes) this.#probe();
+    if (this.#used < this.#limit * COMPRESS_SHARE) return;
+    for (let portion = 0; portion < PORTIONS_MAX && this.#free < FREE_BYTES_MIN; portion += 1) {
+      const free = this.#free;
+      this.#compressNext();
+      if (this.#free <= free) this.#storage.sql.exec(DELETE_LETTERS);
+    }
     if (!this.#isCompressing) this.#compress();
   }
 
@@ -119,7 +132,7 @@ export class Room {
     this.#save();
     const isFull = notes.refusal !== undefined || now.bytes > limitBytes * SHARES.bulk;
     // Compressing comes first, unless the next instance could not know that it is done.
-    const isShort = (notes.isCompressed || !this.#canSave) && now.bytes > limitBytes * PRUNE_SHARE;
+    const isShort = (notes.isCompressed || this.#free < SAVE_BYTES_MIN) && now.bytes > limitBytes * PRUNE_SHARE;
     return { bytes: now.bytes, limitBytes, isFull, isShort, daysLeft: isFull ? 0 : daysLeft(notes.sizes, now, limitBytes * SHARES.bulk) };
   }
 
@@ -132,9 +145,10 @@ export class Room {
     return isLimit ? Math.min(bytes, this.settingBytes) : this.settingBytes;
   }
 
-  get #canSave(): boolean {
+  /** What SQLite still takes, whatever the setting says. */
+  get #free(): number {
     const { bytes, isLimit } = this.#notes.reach;
-    return !isLimit || bytes - this.#used >= SAVE_BYTES_MIN;
+    return isLimit ? bytes - this.#used : Number.POSITIVE_INFINITY;
   }
 
   /** Throws if the transaction has recorded mails for which there is no room. `before` is the size at its start. */
@@ -206,7 +220,7 @@ export class Room {
       (['reach', 'sizes', 'isCompressed'] as const).some((name) => notes[name] !== saved[name]) ||
       Math.abs((notes.refusal?.at ?? 0) - (saved.refusal?.at ?? 0)) > RECHECK_MS ||
       Math.abs(notes.waiting.seq - saved.waiting.seq) > UNSAVED_MAILS_MAX;
-    if (!hasChanged || !this.#canSave) return;
+    if (!hasChanged || this.#free < SAVE_BYTES_MIN) return;
     this.#storage.kv.put(KEY, notes);
     this.#saved = { ...notes };
   }

@@ -1,0 +1,169 @@
+// A small object that fills up, and one that is overloaded.
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { after, describe, test } from 'node:test';
+import { mailHtml } from '../../benches/html.ts';
+import { BackupFile } from '../../npm/backup/file.ts';
+import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
+import { mustRun } from '../../npm/lib/run.mjs';
+import { DAY_MS, daysLeft, HOUR_MS, withSize } from '../../src/cloudflare/object/growth.ts';
+import { assertSentOnce, notices, record, STEADY, settled } from '../e2e/checks.mjs';
+import { startStack, until } from '../e2e/harness.mjs';
+
+/** Just over 3 MB. */
+const TEST_PAGES = 733;
+const FULL = [503, 'database_full'];
+
+async function start(vars) {
+  const stack = await startStack({ vars: { ...STEADY, ...vars }, isObject: true, isGated: false });
+  const as = (token) => (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token, body });
+  const [operator, app] = [as(stack.secrets.operatorToken), as(stack.secrets.producerToken)];
+  return { stack, operator, app, isFull: async () => (await operator('/health')).body.troubles.includes('database_full') };
+}
+
+const refusal = ({ status, body }) => [status, body.code];
+const BULK = { family: 'announcement' };
+
+/** Records mails until not even one is taken. */
+async function fill(stack, name, more) {
+  const ids = [];
+  for (const count of [20, 1]) {
+    const next = () => stack.intents(notices(`${name}-${ids.length}`, count, more));
+    let answer = await next();
+    for (; answer.status === 202; answer = await next()) ids.push(...answer.body.intents.map(({ id }) => id));
+    assert.deepEqual(refusal(answer), FULL);
+  }
+  return ids;
+}
+
+for (const [name, vars, more, least] of [
+  ['tiny mails', { DATABASE_LIMIT_MB: 3 }, {}, 250],
+  ['mails of 30 kB, under a limit that no setting names,', {}, { content: { subject: 'News', html: mailHtml(1) } }, 35],
+]) {
+  test(`a mailing of ${name} fills the object and goes out, and then new mails are taken`, async (context) => {
+    const { stack, operator, isFull } = await start({ TEST_PAGES, ...vars });
+    context.after(() => stack.stop());
+    await stack.webhooks({ auto: true });
+    const ids = await fill(stack, 'mailing', { ...BULK, ...more });
+    assert.ok(ids.length >= least, `${ids.length} mails`);
+
+    await stack.stopWorker();
+    await stack.startWorker();
+    assert.equal(await isFull(), true);
+    assert.deepEqual(refusal(await stack.intents(notices('next', 2, { ...BULK, ...more }))), FULL);
+
+    await settled(stack, ids, { ticks: true });
+    await assertSentOnce(stack, ids);
+    await until(async () => (await stack.sql("SELECT 1 FROM outbox WHERE delivery = 'delivered' AND pruned_at IS NULL")).length === ids.length);
+    await until(async () => !(await isFull()));
+    await record(stack, notices('next', 2, { ...BULK, ...more }));
+    const { database } = (await operator('/health')).body;
+    assert.deepEqual([Math.round(database.limitBytes / 1e5), database.daysLeft], [30, 0]);
+    assert.doesNotMatch(stack.workerLog(), /_failed"/);
+  });
+}
+
+describe('a full object', async () => {
+  const { stack, operator, app } = await start({ TEST_PAGES, DATABASE_LIMIT_MB: 3 });
+  after(() => stack.stop());
+  const sealpost = (line) =>
+    mustRun(line, pinnedNode, [sealpostCommand, ...line.split(' '), '--url', stack.settings.workerUrl, '--token', stack.secrets.operatorToken], {
+      cwd: stack.home,
+    });
+  const [sent] = await record(stack, notices('sent', 1, { content: { subject: 'News', html: mailHtml(2) } }));
+  await settled(stack, [sent]);
+  const later = { notBefore: new Date(Date.now() + DAY_MS).toISOString() };
+  let waiting;
+
+  test('refuses bulk mails first and urgent ones last', async () => {
+    waiting = await fill(stack, 'bulk', { ...BULK, ...later });
+    assert.deepEqual(refusal(await stack.intents([...notices('mixed', 1), ...notices('mixed', 1, BULK)])), FULL);
+    assert.ok((await fill(stack, 'ordinary', later)).length > 30);
+    // No family of this project is urgent.
+    await stack.sql('CREATE TRIGGER urgent AFTER INSERT ON outbox BEGIN UPDATE outbox SET priority = 0 WHERE seq = NEW.seq; END');
+    assert.ok((await fill(stack, 'urgent', later)).length > 15);
+    await stack.sql('DROP TRIGGER urgent');
+  });
+
+  test('refuses them by every way in, and raises an alarm', async () => {
+    const answers = [
+      await app('/emails', { to: 'ada@example.org', subject: 'Code', text: '1234' }),
+      await app('/v1/replays', { batch: 'full', intents: notices('replayed', 1) }),
+      await app('/v1/flows/demo-requests', { id: crypto.randomUUID(), name: 'Ada', email: 'ada@example.org' }),
+      await operator(`/v1/intents/${sent}/send-again`, {}),
+    ];
+    assert.deepEqual(answers.map(refusal), [FULL, FULL, FULL, FULL]);
+    await stack.tick();
+    assert.deepEqual(
+      (await operator('/v1/alarms')).body.items.map(({ alarm }) => alarm).filter((alarm) => alarm !== 'database_large'),
+      ['database_full'],
+    );
+  });
+
+  test('answers repeated requests, also beside new ones', async () => {
+    const pairs = notices('bulk-0', 20, { ...BULK, ...later }).flatMap((known, at) => [[known], notices(`beside-${at}`, 1)]);
+    const answers = await Promise.all(pairs.map((intents) => stack.intents(intents)));
+    assert.deepEqual(
+      answers.map(({ body }) => body.code ?? body.intents[0].id),
+      waiting.slice(0, 20).flatMap((id) => [id, 'database_full']),
+    );
+  });
+
+  test('cancels, and prunes finished mails early only when its size alone is near the limit', async () => {
+    assert.equal((await operator(`/v1/intents/${waiting[0]}/cancel`, {})).status, 200);
+    const pruned = async () => (await stack.tick().then(() => stack.sql('SELECT id FROM outbox WHERE pruned_at > 0 ORDER BY seq'))).map(({ id }) => id);
+    assert.deepEqual(await pruned(), []);
+    const { bytes, limitBytes } = (await operator('/health')).body.database;
+    await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${limitBytes * 0.95 - bytes})`);
+    await until(async () => (await pruned()).length > 0);
+    assert.deepEqual(await pruned(), [sent, waiting[0]]);
+  });
+
+  test('is backed up, and moves even to an object that has no room for new mails', async () => {
+    await sealpost('backup --close --file full.db');
+    const { id } = new BackupFile(join(stack.home, 'full.db')).info();
+    const there = { DATABASE_JURISDICTION: 'eu', DATABASE_LIMIT_MB: 2 };
+    await stack.configure({ ...there, AWAITED_BACKUP: id });
+    assert.match((await sealpost('restore --file full.db')).stdout, /waiting mails go on/);
+    await stack.configure(there);
+    assert.equal((await stack.intent(waiting.at(-1))).status, 'pending');
+    assert.deepEqual(refusal(await stack.intents(notices('moved', 1))), FULL);
+  });
+});
+
+test('the days that are left follow the fastest growth of the last week', () => {
+  const sizes = (...all) => all.reduce((list, bytes, day) => withSize(list, { at: day * DAY_MS, bytes }), []);
+  assert.equal(daysLeft(sizes(0), { at: 12 * HOUR_MS, bytes: 5 }, 100), 9);
+  assert.equal(daysLeft(sizes(90, 10, 20), { at: 2 * DAY_MS, bytes: 20 }, 100), 8);
+  assert.equal(daysLeft(sizes(0, ...Array(8).fill(50)), { at: 8 * DAY_MS, bytes: 50 }, 100), Number.POSITIVE_INFINITY);
+});
+
+describe('a call of the object', async () => {
+  const { stack } = await start();
+  after(() => stack.stop());
+  const failsOnce = (text, error) => stack.knock('object-fault', { text, error, count: 1 });
+  const isLogged = (code) => until(() => stack.workerLog().includes(`"${code}"`));
+
+  test('is repeated after a reset', async () => {
+    await failsOnce('INTO letters', { retryable: true });
+    await settled(stack, await record(stack, notices('reset', 1)));
+    await isLogged('database_reset');
+  });
+
+  test('is not repeated after an overload, and the next one waits', async () => {
+    await failsOnce('INTO letters', { retryable: true, overloaded: true });
+    assert.deepEqual(refusal(await stack.intents(notices('overload', 1))), [503, 'database_ambiguous']);
+    await settled(stack, await record(stack, notices('overload', 1)));
+    const [first, second, ...more] = await stack.knock('object-calls');
+    assert.deepEqual([second - first >= 1_000, more], [true, []]);
+    await isLogged('database_overloaded');
+  });
+
+  test("is repeated after an overload if it has the provider's answer", async () => {
+    await failsOnce('UPDATE attempts', { overloaded: true });
+    const ids = await record(stack, notices('settle', 1));
+    await settled(stack, ids);
+    await assertSentOnce(stack, ids);
+    assert.equal((await stack.knock('object-calls')).length, 2);
+  });
+});
