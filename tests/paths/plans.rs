@@ -11,7 +11,7 @@ use serde_json::{Value as Json, json};
 use crate::flows::PAGE;
 use sealpost_testkit::{
     PRODUCER, Request, TestWorld, bulk, click, config_with, envelope, event, file, hear_from_queue,
-    inside::{once, samples, statements},
+    inside::{once, prune_early, samples, statements},
     look, message_ids, notice_with_key, order, post_event, report, text,
 };
 
@@ -457,6 +457,11 @@ impl Tour {
         samples::since(database, now).await.expect("read");
         once::end(database, "over", now).await.expect("written");
         assert_eq!(once::is_over(database, "over").await, Ok(true));
+        // Only a Durable Object asks for this. At this time no mail had ended.
+        assert_eq!(
+            prune_early(database, sealpost::mail::time::Millis::new(0)).await,
+            Ok(false)
+        );
         self.keep();
     }
 }
