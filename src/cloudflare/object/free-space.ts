@@ -1,22 +1,20 @@
 // The runtime does not tell an object its limit, so the object tries how much more it can write, and rolls that back.
 import type { Storage } from 'cloudflare:workers';
 
-/** How far it tries, in bytes: several times what one transaction writes. */
-export const PROBE_BYTES = 32_000_000;
 /** The sizes of the rows that it writes, in bytes. */
-const ROW_BYTES = [1_000_000, 64_000, 8_000];
+const ROW_BYTES = [250_000, 64_000, 8_000];
 
 /** A full object cannot create a table, so this takes one that each has. With VALUES, SQLITE_FULL would reset the object. */
 const WRITE = "INSERT INTO object_mark (mark) SELECT zeroblob(?) FROM json_each('[0]')";
 
 const ROLL_BACK = new Error('only tried');
 
-/** The bytes that the object can still take, counted up to `PROBE_BYTES`. */
-export function freeBytes(storage: Storage): number {
+/** The bytes that the object can still take, counted up to `bytesMax`. */
+export function freeBytes(storage: Storage, bytesMax: number): number {
   let free = 0;
   try {
     storage.transactionSync(() => {
-      for (const bytes of ROW_BYTES) while (free < PROBE_BYTES && takes(storage, bytes)) free += bytes;
+      for (const bytes of ROW_BYTES) while (free < bytesMax && takes(storage, bytes)) free += bytes;
       throw ROLL_BACK;
     });
   } catch (error) {

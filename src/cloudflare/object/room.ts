@@ -1,7 +1,7 @@
 // Keeps room for the mails that were accepted. A transaction that records a mail, by whichever way, is rolled back unless the
 // database and the reserve of its waiting mails stay within a share of the limit. A repeated request records none, and passes.
 import type { Storage } from 'cloudflare:workers';
-import { freeBytes, PROBE_BYTES } from './free-space.ts';
+import { freeBytes } from './free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, type Size, withSize } from './growth.ts';
 import { countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
 
@@ -11,6 +11,10 @@ const SHARES = { bulk: 0.8, ordinary: 0.9, urgent: 0.95 };
 const COMPRESS_SHARE = 0.5;
 /** From which share finished mails are pruned early. A mailing cannot cause that, and other mails do not wait for the retention. */
 const PRUNE_SHARE = 0.85;
+
+/** How much free space must be proven, in bytes. A probe stops all requests, so it is large only while much is owed. */
+const AHEAD_BYTES = { min: 500_000, max: 8_000_000 };
+const PROBE_BYTES_MAX = 2 * AHEAD_BYTES.max;
 
 /** The pause between two portions of old letters, in which requests are served. */
 const COMPRESS_PAUSE_MS = 50;
@@ -91,8 +95,8 @@ export class Room {
     const { at, bytes, isLimit } = this.#notes.reach;
     const ahead = bytes - this.#used;
     // A limit can rise with the plan. One that a probe cannot reach any more is believed for a day.
-    const isDue = isLimit ? Date.now() - at > (ahead < PROBE_BYTES ? RECHECK_MS : DAY_MS) : ahead < PROBE_BYTES / 2;
-    if (isDue && bytes < this.settingBytes) this.#probe();
+    if (isLimit && Date.now() - at > (ahead < PROBE_BYTES_MAX ? RECHECK_MS : DAY_MS)) this.#probe(PROBE_BYTES_MAX);
+    if (!isLimit && ahead < AHEAD_BYTES.min) this.#probe(2 * AHEAD_BYTES.min);
     if (this.#used < this.#limit * COMPRESS_SHARE) return;
     for (let portion = 0; portion < PORTIONS_MAX && this.#free < FREE_BYTES_MIN; portion += 1) {
       const free = this.#free;
@@ -103,11 +107,14 @@ export class Room {
   }
 
   /** Runs a request on the migrated database. */
-  guard(run: () => Result): Result {
+  guard(requestBytes: number, run: () => Result): Result {
     const notes = this.#notes;
     const before = this.#used;
     notes.sizes = withSize(notes.sizes, { at: Date.now(), bytes: before });
     this.#catchUp();
+    // What a request records is frozen, too.
+    const wanted = (waiting: Waiting): number => Math.min(AHEAD_BYTES.min + 2 * (reserveBytes(waiting) + requestBytes), AHEAD_BYTES.max);
+    if (!notes.reach.isLimit && !this.#fits((waiting) => before + wanted(waiting) <= notes.reach.bytes)) this.#probe(2 * wanted(notes.waiting));
     try {
       const [text, isCommitted] = this.#storage.transactionSync(() => {
         const result = run();
@@ -195,13 +202,13 @@ export class Room {
 
   /** SQLite has refused a transaction, which therefore needs more than is free. */
   #hitLimit(): void {
-    this.#probe();
+    this.#probe(PROBE_BYTES_MAX);
     this.#notes.refusal = { at: Date.now(), bytes: this.#notes.reach.bytes - this.#used + 1 };
   }
 
-  #probe(): void {
-    const free = freeBytes(this.#storage);
-    this.#notes.reach = { at: Date.now(), bytes: this.#used + free, isLimit: free < PROBE_BYTES };
+  #probe(bytesMax: number): void {
+    const free = freeBytes(this.#storage, bytesMax);
+    this.#notes.reach = { at: Date.now(), bytes: this.#used + free, isLimit: free < bytesMax };
   }
 
   #compress(): void {
