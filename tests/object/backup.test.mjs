@@ -124,7 +124,8 @@ test('a backup that is taken while mails flow is the database of one moment, and
   const [[mails, recorded, keys, letters, stale]] = inFile(
     'flowing.db',
     `SELECT count(*), (SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), (SELECT count(DISTINCT outbox_id) FROM intent_keys), (SELECT count(*) FROM letters),
-      sum(status <> (SELECT to_status FROM events WHERE outbox_id = o.id ORDER BY seq DESC LIMIT 1)) FROM outbox o`,
+      sum(status IS NOT coalesce((SELECT to_status FROM events WHERE outbox_id = o.id ORDER BY seq DESC LIMIT 1),
+        (SELECT to_status FROM outbox_first_events WHERE outbox_id = o.id ORDER BY seq DESC LIMIT 1))) FROM outbox o`,
   );
   assert.ok(mails > MAILS);
   assert.deepEqual([recorded, keys, letters, stale], [mails, mails, mails, 0]);

@@ -55,6 +55,7 @@ pub async fn record_copy(
         query!("operate/not_suppressed", intents = json(&[new]), now = by.now),
     );
     recording.insert(&mut transaction);
+    transaction.add(query!("operate/store_first_event", new_id = new.id.as_str()));
     transaction.add(query!("operate/name_original", id = id, new_id = new.id.as_str()));
     if status == Status::DeadLetter {
         transaction.add(query!("operate/replace_dead", id = id, now = by.now));

@@ -48,6 +48,17 @@ impl Oracle {
         let events = store.events(state.last_event);
         state.events_owed(who, now, &events, store);
         if is_written || !events.is_empty() {
+            let first = after.keys().flat_map(|id| {
+                let known = state.replayed.get(id).map(String::as_str);
+                let is_at_start = matches!(known, None | Some("pending"));
+                let first = if is_at_start {
+                    store.first_events(id)
+                } else {
+                    Vec::new()
+                };
+                first.into_iter().skip(usize::from(known.is_some()))
+            });
+            let events = first.chain(events).collect();
             state.replay(events, &after);
         }
     }
@@ -62,9 +73,10 @@ impl Oracle {
     /// What retention leaves of the event log still ends where each row stands.
     pub fn last_events(&self, store: &Store) {
         let mut last = BTreeMap::new();
-        for event in store
-            .events(0)
-            .into_iter()
+        let mails = store.outbox();
+        let first = mails.keys().flat_map(|id| store.first_events(id));
+        for event in first
+            .chain(store.events(0))
             .filter(|event| event.cause != "duplicate_seen")
         {
             last.insert(event.outbox_id, event.to);
@@ -312,7 +324,7 @@ impl State {
     /// ends where the row stands. One transaction may take a row along two arrows.
     fn replay(&mut self, events: Vec<EventRow>, rows: &BTreeMap<String, OutboxRow>) {
         for event in events {
-            self.last_event = event.seq;
+            self.last_event = self.last_event.max(event.seq);
             if self.moves_nothing(&event) {
                 continue;
             }

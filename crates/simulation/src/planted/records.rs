@@ -9,10 +9,7 @@ pub const ALL: [&Planted; 3] = [&NO_EVENT, &OLD_CAUSE, &LETTER_IN_THE_ERROR];
 static NO_EVENT: Planted = Planted {
     name: "no event where a row is published",
     breaks: Invariant::I10,
-    schema: &[(
-        "WHEN OLD.status <> NEW.status\n",
-        "WHEN OLD.status <> NEW.status AND NOT (OLD.status = 'pending' AND NEW.status = 'enqueued')\n",
-    )],
+    schema: &[("WHERE published_at > 0 AND", "WHERE false AND")],
     ..BASE
 };
 

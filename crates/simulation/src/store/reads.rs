@@ -134,14 +134,25 @@ impl Store {
 
     /// The events after a sequence number, without the rows that are only for apps.
     pub fn events(&self, after: i64) -> Vec<EventRow> {
+        let sql = "SELECT seq, outbox_id, from_status, to_status, cause, at FROM events WHERE seq > ?1 AND news IS NULL ORDER BY seq";
+        self.read_events(sql, [after])
+    }
+
+    /// The events that a mail's own row tells of. They come before its others, and their `seq` is negative.
+    pub fn first_events(&self, id: &str) -> Vec<EventRow> {
+        self.read_events(
+            "SELECT * FROM outbox_first_events WHERE outbox_id = ?1 ORDER BY seq",
+            [id],
+        )
+    }
+
+    fn read_events(&self, sql: &str, arguments: impl rusqlite::Params) -> Vec<EventRow> {
         let mut statement = self
             .connection
-            .prepare_cached(
-                "SELECT seq, outbox_id, from_status, to_status, cause, at FROM events WHERE seq > ?1 AND news IS NULL ORDER BY seq",
-            )
+            .prepare_cached(sql)
             .expect("the schema is as the oracle knows it");
         let rows = statement
-            .query_map([after], |row| {
+            .query_map(arguments, |row| {
                 Ok(EventRow {
                     seq: row.get(0)?,
                     outbox_id: row.get(1)?,

@@ -4,7 +4,7 @@
 INSERT INTO outbox (id, family, template, revision, fingerprint, fingerprint_version, fingerprint_secret_id,
   recipient_hash, idempotency_key, status, cause, publish_count, relay_at, not_before, not_after, letter_bytes,
   created_at, updated_at, settled_at, send_id, replay_batch, priority, bulk, domain_hash, app, via_emails, batch_of,
-  app_tokens, search_text)
+  app_tokens, search_text, published_at)
 WITH intents AS MATERIALIZED (SELECT key, value FROM json_each(:intents))
 SELECT j.value ->> 'id', j.value ->> 'family', j.value ->> 'template', j.value ->> 'revision',
   j.value ->> 'fingerprint', j.value ->> 'fingerprint_version', j.value ->> 'fingerprint_secret_id',
@@ -13,7 +13,8 @@ SELECT j.value ->> 'id', j.value ->> 'family', j.value ->> 'template', j.value -
   j.value ->> 'relay_at', j.value ->> 'not_before', j.value ->> 'not_after', j.value ->> 'letter_bytes', :now, :now,
   CASE WHEN j.value ->> 'status' IN ('shadowed', 'expired', 'external') THEN :now END, j.value ->> 'send_id', :replay,
   j.value ->> 'priority', j.value ->> 'bulk', j.value ->> 'domain_hash', j.value ->> 'app',
-  j.value ->> 'via_emails', j.value ->> 'batch_of', j.value ->> 'app_tokens', j.value ->> 'search_text'
+  j.value ->> 'via_emails', j.value ->> 'batch_of', j.value ->> 'app_tokens', j.value ->> 'search_text',
+  iif(j.value ->> 'cause' = 'recorded' AND :replay IS NULL, 0, NULL)
 FROM intents j
 WHERE NOT EXISTS (SELECT 1 FROM json_each(j.value, '$.keys') k
   JOIN intent_keys known ON known.key = k.value ->> 'key')
