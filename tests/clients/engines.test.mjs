@@ -1,10 +1,13 @@
 // The port `Database` on both engines, libSQL and the SQLite of a Durable Object: the same requests get the same answers, and every
 // statement has the same plan. tests/paths/plans.rs judges those plans.
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
+import { mailHtml } from '../../benches/html.ts';
 import { root } from '../../npm/lib/paths.mjs';
 import { startDatabase } from '../../npm/local/database.ts';
 import { fromHrana, request, toHrana } from '../e2e/control.mjs';
@@ -87,8 +90,9 @@ for (const [name, engine] of Object.entries({ libsql, object })) {
   });
 }
 
-test('the object takes every statement, and uses the indexes that libSQL uses', async () => {
+test('the object takes every statement, and uses the indexes that libSQL uses, which are all of `outbox`', async () => {
   const differing = [];
+  const unused = new Set((await rows(object, "SELECT name FROM sqlite_schema WHERE tbl_name = 'outbox' AND sql LIKE 'CREATE INDEX%'")).flat());
   for (const { file, sql, names } of statements()) {
     const args = Object.fromEntries(names.map((name) => [name.slice(1), 1]));
     const plan = async (engine) => {
@@ -98,9 +102,10 @@ test('the object takes every statement, and uses the indexes that libSQL uses', 
     const { code, message } = await run(object, [[sql, args]], { end: 'ROLLBACK' });
     if (code && code !== 'SQLITE_CONSTRAINT') differing.push(`${file}: ${message}`);
     const [own, other] = [await plan(object), await plan(libsql)];
+    for (const line of own) unused.delete(/INDEX (\w+)/.exec(line)?.[1]);
     differing.push(...[...own.symmetricDifference(other)].map((line) => `${file}, only in ${own.has(line) ? 'the object' : 'libSQL'}: ${line}`));
   }
-  assert.deepEqual(differing, []);
+  assert.deepEqual([...differing, ...unused], []);
 });
 
 describe('a body over 2 MB in the object', () => {
@@ -148,6 +153,104 @@ describe('a body over 2 MB in the object', () => {
   test('is refused as any other argument', async () => {
     assert.equal((await change('SELECT length(:text)', { text: 'é'.repeat(1_000_001) })).code, 'SQLITE_TOOBIG');
   });
+});
+
+describe('a compressed letter in the object', () => {
+  const sqlOf = (name) => statements().find(({ file }) => file === `${name}.sql`).sql;
+  const [record, search, texts, list] = ['intake/record_letters', 'operate/letters_to_search', 'operate/texts_to_search', 'operate/reveal_mails'].map(sqlOf);
+  const idOf = (at) => `letter-${at}`;
+  const mails = (count) => [
+    `INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash, idempotency_key, status, cause,
+      letter_bytes, created_at, updated_at, relay_at) SELECT value, 'f', 'f', 1, 'k', 'team', value, 'pending', 'recorded', 1, 1, 1, 1 FROM json_each(:ids)`,
+    { ids: JSON.stringify(Array.from({ length: count }, (_, at) => idOf(at))) },
+  ];
+  const listed = (letters) => JSON.stringify(letters.map((text, at) => ({ id: idOf(at), text })));
+  const ordinary = (seed, bytes) => JSON.stringify({ content: { html: mailHtml(seed, bytes), subject: 'News' }, v: 1 });
+
+  /** Records the letters on both engines, the last as a long text. The reads must give the same; returns the share of bytes that the object stores. */
+  async function compare(letters, reads, what) {
+    const write = [record, { letters: listed(letters.with(-1, null)), long_text: letters.at(-1) }];
+    const steps = [mails(letters.length), write, ['SELECT sum(length(CAST(body AS BLOB))) FROM letters'], ['SELECT body FROM letters'], ...reads];
+    const on = async (engine) => (await run(engine, steps, { end: 'ROLLBACK', version: 1 })).slice(2).map((result) => result.rows);
+    const [[[[stored]], ...own], [[[whole]], ...other]] = [await on(object), await on(libsql)];
+    assert.ok(isDeepStrictEqual(own, other) && isDeepStrictEqual(own[0].flat(), letters), what);
+    return { share: stored / whole, results: own.slice(1) };
+  }
+
+  test('is read, cut and changed as on libSQL, whatever it holds', async () => {
+    const pieces = ['"', '\\', '\\"', '😀', 'é', '語', '{}', '[', '":', ',', '$&', '\n', '\0', '\u2028', '\ufeff', '@', 'a@b.c', '"secret":', "'", ' '];
+    for (let seed = 1; seed <= 40; seed += 1) {
+      let state = seed;
+      const next = (count) => {
+        state = (state * 48_271) % 2_147_483_647;
+        return state % count;
+      };
+      const word = () => Array.from({ length: 9 }, () => pieces[next(pieces.length)]).join('');
+      const maybe = (value) => (next(2) ? value : undefined);
+      const content = { from: maybe(word()), headers: { html: word() }, html: maybe(word().repeat(900)), subject: word(), text: word().repeat(900) };
+      const items = Array(300).fill({ [word()]: word(), secret: maybe(1) });
+      const data = { big: 0, content, items, secret: maybe({ code: word() }) };
+      const letters = [{ content }, { data }].map((body) =>
+        JSON.stringify({ ...body, secret: maybe({ code: word() }), v: 1 }).replace('"big":0', '"big":18446744073709551615,"9":1.0'),
+      );
+      const reads = [
+        ...[5_000, 500_000].map((max) => [list, { ids: JSON.stringify([0, 1].map(idOf)), data_bytes_max: max }]),
+        [`SELECT instr(body, '"secret":') > 0, body -> '$.secret', body -> '$.data.secret' <> 'null' IS 1, body -> '$.content.from' FROM letters`],
+        ["UPDATE letters SET body = json_set(body, '$.secret', json_object('code', 'earlier')) RETURNING body"],
+      ];
+      assert.ok((await compare(seed % 2 ? letters : letters.toReversed(), reads, `seed ${seed}`)).share < 0.2);
+      const damaged = letters.flatMap((letter) => [letter.slice(0, next(letter.length)).toWellFormed(), letter.replace(pieces[next(10)], word())]);
+      await compare(
+        damaged.map((letter) => letter.replaceAll('\0', '')),
+        [],
+        `seed ${seed}, damaged`,
+      );
+    }
+  });
+
+  test('is found by an address in it, and fills a page by its full size', async () => {
+    const spellings = [
+      '<a href="mailto:Ann.O+x@Example.org?subject=a">',
+      '\nann.o+x@example.org.',
+      '連絡先：ann.o+x@example.org、',
+      'nobody',
+      'x@y.z/ann.o+x@example.org',
+    ];
+    const letters = spellings.flatMap((text) => [{ content: { html: mailHtml(1), text } }, { data: { list: [mailHtml(2), text] } }]);
+    const page = (bytes) => [search, { first: 99, rows_max: 99, literal: 'ann.o+x@example.org', recipient_hash: 'ann', bytes_max: bytes }];
+    const team = [texts, { recipient_hash: 'ann', team_hash: 'team', word: 'subject', label: 'example', after_kind: '', after_id: '', bytes_max: 40_000 }];
+    const { results } = await compare(
+      letters.map((letter) => JSON.stringify(letter)),
+      [page(1_000_000), page(70_000), team],
+    );
+    assert.deepEqual(
+      results.map(({ length }) => length),
+      [8, 3, 2],
+    );
+  });
+
+  test('may still be too long for one row', async () => {
+    await compare([JSON.stringify({ content: { html: randomBytes(1_600_000).toString('hex'), text: 'a' } })], []);
+  });
+
+  for (const bytes of [2_400, 30_000]) {
+    test(`takes the place of an old one of ${bytes} bytes in a full object, on which release 0.4.0 then does not start`, async (context) => {
+      const full = await startObject();
+      context.after(full.stop);
+      const letters = Array.from({ length: 250 }, (_, seed) => ordinary(seed, bytes));
+      await script(full, 'CREATE TABLE letters (outbox_id TEXT NOT NULL PRIMARY KEY, body TEXT NOT NULL) STRICT');
+      await run(
+        full,
+        letters.map((body, at) => ['INSERT INTO letters VALUES (:id, :body)', { id: idOf(at), body }]),
+      );
+      const marks = async () => (await rows(full, 'SELECT mark FROM object_mark')).length;
+      assert.equal(await marks(), 1);
+      const { before, after: left } = (await request(`${full.url}/compress-when-full`)).body;
+      assert.ok(left < before * 0.6, `${before} bytes became ${left}`);
+      assert.ok(isDeepStrictEqual((await rows(full, 'SELECT body FROM letters')).flat(), letters));
+      assert.equal(await marks(), 2);
+    });
+  }
 });
 
 test('the object runs nothing for a program whose schema it lacks', async () => {

@@ -9,8 +9,17 @@ import { Engine } from './engine.ts';
 export class Database extends DurableObject {
   engine = new Engine(this.ctx.storage);
   run(body, version) { return this.engine.hasVersion(version) ? this.engine.run(body)[0] : 'null'; }
+  compressWhenFull() {
+    const { sql } = this.ctx.storage;
+    const before = sql.databaseSize;
+    // SQLite raises this to the pages that it has.
+    sql.setMaxPageCountForTest(1);
+    while (new Engine(this.ctx.storage).compressOldLetters());
+    return { before, after: sql.databaseSize };
+  }
 }
 export default { async fetch(request, { DATABASE }) {
+  if (request.url.endsWith('/compress-when-full')) return Response.json(await DATABASE.getByName('a').compressWhenFull());
   return new Response(await DATABASE.getByName('a').run(await request.text(), Number(request.headers.get('version'))));
 } };`;
 
@@ -18,7 +27,7 @@ export async function startObject() {
   const stdin = { contents: SOURCE, resolveDir: join(root, 'src', 'cloudflare', 'object') };
   const { outputFiles } = await build({ stdin, bundle: true, format: 'esm', external: ['cloudflare:*'], write: false });
   const durableObjects = { DATABASE: { className: 'Database', useSQLite: true } };
-  const worker = { modules: true, script: outputFiles[0].text, compatibilityDate: '2026-11-01', durableObjects };
+  const worker = { modules: true, script: outputFiles[0].text, compatibilityDate: '2026-11-01', compatibilityFlags: ['experimental'], durableObjects };
   const runtime = new Miniflare(convertV4MiniflareOptions({ host: '127.0.0.1', cf: false, logRequests: false, workers: [worker] }));
   return { url: (await runtime.ready).origin, stop: () => runtime.dispose() };
 }

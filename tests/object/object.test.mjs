@@ -4,6 +4,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
+import { mailHtml } from '../../benches/html.ts';
 import { root } from '../../npm/lib/paths.mjs';
 import { notices, record, SHORT, STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
@@ -101,13 +102,26 @@ describe('the object', async () => {
     assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
   });
 
+  test('sends and shows a compressed letter, and finds an address in it', async () => {
+    const content = { subject: 'compressed', html: `${mailHtml(1)}<p>Пишите: Named@example.org</p>`, text: '語'.repeat(999) };
+    const [id] = await record(stack, [{ ...notices('compressed', 1)[0], content }]);
+    await sent(id);
+    const [{ html, text }, shown] = [await stack.content((await stack.accepted()).at(-1)), await operator(`/v1/intents/${id}/message`, {})];
+    assert.ok(html === content.html && text === content.text && shown.body.text === text);
+    const [{ bytes, marks }] = await stack.sql('SELECT length(body) AS bytes, (SELECT count(*) FROM object_mark) AS marks FROM letters WHERE outbox_id = ?', [
+      id,
+    ]);
+    assert.ok(bytes < 8_500 && marks === 2);
+    assert.equal((await operator('/v1/recipients/forget', { address: 'named@example.org', eraseElsewhere: true })).body.removed.letters, 1);
+  });
+
   test('says that it has no letterbox', async () => {
     const { status, body } = await stack.fetch('/v1/wake', { method: 'POST', token: stack.secrets.producerToken, body: { ids: ['a-letter'] } });
     assert.deepEqual([status, body.code], [409, 'no_letterbox']);
   });
 
   test('raises an alarm at DATABASE_ALARM_MB', async () => {
-    await record(stack, [{ ...notices('alarm', 1)[0], content: { subject: 'a', text: 'a'.repeat(1_000_000) } }]);
+    await record(stack, [{ ...notices('alarm', 1)[0], content: { subject: 'a', text: randomBytes(750_000).toString('base64') } }]);
     const alarms = async () => (await stack.tick().then(() => operator('/v1/alarms'))).body.items.filter(({ alarm }) => alarm === 'database_large');
     assert.equal((await alarms()).length, 0);
     await stack.configure({ DATABASE_ALARM_MB: 1 });
