@@ -1,5 +1,8 @@
 -- Fewer rows for a mail, and what routing, the circuit breaker and moves remember. A Worker of schema 7 goes on working.
 
+-- First, because it makes room in a full database. These mails are found through outbox_recipient.
+DROP INDEX outbox_waiting;
+
 -- Claimed mails are few, and outbox_claimed has them. Without them, neither a claim nor an attempt writes this index.
 DROP INDEX outbox_owed;
 

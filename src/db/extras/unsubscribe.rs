@@ -7,7 +7,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// The most waiting mails that one click ends, so that its transaction stays short. The others meet the suppression
+/// The most mails that one click looks at, so that its transaction stays short. Older ones that wait meet the suppression
 /// when they are claimed.
 const ENDED_MAX: i64 = 1_000;
 

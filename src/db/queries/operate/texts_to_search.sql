@@ -4,10 +4,10 @@
 -- A compressed letter, which is shorter than its size, may have the address in any spelling.
 WITH texts (kind, id, edits, body) AS (
   SELECT 'parked', hash, 0, body FROM parking WHERE state = 'parked' AND body <> ''
-  UNION ALL SELECT 'refused', l.id, l.edits, l.intent FROM parking p CROSS JOIN letterbox l ON l.id = p.origin
-  WHERE p.state = 'parked' AND p.source = 'letterbox' AND l.refused IS NOT NULL
+  UNION ALL SELECT 'refused', b.id, b.edits, b.intent FROM parking p CROSS JOIN letterbox b ON b.id = p.origin
+  WHERE p.state = 'parked' AND p.source = 'letterbox' AND b.refused IS NOT NULL
   UNION ALL SELECT 'waiting', id, edits, intent FROM letterbox WHERE closed_at IS NULL AND seq > 0
-  UNION ALL SELECT 'team', o.id, 0, l.body FROM outbox o CROSS JOIN letters l ON l.outbox_id = o.id
+  UNION ALL SELECT 'team', o.id, 0, body FROM outbox o CROSS JOIN letters ON letters.outbox_id = o.id
   WHERE o.recipient_hash IN (SELECT :team_hash UNION SELECT team.recipient_hash
     FROM outbox own CROSS JOIN outbox team ON team.seq = own.seq + 1
     WHERE own.recipient_hash = :recipient_hash AND team.family = 'demo_request_team'))
