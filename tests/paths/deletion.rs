@@ -282,9 +282,8 @@ async fn a_mail_waits_for_the_webhook_its_last_receipt_and_a_backup() {
 
 /// The rows are as an earlier release leaves them.
 #[tokio::test]
-async fn a_tick_with_the_default_budget_prunes_or_deletes_20000_mails() {
-    let budget = ("SUBREQUEST_BUDGET", "");
-    let mut world = TestWorld::with(config_with(&[budget])).await;
+async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
+    let mut world = TestWorld::new().await;
     let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 24000)
       INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
         idempotency_key, status, cause, provider_message_id, letter_bytes, created_at, updated_at, settled_at)
@@ -296,17 +295,18 @@ async fn a_tick_with_the_default_budget_prunes_or_deletes_20000_mails() {
             vec![],
         )
         .await;
-    for left in [
-        "SELECT count(*) FROM outbox WHERE pruned_at IS NULL",
-        "SELECT count(*) FROM outbox",
+    for (days, not_pruned, left) in [
+        ("", 2_900, 24_000),
+        ("", 0, 24_000),
+        ("10", 0, 12_750),
+        ("10", 0, 1_500),
+        ("10", 0, 0),
     ] {
-        for wanted in [1..=4_000, 0..=0] {
-            world.tick().await;
-            assert!(world.transport.take_requests() < 50);
-            let left = number(&world, left).await;
-            assert!(wanted.contains(&left), "{left}");
-        }
-        world.config = config_with(&[budget, SETTINGS[0]]);
+        world.config = config_with(&[("SUBREQUEST_BUDGET", ""), ("DELETE_AFTER_DAYS", days)]);
+        world.tick().await;
+        assert!(world.transport.take_requests() < 50);
+        let found = number(&world, "SELECT count(*) FROM outbox WHERE pruned_at IS NULL").await;
+        assert_eq!((found, mails(&world).await), (not_pruned, left));
     }
     sealpost_testkit::click(&world, "ntc_years1").await;
     world.lose_mails(1_000_000).await;

@@ -353,7 +353,9 @@ async fn a_tick_removes_as_many_old_letters_as_its_requests_allow() {
     world.clock.advance(8 * DAY);
     let letters = async |world: &TestWorld| world.sql("SELECT outbox_id FROM letters", vec![]).await.len();
 
-    world.config.timing.subrequest_budget = 20;
+    // Large letters go in the smallest portions.
+    world.sql("UPDATE outbox SET letter_bytes = 1000000", vec![]).await;
+    world.config.timing.subrequest_budget = 10;
     world.tick().await;
     assert_eq!(letters(&world).await, 750, "two requests were left for it");
     world.config.timing.subrequest_budget = 50;

@@ -7,8 +7,8 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// Mails of one page. Other writers wait for it.
-const ROWS_MAX: i64 = 500;
+/// Mails of one page. Other writers wait for it, and a deleted mail costs nearly twice the time of a pruned one.
+const ROWS_MAX: i64 = 250;
 /// The time between two passes, each of which reads the old mails that stay.
 const REST: Duration = Duration::from_secs(3_600);
 
