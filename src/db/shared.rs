@@ -74,7 +74,7 @@ pub(in crate::db) async fn share<T: Item, R: 'static>(
             Some(Outcome { result, firsts }) => {
                 return Ok(Shared {
                     result: result.clone()?,
-                    first: *firsts.get(member.place).ok_or(DatabaseError::Ambiguous)?,
+                    first: *firsts.get(member.place()).ok_or(DatabaseError::Ambiguous)?,
                     callers: firsts.len(),
                 });
             }

@@ -164,12 +164,16 @@ impl Groups {
 pub struct Member {
     lane: Rc<RefCell<Lane>>,
     group: Rc<RefCell<Group>>,
-    /// How many joined before it.
-    pub(crate) place: usize,
+    place: usize,
     signal: Rc<dyn Fn() -> Signal>,
 }
 
 impl Member {
+    /// How many joined before it.
+    pub const fn place(&self) -> usize {
+        self.place
+    }
+
     /// Waits until it leads or the group has ended. A leader must call [`Self::lead`] before it awaits anything else.
     pub(crate) async fn turn(&self, clock: &impl Clock) -> Turn {
         // The number of heartbeats before the last wait, if that wait ran out.

@@ -39,6 +39,7 @@ mod find;
 mod flows;
 mod forgotten;
 mod freeze;
+mod groups;
 mod happy;
 mod health;
 mod hrana;

@@ -51,6 +51,8 @@ pub enum Subject {
     Fallback,
     /// Mail servers and SES, second copies, and the outage of a quiet app.
     Routes,
+    /// Shared transactions, and many requests at once.
+    Rush,
 }
 
 /// All subjects, in the order of their tapes, by their names.
@@ -75,10 +77,11 @@ pub const NAMES: [&str; SUBJECTS] = [
     "deploys",
     "fallback",
     "routes",
+    "rush",
 ];
 
 /// How many subjects there are.
-pub const SUBJECTS: usize = 20;
+pub const SUBJECTS: usize = 21;
 
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; SUBJECTS];

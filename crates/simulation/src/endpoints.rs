@@ -50,15 +50,20 @@ pub type Answered = Option<(u16, Json)>;
 /// Makes a request to some instance, and waits for its answer.
 pub async fn ask(sim: &Rc<Sim>, role: Role, what: &Ask) -> Answered {
     let (_, instance) = sim.any_instance();
-    let worker = Worker::new(sim, role, instance);
-    let invocation = worker.who.invocation;
-    sim.note(|| format!("{} to #{invocation} ({})", what.path, instance.program.name()));
-    let answered: Rc<RefCell<Option<Answered>>> = Rc::default();
     let dies_in = sim.mix().and_then(|mix| {
         sim.choices
             .chance(Subject::EventKind, mix.death_permille)
             .then(|| sim.choices.below(Subject::EventKind, AWAITS) + 1)
     });
+    ask_instance(sim, role, what, instance, dies_in).await
+}
+
+/// The same for this instance, and for an invocation that dies at this await.
+pub async fn ask_instance(sim: &Rc<Sim>, role: Role, what: &Ask, instance: Instance, dies_in: Option<u32>) -> Answered {
+    let worker = Worker::new(sim, role, instance);
+    let invocation = worker.who.invocation;
+    sim.note(|| format!("{} to #{invocation} ({})", what.path, instance.program.name()));
+    let answered: Rc<RefCell<Option<Answered>>> = Rc::default();
     let (cut, world) = (Rc::clone(&answered), Rc::clone(sim));
     let on_death: Box<dyn FnOnce()> = Box::new(move || {
         world.counted(OTHERS[0]);

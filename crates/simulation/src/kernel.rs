@@ -122,7 +122,7 @@ impl Kernel {
     }
 
     /// Puts a bare wake-up of a task into the heap.
-    fn wake_at(&self, at: i64, task: TaskId) {
+    pub fn wake_at(&self, at: i64, task: TaskId) {
         let waker = match self.tasks.borrow().get(&task) {
             Some(task) => Waker::from(Arc::clone(&task.ready)),
             None => return,

@@ -38,6 +38,7 @@ mod recovery;
 mod report;
 mod run;
 mod runner;
+mod rush;
 mod same;
 mod scenes;
 mod schedule;

@@ -67,9 +67,11 @@ pub enum Invariant {
     A2,
     /// A mail that was certainly not taken goes out soon while a provider would take it.
     A3,
+    /// A caller who shares a transaction gets its own answer, and soon, whichever other conflicts or dies.
+    G1,
 }
 
-pub const INVARIANTS: [Invariant; 31] = [
+pub const INVARIANTS: [Invariant; 32] = [
     Invariant::I1,
     Invariant::I2,
     Invariant::I3,
@@ -101,6 +103,7 @@ pub const INVARIANTS: [Invariant; 31] = [
     Invariant::A1,
     Invariant::A2,
     Invariant::A3,
+    Invariant::G1,
 ];
 
 impl Invariant {
@@ -137,6 +140,7 @@ impl Invariant {
             Self::A1 => "only its own refusal fails a mail",
             Self::A2 => "doubt begins with the handover",
             Self::A3 => "a mail goes out while a provider would take it",
+            Self::G1 => "no caller of a group harms another",
         }
     }
 }
@@ -196,6 +200,12 @@ pub const BOUND: &[&str] = &[
     "fallback: a second copy",
     "fallback: a health check",
     "at once: a call to SES or a mail server",
+    "group: of intakes",
+    "group: of publications",
+    "group: of ordinary events",
+    "group: of other events",
+    "group: a call ran alone",
+    "group: a caller outlived its leader",
 ];
 
 /// Counts of one run or of many.

@@ -19,6 +19,7 @@ use super::people;
 use super::planted::Planted;
 use super::recovery;
 use super::report::{Invariant, Report};
+use super::rush;
 use super::scenes;
 use super::schedule;
 use super::setting::{HELD_FAMILY, Program, SWITCHED_FAMILY, Setting};
@@ -69,6 +70,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     urgent::start(&sim);
     apps::start(&sim);
     deploys::start(&sim);
+    rush::start(&sim);
     let end = sim.now() + sim.setting.active_ms;
     run_until(&sim, end);
     settle(&sim);
@@ -81,6 +83,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     }
     if !is_caught(&sim) {
         scenes::play(&sim);
+        rush::play(&sim);
     }
     if sim.setting.after_life {
         after_life(&sim);

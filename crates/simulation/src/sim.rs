@@ -20,6 +20,7 @@ use super::planted::Planted;
 use super::ports::ms;
 use super::queue::Queue;
 use super::recovery::Recovery;
+use super::rush::Sharing;
 use super::scenes::Scenes;
 use super::script::Script;
 use super::setting::{Program, Setting, hash_of};
@@ -57,6 +58,8 @@ pub struct Sim {
     pub objects: RefCell<Objects>,
     /// The memory for files. All instances share it here.
     pub memory: sealpost::ports::memory::Memory,
+    /// Who shares transactions.
+    pub sharing: Sharing,
     /// What the provider says afterwards.
     pub webhooks: Webhooks,
     /// What people do about it.
@@ -130,6 +133,7 @@ impl Sim {
             main: Queue::new("main", Role::Consumer, setting.max_retries),
             dead: Queue::new("dead letters", Role::DeadLetters, 100),
             kernel,
+            sharing: Sharing::draw(&choices),
             webhooks: Webhooks::draw(&choices),
             people: People::draw(&choices),
             apps,

@@ -15,6 +15,7 @@ use sealpost::pipeline::relay::Tick;
 use sealpost::pipeline::relay::tick;
 use sealpost::ports::World;
 use sealpost::ports::database::{Database, Statement, Transaction};
+use sealpost::ports::groups::{Call, Groups, Member, Signal};
 use sealpost::ports::memory::Memory;
 use sealpost_in_memory::files::Files;
 use serde_json::json;
@@ -46,6 +47,7 @@ pub struct TestWorld<D = Hrana<EngineTransport, HandClock>> {
     pub files: Option<Files<TestFileStore>>,
     /// None, unless [`TestWorld::with_memory`] gave it a limit.
     pub memory: Option<Memory>,
+    groups: Option<Groups>,
 }
 
 impl<D: Database> World for TestWorld<D> {
@@ -84,6 +86,9 @@ impl<D: Database> World for TestWorld<D> {
     fn memory(&self) -> Option<&Memory> {
         self.memory.as_ref()
     }
+    fn join_group(&self, call: Call) -> Option<Member> {
+        self.groups.as_ref()?.join(call, self.clock.now())
+    }
     fn webhook_sender(&self) -> &impl sealpost::ports::webhook::WebhookSender {
         &self.app
     }
@@ -120,6 +125,7 @@ impl<D> TestWorld<D> {
             notes: Notes::default(),
             files: None,
             memory: None,
+            groups: None,
             config,
         }
     }
@@ -139,6 +145,22 @@ impl TestWorld {
     pub fn with_file_store(self) -> Self {
         Self {
             files: Some(Files(TestFileStore::new(self.clock.clone()))),
+            ..self
+        }
+    }
+
+    /// The same world, in which concurrent requests share their transactions.
+    pub fn with_groups(self) -> Self {
+        self.clock.wake_in_order();
+        let signal = || {
+            let (sender, receiver) = tokio::sync::oneshot::channel::<()>();
+            Signal {
+                raise: Box::new(|| drop(sender)),
+                raised: Box::pin(async { receiver.await.unwrap_or_default() }),
+            }
+        };
+        Self {
+            groups: Some(Groups::new(signal)),
             ..self
         }
     }

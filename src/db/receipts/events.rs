@@ -189,11 +189,11 @@ async fn store_list(
     let ids = json(&Vec::from_iter(events.iter().map(|event| &event.event_id)));
     let mut transaction = TransactionBuilder::repeatable_write();
     let result = if events.iter().all(|event| event.is_ordinary) {
-        transaction.add(query!("receipts/record_ordinary", events = json(&events), now = now));
+        transaction.add(query!("receipts/record_ordinary", listed = json(&events), now = now));
         transaction.add(delivery(now, Some(&ids), None));
         query!("receipts/ordinary_result", event_ids = ids, now = now)
     } else {
-        transaction.add(query!("receipts/record_event", events = json(&events), now = now));
+        transaction.add(query!("receipts/record_event", listed = json(&events), now = now));
         transaction.add_all(effects(now));
         query!("receipts/event_result", event_ids = ids, now = now)
     };

@@ -10,6 +10,7 @@ mod designs;
 mod doubt;
 mod events;
 mod fallback;
+mod groups;
 mod hunt;
 mod keys;
 mod ledger;
@@ -28,6 +29,7 @@ use sealpost::mail::time::Millis;
 use sealpost::pipeline::consume::AckOrRetry;
 use sealpost::pipeline::intake::{Accepted, IntakeError};
 use sealpost::ports::database::{DatabaseError, Rows, Transaction};
+use sealpost::ports::groups::Call;
 use sealpost::ports::{Broker as _, BrokerError, MailAnswer, QueueMessage};
 
 pub use hunt::{SEEN_FILE, check_pieces, run_all};
@@ -87,6 +89,10 @@ pub struct Planted {
     /// What the program reads of a zone's offset at an instant, in seconds.
     pub zones: fn(&Sim, Who, Millis, Option<i32>) -> Option<i32>,
     pub intake: Option<Intake>,
+    /// What its group learns of a call.
+    pub call: fn(&mut Call),
+    /// How long an intake's sleep of so many ms lasts.
+    pub intake_sleep: fn(i64) -> i64,
     /// What a replay makes of an intent, by the replay's name.
     pub replayed: fn(&str, &mut serde_json::Value),
 }
@@ -110,6 +116,8 @@ const BASE: Planted = Planted {
     randomness: None,
     zones: |_, _, _, offset| offset,
     intake: None,
+    call: |_| {},
+    intake_sleep: |ms| ms,
     replayed: |_, _| {},
 };
 
@@ -138,6 +146,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(&events::ALL);
     all.extend(&urgent::ALL);
     all.extend(&fallback::ALL);
+    all.extend(&groups::ALL);
     all
 }
 

@@ -18,6 +18,7 @@ use sealpost::db::hrana::Repeating;
 use sealpost::mail::codes::LogCode;
 use sealpost::mail::time::Millis;
 use sealpost::ports::file_store::FileStore;
+use sealpost::ports::groups::{Call, Member};
 use sealpost::ports::memory::Memory;
 use sealpost::ports::webhook::WebhookSender;
 use sealpost::ports::{Clock, Field, Level, Log, World, Zones};
@@ -42,6 +43,8 @@ pub struct Worker {
     pub sim: Rc<Sim>,
     pub who: Who,
     pub program: Program,
+    /// The life of its instance.
+    life: u64,
     deployed: Option<Deployment>,
     database: super::planted::Database<Repeating<SimDatabase, SimClock>>,
     mailer: SimMailer,
@@ -107,6 +110,7 @@ impl Worker {
             zones: SimZones(Rc::clone(sim), who),
             clock,
             program: instance.program,
+            life: instance.group,
             deployed: deployed.cloned(),
             sim: Rc::clone(sim),
             who,
@@ -177,6 +181,9 @@ impl World for Worker {
     fn webhook_sender(&self) -> &impl WebhookSender {
         self
     }
+    fn join_group(&self, call: Call) -> Option<Member> {
+        super::rush::join(&self.sim, self.life, call, self.clock.now())
+    }
     fn memory(&self) -> Option<&Memory> {
         Some(&self.sim.memory)
     }
@@ -200,7 +207,8 @@ impl Clock for SimClock {
     async fn sleep(&self, duration: Duration) {
         let scripted = self.sim.script.next(self.who, Io::Sleep);
         scripted.before(&self.sim).await;
-        self.sim.kernel.sleep(ms(duration)).await;
+        let planted = (self.who.role == Role::Intake).then(|| (self.sim.planted.intake_sleep)(ms(duration)));
+        self.sim.kernel.sleep(planted.unwrap_or(ms(duration))).await;
         scripted.after(&self.sim).await;
     }
 }

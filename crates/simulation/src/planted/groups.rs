@@ -1,0 +1,54 @@
+//! Bugs of shared transactions.
+
+use sealpost::ports::database::DatabaseError;
+
+use super::whole::in_sql;
+use super::{BASE, Planted};
+use crate::report::Invariant::{G1, I1, I2, I7};
+
+pub static ALL: [Planted; 6] = [
+    Planted {
+        name: "groups: two requests with one key share a list",
+        breaks: I2,
+        call: |call| call.touches.clear(),
+        ..BASE
+    },
+    Planted {
+        name: "groups: one caller's conflict fails them all",
+        breaks: G1,
+        database: |result, _| match result {
+            Err(error) if error.refused_by().is_some_and(|guard| guard.0 == "other_meaning") => {
+                Err(DatabaseError::Busy)
+            }
+            other => other,
+        },
+        ..BASE
+    },
+    Planted {
+        name: "groups: members wait for a dead leader",
+        breaks: G1,
+        intake_sleep: |ms| if ms == 1_000 { 60_000 } else { ms },
+        ..BASE
+    },
+    in_sql(
+        "groups: a caller gets its neighbour's answer",
+        G1,
+        &[(
+            "SELECT j.key AS position, o.id, o.seq,",
+            "SELECT (j.key + 1) % json_array_length(:intents) AS position, o.id, o.seq,",
+        )],
+    ),
+    in_sql(
+        "groups: only the first event changes a delivery",
+        I1,
+        &[("(SELECT value FROM json_each(:event_ids))", "(:event_ids ->> 0)")],
+    ),
+    in_sql(
+        "groups: all events get the result of the first",
+        I7,
+        &[
+            ("FROM json_each(:listed))", "FROM json_each(:events) LIMIT 1)"),
+            ("ON r.event_id = j.value LEFT", "ON r.event_id = :event_ids ->> 0 LEFT"),
+        ],
+    ),
+];

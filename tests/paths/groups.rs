@@ -1,0 +1,127 @@
+//! What concurrent requests share, and who waits for whom. The simulation has their conflicts and deaths amid other faults.
+
+use futures_util::future::{join, join_all};
+use sealpost::db::publish::Haste;
+use sealpost::pipeline::intake::{Accepted, IntakeError, record_intents};
+use sealpost::ports::database::DatabaseError;
+use serde_json::{Value as Json, json};
+
+use crate::emails::email;
+use sealpost_testkit::{
+    MINUTE, PRODUCER, TestWorld, Wire, die_when, hear, message_ids, notice_with_key, policy_with, text,
+};
+
+async fn record(world: &TestWorld, intent: Json) -> Result<Accepted, IntakeError> {
+    let body = json!({ "intents": [intent] }).to_string();
+    record_intents(world, &world.config, body.as_bytes(), &[]).await
+}
+
+fn notices(count: usize) -> impl Iterator<Item = Json> {
+    (0..count).map(|number| notice_with_key(&format!("n{number}")))
+}
+
+#[tokio::test]
+async fn one_request_after_the_other_waits_for_nothing() {
+    let world = TestWorld::new().await.with_groups();
+    let start = world.clock.now();
+    for intent in notices(3) {
+        world.record(&[intent]).await;
+    }
+    assert_eq!((world.clock.now(), world.count("enqueued").await), (start, 3));
+}
+
+#[tokio::test]
+async fn twenty_requests_take_two_transactions_for_each_step() {
+    let world = TestWorld::new().await.with_groups();
+    join_all(notices(20).map(async |intent| world.record(&[intent]).await)).await;
+    // The first publication of the nineteen finds its lane free again.
+    assert_eq!(world.transport.take_requests(), 2 + 3);
+    assert_eq!(world.count("enqueued").await, 20);
+    world.deliver().await;
+    let ids = message_ids(&world);
+    for kind in ["email.delivered", "email.bounced"] {
+        world.transport.take_requests();
+        let heard = ids.iter().map(async |id| {
+            let extra = json!({ "bounce": { "type": "Permanent", "message": id } });
+            hear(&world, &format!("{kind}-{id}").replace('.', "-"), id, kind, extra).await
+        });
+        assert_eq!(join_all(heard).await, ["heard"; 20]);
+        assert_eq!(world.transport.take_requests(), 2);
+    }
+    let own = "SELECT o.delivery FROM outbox o JOIN suppressions s ON s.outbox_id = o.id
+        JOIN receipts r ON r.outbox_id = o.id AND r.news = 'bounced' AND r.details ->> 'message' = o.provider_message_id";
+    let rows = world.sql(own, vec![]).await;
+    assert_eq!(Vec::from_iter(rows.iter().map(|row| text(&row[0]))), ["bounced"; 20]);
+}
+
+#[tokio::test]
+async fn a_group_is_bounded_and_a_large_request_runs_alone() {
+    for (bytes, transactions) in [(200_000, 3), (300_000, 9)] {
+        let world = TestWorld::new().await.with_groups();
+        let all = notices(9).map(|mut intent| {
+            intent["content"]["text"] = "a ".repeat(bytes / 2).into();
+            record(&world, intent)
+        });
+        assert!(join_all(all).await.iter().all(Result::is_ok));
+        assert_eq!(world.transport.take_requests(), transactions);
+    }
+}
+
+#[tokio::test]
+async fn a_database_that_is_down_is_not_asked_by_each_caller() {
+    let world = TestWorld::new().await.with_groups();
+    world.transport.always(Some(Wire::Refuse));
+    for answer in join_all(notices(20).map(|intent| record(&world, intent))).await {
+        assert!(matches!(answer, Err(IntakeError::Database(DatabaseError::Ambiguous))));
+    }
+    assert_eq!(world.transport.take_requests(), 2 * 3);
+}
+
+#[tokio::test]
+async fn nobody_is_told_that_nothing_was_recorded_after_the_leader_died() {
+    let world = TestWorld::new().await.with_groups();
+    let [first, leader, member] = ["a", "b", "c"].map(|key| record(&world, notice_with_key(key)));
+    let leader = async {
+        assert!(die_when(|| world.transport.executed() == 2, leader).await.is_none());
+        world.transport.always(Some(Wire::Instead(429, String::new())));
+    };
+    let (_, answer) = join(join(first, leader), member).await;
+    assert!(matches!(answer, Err(IntakeError::Database(DatabaseError::Ambiguous))));
+    world.transport.always(None);
+    assert_eq!(world.count("pending").await, 3);
+}
+
+#[tokio::test]
+async fn a_group_whose_members_all_died_is_not_recorded_later() {
+    let world = TestWorld::new().await.with_groups();
+    for intent in notices(2) {
+        die_when(|| true, record(&world, intent)).await;
+    }
+    world.clock.advance(MINUTE);
+    record(&world, notice_with_key("later")).await.unwrap();
+    assert_eq!(world.count("pending").await, 1);
+}
+
+#[tokio::test]
+async fn neither_an_urgent_mail_nor_another_app_waits_for_a_transaction() {
+    let mut world = TestWorld::new().await.with_groups();
+    let start = world.clock.now();
+    die_when(|| true, record(&world, notice_with_key("endless"))).await;
+    let shop = world.config.for_app("shop");
+    world.config.policy = policy_with(|family| family.urgent = family.name == "notice");
+    record(&world, notice_with_key("urgent")).await.unwrap();
+    world.config = shop;
+    record(&world, notice_with_key("shop")).await.unwrap();
+    assert_eq!(world.clock.now(), start);
+}
+
+#[tokio::test]
+async fn many_mails_of_resends_api_are_left_to_the_queue() {
+    for (mails, at_once) in [(5, 5), (6, 1)] {
+        let world = TestWorld::new().await.with_groups();
+        let all = (0..mails).map(async |number| world.post("/emails", PRODUCER, &email(&format!("p{number}"))).await);
+        let published = Vec::from_iter(join_all(all).await.into_iter().flat_map(|answer| answer.to_publish));
+        let hasty = published.iter().filter(|mail| mail.haste == Haste::IfRoom);
+        assert_eq!((published.len(), hasty.count()), (mails, at_once));
+    }
+}
