@@ -106,7 +106,9 @@ CREATE TABLE outbox (
   copy_of TEXT,
   app_tokens TEXT,
   search_text TEXT,
-  refusals TEXT, first_copy_provider TEXT,
+  published_at INTEGER,
+  refusals TEXT,
+  first_copy_provider TEXT, standalone_request TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
@@ -171,7 +173,7 @@ CREATE UNIQUE INDEX outbox_message ON outbox (provider, provider_scope, provider
   WHERE provider_message_id IS NOT NULL;
 
 CREATE TRIGGER outbox_moved AFTER UPDATE OF status, claim_token, next_attempt_at ON outbox
-WHEN OLD.status <> NEW.status
+WHEN (OLD.status <> NEW.status AND OLD.published_at IS NEW.published_at)
   OR OLD.claim_token IS NOT NEW.claim_token
   OR OLD.next_attempt_at IS NOT NEW.next_attempt_at
 BEGIN
@@ -199,7 +201,7 @@ CREATE INDEX outbox_other_account ON outbox (provider, provider_scope, seq)
   WHERE status = 'retry' AND cause = 'provider_scope_changed';
 
 CREATE INDEX outbox_owed ON outbox (max(created_at, kept_until, coalesce(not_before, 0)))
-  WHERE relay_at IS NOT NULL AND cause NOT IN ('held', 'paused', 'outside_hours')
+  WHERE relay_at IS NOT NULL AND claim_token IS NULL AND cause NOT IN ('held', 'paused', 'outside_hours')
     AND (bulk = 0 OR doubts > 0 OR status = 'enqueued');
 
 CREATE TRIGGER outbox_owed_again AFTER UPDATE OF cause ON outbox
@@ -228,7 +230,7 @@ END;
 
 CREATE INDEX outbox_recipient ON outbox (recipient_hash, seq);
 
-CREATE TRIGGER outbox_recorded AFTER INSERT ON outbox BEGIN
+CREATE TRIGGER outbox_recorded AFTER INSERT ON outbox WHEN NEW.published_at IS NULL BEGIN
   INSERT INTO events (outbox_id, from_status, to_status, cause, replay_batch, at)
   VALUES (NEW.id, NULL, NEW.status, NEW.cause, NEW.replay_batch, NEW.created_at);
 END;
@@ -280,8 +282,6 @@ CREATE INDEX outbox_unreached ON outbox (settled_at, seq)
   WHERE (status IN ('failed', 'suppressed', 'expired') OR delivery IN ('failed', 'suppressed', 'bounced'));
 
 CREATE INDEX outbox_unreadable ON outbox (family, template, seq) WHERE status = 'dead_letter' AND dead_class = 'pipeline';
-
-CREATE INDEX outbox_waiting ON outbox (recipient_hash, family) WHERE settled_at IS NULL;
 
 CREATE TRIGGER requests_given_up AFTER UPDATE OF request_sha256 ON outbox
 WHEN OLD.request_sha256 IS NOT NULL AND NEW.request_sha256 IS NULL
@@ -355,7 +355,7 @@ CREATE TRIGGER attempts_closed AFTER UPDATE OF outcome, ruled_out_at ON attempts
     window_anchor_at = (SELECT min(a.opened_at) FROM attempts a WHERE a.outbox_id = NEW.outbox_id
       AND a.request_id IS outbox.request_id
       AND (a.outcome IS NULL OR a.outcome NOT IN ('throttled', 'not_sent')))
-  WHERE id = NEW.outbox_id;
+  WHERE id = NEW.outbox_id AND NOT (NEW.outcome IS 'accepted' AND status = 'sent' AND doubts = 0);
 END;
 
 CREATE TRIGGER attempts_keep_to_the_batch BEFORE INSERT ON attempts
@@ -826,10 +826,6 @@ CREATE VIEW open_mails AS SELECT *, max(created_at, kept_until, coalesce(not_bef
   max(created_at, kept_until, coalesce(not_before, 0), coalesce(next_attempt_at, 0)) AS due_since
   FROM outbox WHERE relay_at IS NOT NULL;
 
-CREATE VIEW owed_mails AS SELECT *, max(created_at, kept_until, coalesce(not_before, 0)) AS owed_since FROM outbox
-  WHERE relay_at IS NOT NULL AND cause NOT IN ('held', 'paused', 'outside_hours')
-    AND (bulk = 0 OR doubts > 0 OR status = 'enqueued');
-
 CREATE VIEW paused_mails AS SELECT * FROM outbox WHERE status = 'retry' AND cause = 'paused';
 
 CREATE VIEW possible_attempts AS SELECT * FROM attempts
@@ -952,10 +948,43 @@ CREATE TABLE outbox_changes (
   bytes INTEGER NOT NULL
 ) STRICT;
 
+CREATE VIEW owed_mails AS SELECT id, family, cause, last_error, window_anchor_at, updated_at,
+    max(created_at, kept_until, coalesce(not_before, 0)) AS owed_since FROM outbox
+  WHERE relay_at IS NOT NULL AND claim_token IS NULL AND cause NOT IN ('held', 'paused', 'outside_hours')
+    AND (bulk = 0 OR doubts > 0 OR status = 'enqueued')
+  UNION ALL SELECT id, family, cause, last_error, window_anchor_at, updated_at,
+    max(created_at, kept_until, coalesce(not_before, 0)) FROM outbox
+  WHERE claim_token > '' AND (bulk = 0 OR doubts > 0);
+
+CREATE VIEW outbox_first_events (seq, outbox_id, from_status, to_status, cause, at) AS
+  SELECT -2, id, NULL, 'pending', 'recorded', created_at FROM outbox WHERE published_at >= 0 AND pruned_at IS NULL
+  UNION ALL SELECT -1, id, 'pending', 'enqueued', 'published', published_at FROM outbox
+  WHERE published_at > 0 AND pruned_at IS NULL;
+
 CREATE TABLE outbox_streaks (
   -- It has a row from a refusal that says nothing about its cause until it accepts a mail.
   provider TEXT NOT NULL PRIMARY KEY,
   since INTEGER NOT NULL,
   -- A JSON list of the hashes of the first few recipients whose mails it has refused since.
   recipients TEXT NOT NULL
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE outbox_deletion (
+  -- It has a row only once DELETE_AFTER_DAYS has been set.
+  id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
+  -- When the pass through the outbox goes on, and after which mail.
+  due_at INTEGER NOT NULL,
+  after_seq INTEGER NOT NULL DEFAULT 0,
+  -- Within a transaction: a JSON list of the ids of the mails that it deletes.
+  chosen TEXT,
+  -- How many mails were deleted, and the highest seq among them. The reconciliation does not take these for missing.
+  deleted INTEGER NOT NULL DEFAULT 0,
+  highest_seq INTEGER NOT NULL DEFAULT 0
+) STRICT;
+
+CREATE TABLE outbox_links (
+  -- A deleted mail that may have gone out with an unsubscribe link which has only its id.
+  outbox_id TEXT NOT NULL PRIMARY KEY,
+  recipient_hash TEXT NOT NULL,
+  family TEXT NOT NULL
 ) STRICT, WITHOUT ROWID;
