@@ -73,6 +73,14 @@ for (const [name, engine] of Object.entries({ libsql, object })) {
       assert.equal(await has('script'), false);
     });
 
+    test('CHECKs hold after a column was added, and each time that this has failed', async () => {
+      await script(engine, 'CREATE TABLE widened (a)');
+      for (const type of ['ok', 'error', 'error', 'error']) {
+        assert.equal((await script(engine, 'ALTER TABLE widened ADD COLUMN b TEXT;\nSELECT 1')).type, type);
+        assert.equal((await run(engine, [["INSERT INTO guards VALUES ('x')"]])).code, 'SQLITE_CONSTRAINT');
+      }
+    });
+
     test('changed rows are counted without triggers, and the next statement sees that count', async () => {
       const suppress = "INSERT INTO suppressions (recipient_hash, family, reason, created_at) VALUES ('a', '*', 'manual', 1)";
       const [made, next, none] = await run(engine, [[suppress], ['SELECT changes()'], ['DELETE FROM pace WHERE next_free_at < 0']]);

@@ -30,6 +30,11 @@ const START_ONLY = 'body_start';
 
 const INSERTS_LETTERS = /INSERT INTO letters\b/;
 
+/** Such a column breaks no CHECK, yet SQLite would test all for each row. That triples a migration's time, which the platform limits. */
+const ADDS_PLAIN_COLUMN = /^ALTER TABLE \w+ ADD COLUMN \w+ \w+;/gm;
+const CHECKS_OFF = 'PRAGMA ignore_check_constraints = ON';
+const CHECKS_ON = 'PRAGMA ignore_check_constraints = OFF';
+
 /** What a parameter of each type is cast to. */
 const CASTS = { null: 'TEXT', text: 'TEXT', integer: 'INTEGER', float: 'REAL', blob: 'BLOB' };
 
@@ -102,10 +107,12 @@ export class Engine {
   }
 
   #script(sql: string): [object, boolean] {
+    const script = sql.replace(/^BEGIN IMMEDIATE;|\s*COMMIT;\s*$/g, '').replace(ADDS_PLAIN_COLUMN, `${CHECKS_OFF}; $& ${CHECKS_ON};`);
     try {
-      this.#storage.transactionSync(() => this.#storage.sql.exec(sql.replace(/^BEGIN IMMEDIATE;|\s*COMMIT;\s*$/g, '')).toArray());
+      this.#storage.transactionSync(() => this.#storage.sql.exec(script).toArray());
       return [{ type: 'ok', response: { type: 'sequence' } }, true];
     } catch (error) {
+      this.#storage.sql.exec(CHECKS_ON);
       return [{ type: 'error', error: described(error) }, false];
     }
   }
