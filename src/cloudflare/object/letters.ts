@@ -7,7 +7,7 @@ import { Compression, LETTER_BYTES_MIN } from './compression.ts';
 
 /** The old letters that one transaction looks at. It ends early with the one that takes it beyond the bytes. */
 const OLD_LETTERS_MAX = 200;
-const OLD_BYTES_MAX = 1_000_000;
+const OLD_BYTES_MAX = 250_000;
 
 /** How many hexadecimal digits of the object's mark a letter has. With all, the triggers of long-texts.ts would parse each letter. */
 const MARK_DIGITS = 24;

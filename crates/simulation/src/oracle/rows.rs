@@ -45,20 +45,19 @@ impl Oracle {
         }
         state.admitted(who, now, &before, &after);
         state.pauses_changed(who, now, (&before, &after), &attempts_before, store);
-        let events = store.events(state.last_event);
+        let first = after.keys().filter(|_| is_written).flat_map(|id| {
+            let known = state.replayed.get(id).map(String::as_str);
+            let is_at_start = matches!(known, None | Some("pending"));
+            let first = if is_at_start {
+                store.first_events(id)
+            } else {
+                Vec::new()
+            };
+            first.into_iter().skip(usize::from(known.is_some()))
+        });
+        let events = Vec::from_iter(first.chain(store.events(state.last_event)));
         state.events_owed(who, now, &events, store);
         if is_written || !events.is_empty() {
-            let first = after.keys().flat_map(|id| {
-                let known = state.replayed.get(id).map(String::as_str);
-                let is_at_start = matches!(known, None | Some("pending"));
-                let first = if is_at_start {
-                    store.first_events(id)
-                } else {
-                    Vec::new()
-                };
-                first.into_iter().skip(usize::from(known.is_some()))
-            });
-            let events = first.chain(events).collect();
             state.replay(events, &after);
         }
     }
