@@ -8,7 +8,7 @@ import { type Stack, UNPACED } from './stack.ts';
 import type { Line } from './table.ts';
 
 /** Longer than the default retention (ms). */
-const PAST_RETENTION_MS = 8 * 86_400_000;
+export const PAST_RETENTION_MS = 8 * 86_400_000;
 /** Mails whose requests are played back: where each comes alone and has its events, and where they come in hundreds. */
 const LONE_MAILS = 100;
 const LISTED_MAILS = 2_000;

@@ -101,8 +101,8 @@ export default class extends Worker {
     }
     if (pathname === SQL_PATH) {
       const { DATABASE: object } = this.env as Required<Env>;
-      const { body } = (await object.get(object.idFromName('sealpost')).run(await request.text(), 0)) as { body: Uint8Array };
-      return new Response(body);
+      const { body, bytes } = (await object.get(object.idFromName('sealpost')).run(await request.text(), 0)) as { body: Uint8Array; bytes: number };
+      return new Response(body, { headers: { 'database-bytes': String(bytes) } });
     }
     if (pathname !== DELIVERY_PATH) return super.fetch(request);
     const { queue, messages } = (await request.json()) as { queue: string; messages: { id: string; body: unknown; attempts: number }[] };

@@ -11,6 +11,7 @@ import { first, start } from './invocations.ts';
 import { codeBesideEvents, load } from './load.ts';
 import { ABOUT_SECONDS, type MeasureName, readOptions } from './options.ts';
 import { search } from './search.ts';
+import { size } from './size.ts';
 import { smtp } from './smtp.ts';
 import { type Run, Stack } from './stack.ts';
 import { type Line, table, tableLine } from './table.ts';
@@ -34,6 +35,7 @@ const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
   load: (stack) => load(stack, 1),
   'load-spread': (stack) => load(stack, 4),
   events: codeBesideEvents,
+  size,
   memory,
   search,
   growth,

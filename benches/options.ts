@@ -21,6 +21,7 @@ export const ABOUT_SECONDS = {
   load: 30,
   'load-spread': 45,
   events: 45,
+  size: 45,
   memory: 25,
   search: 40,
   growth: 240,

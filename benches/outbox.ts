@@ -157,14 +157,24 @@ export class Outbox {
 
   /** Runs one statement in the database, past the Worker, and returns its first column. */
   async sql(sql: string): Promise<unknown[]> {
+    const { body } = await this.#transact(sql);
+    const result = body.results?.[0]?.response?.result?.step_results[1];
+    if (!result) throw new Error(`a statement failed: ${JSON.stringify(body).slice(0, 500)}`);
+    return result.rows.map(([first]: unknown[]) => fromHrana(first));
+  }
+
+  /** The size of the database, without free pages. */
+  async bytes(): Promise<number> {
+    if (!this.#options.databaseUrl) return Number((await this.#transact('SELECT 1')).headers.get('database-bytes'));
+    return Number(await this.sql('SELECT (page_count - freelist_count) * page_size FROM pragma_page_count, pragma_freelist_count, pragma_page_size'));
+  }
+
+  #transact(sql: string): ReturnType<typeof request> {
     const { databaseUrl } = this.#options;
     // The object takes only this form of a transaction.
     const steps = ['BEGIN', sql, 'COMMIT', 'ROLLBACK'].map((each) => ({ stmt: { sql: each, want_rows: true } }));
     const requests = [{ type: 'batch', batch: { steps } }, { type: 'close' }];
-    const { body } = await request(databaseUrl ? `${databaseUrl}/v3/pipeline` : `${this.#url}/__bench/sql`, { method: 'POST', body: { requests } });
-    const result = body.results?.[0]?.response?.result?.step_results[1];
-    if (!result) throw new Error(`a statement failed: ${JSON.stringify(body).slice(0, 500)}`);
-    return result.rows.map(([first]: unknown[]) => fromHrana(first));
+    return request(databaseUrl ? `${databaseUrl}/v3/pipeline` : `${this.#url}/__bench/sql`, { method: 'POST', body: { requests } });
   }
 
   /** Runs the schedule once. */

@@ -1,0 +1,39 @@
+// How much room a mail takes in each database, during its retention and after it.
+import { PAST_RETENTION_MS } from './database.ts';
+import { mailHtml } from './html.ts';
+import type { Outbox } from './outbox.ts';
+import { type Stack, UNPACED } from './stack.ts';
+import type { Line } from './table.ts';
+
+const MAILS = 500;
+const MAILS_AT_ONCE = 20;
+
+export async function size(stack: Stack): Promise<Line[]> {
+  const provider = await stack.provider(0);
+  const measure = async (outbox: Outbox): Promise<number[]> => {
+    const send = async (hasHtml: boolean): Promise<number> => {
+      const [before, mails] = [await outbox.bytes(), provider.mails(MAILS, 'ordinary')];
+      if (hasHtml) for (const [seed, { content }] of mails.entries()) content.html = mailHtml(seed);
+      for (let at = 0; at < MAILS; at += MAILS_AT_ONCE) await outbox.post(mails.slice(at, at + MAILS_AT_ONCE));
+      const events = await provider.events(mails, outbox.webhook.secret);
+      while (events.length > 0) await Promise.all(events.splice(0, MAILS_AT_ONCE).map((event) => outbox.hear(event)));
+      await outbox.untilIdle();
+      return ((await outbox.bytes()) - before) / MAILS;
+    };
+    await outbox.tick();
+    const [empty, short, long] = [await outbox.bytes(), await send(false), await send(true)];
+    await outbox.tick();
+    await outbox.skip(PAST_RETENTION_MS);
+    await outbox.tick();
+    return [short, long, ((await outbox.bytes()) - empty) / (2 * MAILS)];
+  };
+  const turso = await measure(await stack.sealpost(provider, { databaseUrl: await stack.sqld(), variables: UNPACED }));
+  const object = await measure(await stack.sealpost(provider, { isObject: true, variables: UNPACED }));
+  const kB = (bytes = Number.NaN): number => bytes / 1_000;
+  return ['with 600 bytes of text', 'with 30 kB of HTML', 'after its retention'].map((what, place) => ({
+    what: `Room for a mail ${what}`,
+    unit: 'kB',
+    sealpost: kB(turso[place]),
+    object: kB(object[place]),
+  }));
+}
