@@ -124,8 +124,26 @@ pub const MIGRATIONS: &[Migration] = &[
     },
     Migration {
         version: 16,
-        name: "0016_routing",
-        script: include_str!("../../migrations/0016_routing.sql"),
+        name: "0016_fewer_rows",
+        script: include_str!("../../migrations/0016_fewer_rows.sql"),
+        serves_from: 7,
+    },
+    Migration {
+        version: 17,
+        name: "0017_routing",
+        script: include_str!("../../migrations/0017_routing.sql"),
+        serves_from: 7,
+    },
+    Migration {
+        version: 18,
+        name: "0018_first_copies_and_moves",
+        script: include_str!("../../migrations/0018_first_copies_and_moves.sql"),
+        serves_from: 7,
+    },
+    Migration {
+        version: 19,
+        name: "0019_deletion",
+        script: include_str!("../../migrations/0019_deletion.sql"),
         serves_from: 7,
     },
 ];
