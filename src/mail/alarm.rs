@@ -166,7 +166,7 @@ impl Alarm {
                 "At least 0.06% of the recent mails were marked as spam, and Resend may stop an account at 0.08%. Run sealpost rates to see which family it is, and pause it if its mails are unwanted."
             }
             Self::DatabaseLarge => {
-                "The database has this many megabytes. The dashboard says how long its room lasts. Lower RETENTION_MS, or move to Turso."
+                "The database has this many megabytes. The dashboard says how long its room lasts. Lower RETENTION_MS, set DELETE_AFTER_DAYS, or move to Turso."
             }
             Self::DatabaseFull => {
                 "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails still go out, which makes room. If it lasts, lower RETENTION_MS, or move to Turso."

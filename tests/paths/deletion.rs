@@ -314,3 +314,20 @@ async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
     let found = ok(order(&world, "/v1/mails/search", &json!({})).await);
     assert_eq!(found["next"], Json::Null, "a search does not page through the gap");
 }
+
+#[tokio::test]
+async fn a_restore_makes_the_index_before_the_first_key() {
+    let world = deleting().await;
+    let keys = json!({ "backup": "bkp_large", "table": "intent_keys", "columns": ["key"], "rows": [] });
+    for step in ["begin-restore", "insert"] {
+        ok(order(&world, &format!("/v1/backup/{step}"), &keys).await);
+    }
+    assert_eq!(
+        number(
+            &world,
+            "SELECT count(*) FROM sqlite_schema WHERE name = 'outbox_deletion_intent_keys'"
+        )
+        .await,
+        1
+    );
+}

@@ -38,7 +38,8 @@ pub(super) async fn insert<W: World>(step: &mut Step<'_, W>) -> Result<Json, Fai
     if !given.columns.iter().all(is_plain) {
         return Err(invalid());
     }
-    load::insert(step.world.database(), &given.backup, table, &given.columns, given.rows).await?;
+    let (database, deletes) = (step.world.database(), step.config.timing.delete_after.is_some());
+    load::insert(database, &given.backup, table, &given.columns, given.rows, deletes).await?;
     Ok(json!({}))
 }
 

@@ -11,6 +11,7 @@ use super::{CLOSED, State, TABLES, Table, step_from, step_of};
 use crate::db::lists::lists;
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
+use crate::db::relay::delete::index_of;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
 use crate::mail::time::Millis;
@@ -66,12 +67,15 @@ pub async fn clear(database: &impl Database, backup: &str, table: &Table) -> Res
 }
 
 /// Inserts rows. `columns` must be plain names. Repeatable: a row that is there stays as it is.
+///
+/// If the Worker `deletes` old mails, the index for that grows with the rows: a large table could not get it in one transaction.
 pub async fn insert(
     database: &impl Database,
     backup: &str,
     table: &Table,
     columns: &[String],
     mut rows: Vec<Vec<Json>>,
+    deletes: bool,
 ) -> Result<(), DatabaseError> {
     #[derive(Serialize)]
     struct Item<'a> {
@@ -95,6 +99,7 @@ pub async fn insert(
         Vec::from_iter((0..columns.len()).map(value)).join(", ")
     );
     let mut transaction = step_of(backup, true);
+    transaction.add_all(Vec::from_iter(index_of(table.name).filter(|_| deletes)));
     // The letterbox of a closed database refuses every row.
     transaction.add(query!("backup/serve_from", serves_from = OPEN));
     for list in lists(items) {

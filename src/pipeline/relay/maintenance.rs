@@ -4,7 +4,7 @@
 use crate::config::Config;
 use crate::db::receipts::look_up::due;
 use crate::db::relay::delete::delete_page;
-use crate::db::relay::prune::{prune, prune_early};
+use crate::db::relay::prune::{FEW_MAILS, prune, prune_early};
 use crate::db::relay::tick::Cleanup;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
@@ -18,6 +18,11 @@ use crate::ports::{Clock as _, Log as _, World};
 const LOOK_UP_CALLS_MAX: usize = 6;
 /// With fewer calls than a page and a mail, a look-up can find nothing.
 const LOOK_UP_CALLS_MIN: usize = 2;
+/// The mails that a tick should be able to prune. Its transactions are no longer than its subrequests make necessary for that.
+const TICK_MAILS: i64 = 25_000;
+/// After each transaction, other writers have the database this many times as long. Otherwise each step of a sign-in code
+/// would wait for another portion.
+const REST_FACTOR: u32 = 2;
 
 /// Asks the provider about the next unknown mail. One a tick is enough: they wait for days anyway, and sending needs the pace.
 pub(super) async fn look_up_unknown_mail<W: World>(
@@ -62,23 +67,37 @@ pub(super) async fn clean_up<W: World>(
 ) {
     // For the start of the webhook, which follows the tick.
     subrequests.take(usize::from(!config.app_endpoints.is_empty()));
-    let mut turn = || Some(world.clock().now()).filter(|now| *now < ends_at && subrequests.try_take(REQUEST));
+    let budget = i64::from(config.timing.subrequest_budget);
+    let portion = TICK_MAILS.checked_div(budget).unwrap_or(0).max(FEW_MAILS);
+    let clock = world.clock();
+    let mut began = clock.now();
+    let mut turn = async || {
+        let rest = clock.now().since(began).saturating_mul(REST_FACTOR);
+        if clock.now().plus(rest) >= ends_at || !subrequests.try_take(REQUEST) {
+            return None;
+        }
+        if !rest.is_zero() {
+            clock.sleep(rest).await;
+        }
+        began = clock.now();
+        Some(began)
+    };
     let warn = |error: &DatabaseError| world.log().warn(LogCode::PruneFailed, error.code());
     let mut delete_after = config.timing.delete_after.filter(|_| left.deletes);
     while delete_after.is_some() || left.prunes.is_some() {
         if let Some(age) = delete_after {
-            let Some(now) = turn() else { return };
-            let has_more = delete_page(world.database(), now, age).await.inspect_err(warn);
+            let Some(now) = turn().await else { return };
+            let has_more = delete_page(world.database(), now, age, portion).await.inspect_err(warn);
             delete_after = (has_more == Ok(true)).then_some(age);
         }
-        if let Some(mails_max) = left.prunes {
-            let Some(now) = turn() else { return };
+        if let Some(mails_max) = left.prunes.map(|fitting| fitting.min(portion)) {
+            let Some(now) = turn().await else { return };
             let next = prune(world.database(), now, now.minus(config.timing.retention), mails_max).await;
             left.prunes = next.inspect_err(warn).unwrap_or(None);
         }
     }
     while world.database_object().is_some_and(|object| object.room().is_short) {
-        let Some(now) = turn() else { return };
+        let Some(now) = turn().await else { return };
         if prune_early(world.database(), now).await.inspect_err(warn) != Ok(true) {
             return;
         }
