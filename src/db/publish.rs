@@ -47,6 +47,8 @@ pub enum Haste {
 }
 
 impl Item for Reservation {
+    const IS_IN_BACKGROUND: bool = true;
+
     fn touches(&self) -> Vec<String> {
         vec![self.id.clone()]
     }

@@ -13,6 +13,9 @@ use crate::ports::groups::{Call, ITEM_BYTES_MIN, Turn};
 
 /// An item of a list that callers can share.
 pub(in crate::db) trait Item: Clone + 'static {
+    /// See [`Call::is_in_background`].
+    const IS_IN_BACKGROUND: bool = false;
+
     /// See [`Call::touches`].
     fn touches(&self) -> Vec<String>;
 
@@ -54,6 +57,7 @@ pub(in crate::db) async fn share<T: Item, R: 'static>(
         lane,
         touches: items.iter().flat_map(T::touches).collect(),
         bytes: items.iter().map(|item| item.bytes().max(ITEM_BYTES_MIN)).sum(),
+        is_in_background: T::IS_IN_BACKGROUND,
         part: Rc::new(Part {
             items: items.to_vec(),
             now,

@@ -28,9 +28,13 @@ const CALL_BYTES_MAX: usize = GROUP_BYTES_MAX / 4;
 const HOLD_MAX: Duration = Duration::from_millis(250);
 /// How long a lane waits for each further caller that it expects. Callers that were just answered come back with their next call,
 /// and without this wait the first of them would get a transaction to itself.
-const GATHER_PER_CALLER: Duration = Duration::from_millis(15);
+const GATHER_PER_CALLER: Duration = Duration::from_millis(30);
 /// The same for all of them together.
-const GATHER_MAX: Duration = Duration::from_millis(60);
+const GATHER_MAX: Duration = Duration::from_millis(120);
+/// How long a lane gathers calls on which no answer depends, once it expects [`BUSY_CALLERS`] or more. No wait is longer.
+const GATHER_IN_BACKGROUND: Duration = Duration::from_millis(400);
+/// Fewer callers also meet by chance.
+const BUSY_CALLERS: usize = 4;
 /// How often a leader shows that it lives.
 const HEARTBEAT: Duration = Duration::from_millis(250);
 /// A leader, or a whole open group, that has shown nothing for this long counts as dead.
@@ -52,6 +56,8 @@ pub struct Call {
     pub touches: Vec<String>,
     /// Its size.
     pub bytes: usize,
+    /// Whether its invocation has answered already.
+    pub is_in_background: bool,
     /// Its part of the transaction, as plain data.
     pub part: Rc<dyn Any>,
 }
@@ -182,7 +188,7 @@ impl Member {
             let (beats, wait) = {
                 let (group, lane) = (self.group.borrow(), self.lane.borrow());
                 let is_overdue = waited_from == Some(group.beats);
-                let left = lane.due_at.since(clock.now()).min(HOLD_MAX);
+                let left = lane.due_at.since(clock.now()).min(GATHER_IN_BACKGROUND);
                 match (&group.outcome, group.beats) {
                     (Some(outcome), _) => return Turn::Served(Rc::clone(outcome)),
                     (None, 0)
@@ -238,9 +244,15 @@ impl Member {
                 open.borrow_mut().wake();
                 open.borrow().calls.len()
             });
-            lane.expected = members.saturating_add(waiting);
-            let gather = GATHER_PER_CALLER.saturating_mul(lane.expected.saturating_sub(1).saturating_as());
-            lane.due_at = clock.now().plus(gather.min(GATHER_MAX));
+            let callers = members.saturating_add(waiting);
+            let (expected, gather) = if callers >= BUSY_CALLERS && group.calls.iter().all(|call| call.is_in_background)
+            {
+                (usize::MAX, GATHER_IN_BACKGROUND)
+            } else {
+                let gather = GATHER_PER_CALLER.saturating_mul(callers.saturating_sub(1).saturating_as());
+                (callers, gather.min(GATHER_MAX))
+            };
+            (lane.due_at, lane.expected) = (clock.now().plus(gather), expected);
         }
         outcome
     }

@@ -1,7 +1,7 @@
 // Requests that share a transaction wake each other across request contexts, which only the real runtime has.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { STEADY, assertSentOnce, notices, record, settled } from './checks.mjs';
+import { assertSentOnce, notices, record, STEADY, settled } from './checks.mjs';
 import { startStack, until } from './harness.mjs';
 
 const CALLERS = 20;
@@ -21,7 +21,10 @@ for (const isObject of [false, true]) {
     assert.ok(times <= CALLERS / 2, `${times} transactions`);
 
     const answers = await Promise.all(others.map((intent, place) => stack.intents([place === 10 ? { ...intent, to: 'other@example.org' } : intent])));
-    assert.deepEqual(answers.map(({ status, body }) => body.intents?.[0].id ?? status), ids.with(10, 409));
+    assert.deepEqual(
+      answers.map(({ status, body }) => body.intents?.[0].id ?? status),
+      ids.with(10, 409),
+    );
 
     // No tick is fired: each request has published its own mail.
     ids.push(...(await held));

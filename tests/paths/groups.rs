@@ -31,7 +31,7 @@ async fn one_request_after_the_other_waits_for_nothing() {
 }
 
 #[tokio::test]
-async fn twenty_requests_take_two_transactions_for_each_step() {
+async fn twenty_requests_share_the_transactions_of_each_step() {
     let world = TestWorld::new().await.with_groups();
     join_all(notices(20).map(async |intent| world.record(&[intent]).await)).await;
     // The first publication of the nineteen finds its lane free again.

@@ -47,7 +47,7 @@ pub static ALL: [Planted; 6] = [
         "groups: all events get the result of the first",
         I7,
         &[
-            ("FROM json_each(:listed))", "FROM json_each(:events) LIMIT 1)"),
+            ("FROM json_each(:listed))", "FROM json_each(:listed) LIMIT 1)"),
             ("ON r.event_id = j.value LEFT", "ON r.event_id = :event_ids ->> 0 LEFT"),
         ],
     ),
