@@ -3,6 +3,7 @@
 import type { Storage } from 'cloudflare:workers';
 import { freeBytes } from './free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, type Size, withSize } from './growth.ts';
+import { LAST_RESORTS } from './last-resort.ts';
 import { countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
 
 /** Up to which share of the limit new mails are taken. The rest is for late events, operations and backups. */
@@ -27,13 +28,9 @@ const REFUSAL_MS = HOUR_MS;
 const UNSAVED_MAILS_MAX = 100;
 /** With less free space the notes are not saved: that write would reset a full object. */
 const SAVE_BYTES_MIN = 16_000;
-/** What a migration or the relay's pruning needs to run at all, and how many portions of letters one request may take to win it. */
-const FREE_BYTES_MIN = 64_000;
+/** The free space that a claim of small mails needs, in bytes, and how often one request tries each way to win it. */
+const FREE_BYTES_MIN = 200_000;
 const PORTIONS_MAX = 8;
-
-/** The first step of pruning, for 100 mails. It needs neither a free page nor the newest schema. */
-const DELETE_LETTERS = `DELETE FROM letters WHERE outbox_id IN (SELECT id FROM outbox INDEXED BY outbox_prunable
-  CROSS JOIN letters ON outbox_id = id WHERE settled_at > 0 AND pruned_at IS NULL ORDER BY settled_at LIMIT 100)`;
 
 const KEY = 'room';
 const FULL = '"code":"SQLITE_FULL"';
@@ -98,11 +95,8 @@ export class Room {
     if (isLimit && Date.now() - at > (ahead < PROBE_BYTES_MAX ? RECHECK_MS : DAY_MS)) this.#probe(PROBE_BYTES_MAX);
     if (!isLimit && ahead < AHEAD_BYTES.min) this.#probe(2 * AHEAD_BYTES.min);
     if (this.#used < this.#limit * COMPRESS_SHARE) return;
-    for (let portion = 0; portion < PORTIONS_MAX && this.#free < FREE_BYTES_MIN; portion += 1) {
-      const free = this.#free;
-      this.#compressNext();
-      if (this.#free <= free) this.#storage.sql.exec(DELETE_LETTERS);
-    }
+    this.#winSpace(this.#compressNext);
+    for (const statement of LAST_RESORTS) this.#winSpace(() => this.#storage.sql.exec(statement).rowsWritten > 0);
     if (!this.#isCompressing) this.#compress();
   }
 
@@ -209,6 +203,11 @@ export class Room {
   #probe(bytesMax: number): void {
     const free = freeBytes(this.#storage, bytesMax);
     this.#notes.reach = { at: Date.now(), bytes: this.#used + free, isLimit: free < bytesMax };
+  }
+
+  /** `next` says whether it has found anything. */
+  #winSpace(next: () => boolean): void {
+    for (let portion = 0; portion < PORTIONS_MAX && this.#free < FREE_BYTES_MIN; portion += 1) if (!next()) return;
   }
 
   #compress(): void {
