@@ -25,12 +25,21 @@ export async function createQueues(account: Account, environment: Environment, e
   }
 }
 
+/** The plan shows only when a queue is made, so a project that an earlier release fitted to it has no `DATABASE_LIMIT_MB`. */
+export function freePlanWarnings({ object, config }: Environment): string[] {
+  const isFitted = config.queues.consumers.some(({ max_batch_size: size }) => size === FREE_MAX.max_batch_size);
+  const cure = `set DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB} on that plan, and to 10000 on a paid one`;
+  return object && isFitted && !('DATABASE_LIMIT_MB' in config.vars)
+    ? [`wrangler.toml has the batches of the free plan, whose database is smaller: ${cure}`]
+    : [];
+}
+
 function fitFreePlan(environment: Environment): void {
   lower(environment.table('queues.consumers'), 'max_batch_size');
   lower(environment.table('vars'), 'SUBREQUEST_BUDGET');
   lower(environment.table('vars'), 'DATABASE_LIMIT_MB');
   if (environment.object && !('DATABASE_LIMIT_MB' in environment.config.vars))
-    addTo(environment.table('vars'), `DATABASE_LIMIT_MB = "${FREE_MAX.DATABASE_LIMIT_MB}" # for the free plan; remove it on a paid one`);
+    addTo(environment.table('vars'), `DATABASE_LIMIT_MB = "${FREE_MAX.DATABASE_LIMIT_MB}" # for the free plan; a paid one allows 10000`);
   const fitted = new Environment(environment.name);
   const isTooLarge = fitted.config.queues.consumers.some(({ max_batch_size: size = 0 }) => size > FREE_MAX.max_batch_size);
   if (isTooLarge || Number(fitted.variable('SUBREQUEST_BUDGET')) > FREE_MAX.SUBREQUEST_BUDGET) {

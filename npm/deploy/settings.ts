@@ -7,6 +7,7 @@ import { OF_WRANGLER, unreadFiles, unreadSettings } from '../lib/unread.mjs';
 import { envFiles, hiddenIn, readEnvFiles } from '../lib/wrangler.mjs';
 import { type Environment, findEnvironment, OBJECT_CLASS } from './environment.ts';
 import { NEEDS } from './needs.ts';
+import { freePlanWarnings } from './queues.ts';
 
 /** The settings as the Worker understands them. */
 export interface Settings {
@@ -73,7 +74,13 @@ export function readSettings(environment: Environment, secrets: Record<string, s
     ]);
   const read = settings as Settings;
   const needsAccountKey = parseSettings(vars).apps.some(({ resend }) => resend.length > 0);
-  return { ...read, from: read.from || UNKNOWN_SENDER, team: read.team || UNKNOWN_SENDER, needsAccountKey, warnings };
+  return {
+    ...read,
+    from: read.from || UNKNOWN_SENDER,
+    team: read.team || UNKNOWN_SENDER,
+    needsAccountKey,
+    warnings: [...warnings, ...freePlanWarnings(environment)],
+  };
 }
 
 /** Gives this process what wrangler takes from the env files, so that both reach the same account. Returns warnings about the rest. */

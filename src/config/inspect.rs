@@ -64,7 +64,7 @@ fn checked(given: &Given) -> Result<Value, SettingError> {
         .families()
         .map(|family| (family.name, providers.of_family(family.name)));
     Ok(json!({
-        "databaseUrl": super::database_url(given)?,
+        "databaseUrl": super::database::url(given)?,
         "publicUrl": super::public_url(given, policy)?,
         "from": sender.from,
         "team": Forms::read(given, &sender)?.team,

@@ -3,6 +3,7 @@
 mod allowed;
 mod app_endpoints;
 mod apps;
+mod database;
 mod forms;
 pub mod inspect;
 mod names;
@@ -143,10 +144,6 @@ const ENVIRONMENT_BYTES_MAX: usize = 64;
 const PUBLIC_URL_BYTES_MAX: usize = 512;
 /// The highest `PARKED_ALARM_AT`: `/health` counts no further.
 const PARKED_ALARM_AT_MAX: u64 = 1_000;
-/// The largest Durable Object.
-const OBJECT_MB_MAX: u64 = 10_000;
-/// The default of `DATABASE_ALARM_MB`, as a share of `DATABASE_LIMIT_MB`.
-const DATABASE_ALARM_PERCENT: u64 = 40;
 /// The highest `DATABASE_EPOCH`, which JavaScript still reads exactly.
 const EPOCH_MS_MAX: u64 = 1 << 52;
 /// How `AWAITED_BACKUP` begins after `sealpost deploy --leave-mails`.
@@ -159,7 +156,7 @@ impl Config {
     /// [`SettingError`] names the first setting that is missing or wrong, and what it should be; never its value.
     pub fn read(lookup: &dyn Lookup) -> Result<Self, SettingError> {
         let sender = sender(lookup)?;
-        let database_url = database_url(lookup)?;
+        let database_url = database::url(lookup)?;
         let policy = Policy::built_in();
         let public_url = public_url(lookup, policy)?;
         let timing = Timing::read(lookup)?.for_families(policy);
@@ -169,15 +166,14 @@ impl Config {
         apps::check_families(&apps, policy)?;
         let backup = read::optional(lookup, "AWAITED_BACKUP");
         let (keys, recipient_secret) = (keys(lookup)?, recipient_secret(lookup)?);
-        let database_limit_mb = read::number(lookup, "DATABASE_LIMIT_MB", OBJECT_MB_MAX, (1, OBJECT_MB_MAX))?;
-        let alarm_mb = database_limit_mb.saturating_mul(DATABASE_ALARM_PERCENT).div_ceil(100);
+        let (database_limit_mb, database_alarm_mb) = database::sizes_mb(lookup)?;
         Ok(Self {
             forms: Forms::read(lookup, &sender)?,
             sender,
             public_url,
             database_url,
             database_limit_mb,
-            database_alarm_mb: read::number(lookup, "DATABASE_ALARM_MB", alarm_mb, (1, OBJECT_MB_MAX))?,
+            database_alarm_mb,
             awaited_backup: backup.clone().filter(|id| !id.starts_with(LEFT_BEHIND)),
             left_behind: backup.filter(|id| id.starts_with(LEFT_BEHIND)),
             deployment: read::optional(lookup, "DEPLOYMENT_ID"),
@@ -335,25 +331,6 @@ fn sender(lookup: &dyn Lookup) -> Result<Sender, SettingError> {
         environment,
         message_id: read::switch(lookup, "MESSAGE_ID_HEADER")?.unwrap_or(true),
     })
-}
-
-/// `None` for the Durable Object.
-fn database_url(lookup: &dyn Lookup) -> Result<Option<String>, SettingError> {
-    const JURISDICTION: &str = "DATABASE_JURISDICTION";
-    if !matches!(
-        read::optional(lookup, JURISDICTION).as_deref(),
-        None | Some("eu" | "fedramp")
-    ) {
-        return Err(SettingError::invalid(JURISDICTION, "must be eu or fedramp"));
-    }
-    if read::optional(lookup, "DATABASE_URL").is_none() && lookup.get("DATABASE").is_some() {
-        return Ok(None);
-    }
-    let url = read::address(lookup, "DATABASE_URL")?;
-    if !read::is_loopback(&url) {
-        read::required(lookup, "DATABASE_TOKEN")?;
-    }
-    Ok(Some(url))
 }
 
 fn producers(lookup: &dyn Lookup) -> Result<TokenList, SettingError> {

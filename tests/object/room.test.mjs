@@ -21,6 +21,10 @@ async function start(vars) {
   return { stack, operator, app, isFull: async () => (await operator('/health')).body.troubles.includes('database_full') };
 }
 
+const sealpost = (stack, line) =>
+  mustRun(line, pinnedNode, [sealpostCommand, ...line.split(' '), '--url', stack.settings.workerUrl, '--token', stack.secrets.operatorToken], {
+    cwd: stack.home,
+  });
 const refusal = ({ status, body }) => [status, body.code];
 const BULK = { family: 'announcement' };
 
@@ -66,10 +70,6 @@ for (const [name, vars, more, least] of [
 describe('a full object', async () => {
   const { stack, operator, app } = await start({ TEST_PAGES, DATABASE_LIMIT_MB: 3 });
   after(() => stack.stop());
-  const sealpost = (line) =>
-    mustRun(line, pinnedNode, [sealpostCommand, ...line.split(' '), '--url', stack.settings.workerUrl, '--token', stack.secrets.operatorToken], {
-      cwd: stack.home,
-    });
   const [sent] = await record(stack, notices('sent', 1, { content: { subject: 'News', html: mailHtml(2) } }));
   await settled(stack, [sent]);
   const later = { notBefore: new Date(Date.now() + DAY_MS).toISOString() };
@@ -120,15 +120,33 @@ describe('a full object', async () => {
   });
 
   test('is backed up, and moves even to an object that has no room for new mails', async () => {
-    await sealpost('backup --close --file full.db');
+    await sealpost(stack, 'backup --close --file full.db');
     const { id } = new BackupFile(join(stack.home, 'full.db')).info();
     const there = { DATABASE_JURISDICTION: 'eu', DATABASE_LIMIT_MB: 2 };
     await stack.configure({ ...there, AWAITED_BACKUP: id });
-    assert.match((await sealpost('restore --file full.db')).stdout, /waiting mails go on/);
+    assert.match((await sealpost(stack, 'restore --file full.db')).stdout, /waiting mails go on/);
     await stack.configure(there);
     assert.equal((await stack.intent(waiting.at(-1))).status, 'pending');
     assert.deepEqual(refusal(await stack.intents(notices('moved', 1))), FULL);
   });
+});
+
+test('an object that is full to the last page, with nothing to compress, is backed up and takes mail again', async (context) => {
+  const { stack } = await start({ TEST_PAGES });
+  context.after(() => stack.stop());
+  const ids = [];
+  for (const name of ['one', 'two']) {
+    ids.push(...(await record(stack, notices(name, 100, { content: { subject: 'News', text: 'Good news. '.repeat(150) } }))));
+    await settled(stack, ids);
+  }
+  ids.push(...(await record(stack, notices('waiting', 100, { ...BULK, content: { subject: 'News', text: 'Good news. '.repeat(150) } }))));
+  const { bytes } = (await stack.fetch('/health', { token: stack.secrets.operatorToken })).body.database;
+  await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${TEST_PAGES * 4_096 - bytes - 8_192})`);
+  await sealpost(stack, 'backup --file last.db');
+  await settled(stack, ids, { ticks: true });
+  await assertSentOnce(stack, ids);
+  assert.doesNotMatch(stack.workerLog(), /open_failed|settle_failed/);
+  await until(() => stack.tick().then(() => record(stack, notices('next', 1))));
 });
 
 test('the days that are left follow the fastest growth of the last week', () => {

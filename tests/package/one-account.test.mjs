@@ -137,7 +137,11 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     project.set({ PUBLIC_URL: 'https://sealpost.acmee.workers.dev' });
     await says('RESEND_API_KEY=re_full npx sealpost deploy', 1, /that is https:\/\/sealpost\.acme\.workers\.dev\. Nothing was uploaded/);
     project.set({ PUBLIC_URL: 'https://sealpost.acme.workers.dev' });
-    assert.doesNotMatch(await says('RESEND_API_KEY=re_full npx sealpost deploy', 0, /^events +Resend's webhook .* was made/m), /Left to do/);
+    project.edit(/^DATABASE_LIMIT_MB.*$/m, '');
+    assert.doesNotMatch(
+      await says('RESEND_API_KEY=re_full npx sealpost deploy', 0, /^events +Resend's webhook .* was made/m, /set DATABASE_LIMIT_MB/),
+      /Left to do/,
+    );
     assert.deepEqual(
       [webhooks.map(({ endpoint }) => endpoint), account.workers.sealpost.secrets.WEBHOOK_SECRETS],
       [['https://sealpost.acme.workers.dev/v1/receipts/resend'], secret],

@@ -457,10 +457,10 @@ impl Tour {
         samples::since(database, now).await.expect("read");
         once::end(database, "over", now).await.expect("written");
         assert_eq!(once::is_over(database, "over").await, Ok(true));
-        // Only a Durable Object asks for this. At this time no mail had ended.
+        // Only a Durable Object asks for this. No mail is that old.
         assert_eq!(
-            prune_early(database, sealpost::mail::time::Millis::new(0)).await,
-            Ok(false)
+            prune_early(database, now, now.minus(Duration::from_secs(1 << 30))).await,
+            Ok(0)
         );
         self.keep();
     }

@@ -28,7 +28,7 @@ export class SealpostDatabase extends DurableObject implements Database {
     this.#room.prepare();
     if (!this.#engine.hasVersion(version)) return undefined;
     // Migrations name no version, and may find no tables.
-    return version > 0 ? this.#room.guard(body.length, () => this.#engine.run(body)) : this.#engine.run(body);
+    return version > 0 ? this.#room.guard(body, (request) => this.#engine.run(request)) : this.#engine.run(body);
   }
 
   /** The platform lets no call to the provider out before the writes that precede it are stored. */

@@ -1,5 +1,4 @@
-// What an object gives up when it is full to the last page, so that a migration, a claim or the relay's pruning can run at all.
-// These statements need neither a free page nor the newest schema.
+// How an object goes on that was filled to its last pages without a reserve: what it gives up, and how little work it begins.
 
 const LETTERS_MAX = 100;
 const EVENTS_MAX = 10_000;
@@ -14,5 +13,27 @@ const STEPS = `DELETE FROM events WHERE seq IN (SELECT e.seq FROM (SELECT * FROM
   WHERE e.to_status IN ('pending', 'enqueued', 'processing') AND e.cause IN ('recorded', 'published', 'claimed')
     AND coalesce(o.copy_of, o.resend_of) IS NULL)`;
 
-/** The smaller loss comes first. */
+/** They need neither a free page nor the newest schema. The smaller loss comes first. */
 export const LAST_RESORTS = [STEPS, LETTERS];
+
+/** A step of sending, by a piece of its statement, and the bytes that it must leave for later steps, for outcomes and for a backup. */
+const PUBLICATION = { text: "cause = 'published'", leaves: 400_000 };
+const CLAIM = { text: "cause = 'claimed'", leaves: 100_000 };
+const CALL = { text: 'INSERT INTO attempts', leaves: 60_000 };
+
+/** The free bytes that a claim needs for each mail, and for each byte of their letters. */
+const CLAIM_NEEDS = { mails_max: 8_000, bytes_max: 4 };
+const CLAIM_LIMITS = /("name":"(mails_max|bytes_max)","value":\{"type":"integer","value":")(\d+)/g;
+
+/** Whether a request has left too few bytes. A mail whose publication is not marked is sent all the same. */
+export function takesTooMuch(request: string, free: number): boolean {
+  return [PUBLICATION, CLAIM, CALL].some(({ text, leaves }) => free < leaves && request.includes(text));
+}
+
+/** Lowers a claim's limits to what can be frozen. Its consumer cannot know that, and it always gets one request. */
+export function fitted(request: string, free: number): string {
+  if (!Number.isFinite(free) || !request.includes(CLAIM.text)) return request;
+  const lowered = (_: string, start: string, name: keyof typeof CLAIM_NEEDS, limit: string): string =>
+    start + Math.min(Number(limit), Math.max(1, Math.floor((free - CLAIM.leaves) / CLAIM_NEEDS[name])));
+  return request.replace(CLAIM_LIMITS, lowered);
+}

@@ -3,15 +3,15 @@
 import type { Storage } from 'cloudflare:workers';
 import { freeBytes } from './free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, type Size, withSize } from './growth.ts';
-import { LAST_RESORTS } from './last-resort.ts';
+import { fitted, LAST_RESORTS, takesTooMuch } from './last-resort.ts';
 import { countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
 
 /** Up to which share of the limit new mails are taken. The rest is for late events, operations and backups. */
 const SHARES = { bulk: 0.8, ordinary: 0.9, urgent: 0.95 };
 /** From which share the letters of earlier versions are compressed. */
 const COMPRESS_SHARE = 0.5;
-/** From which share finished mails are pruned early. A mailing cannot cause that, and other mails do not wait for the retention. */
-const PRUNE_SHARE = 0.85;
+/** From which share finished mails are pruned early. It is below all others, so that no new mail waits for the retention. */
+const PRUNE_SHARE = 0.75;
 
 /** How much free space must be proven, in bytes. A probe stops all requests, so it is large only while much is owed. */
 const AHEAD_BYTES = { min: 500_000, max: 8_000_000 };
@@ -101,17 +101,18 @@ export class Room {
   }
 
   /** Runs a request on the migrated database. */
-  guard(requestBytes: number, run: () => Result): Result {
+  guard(request: string, run: (request: string) => Result): Result {
     const notes = this.#notes;
     const before = this.#used;
     notes.sizes = withSize(notes.sizes, { at: Date.now(), bytes: before });
     this.#catchUp();
     // What a request records is frozen, too.
-    const wanted = (waiting: Waiting): number => Math.min(AHEAD_BYTES.min + 2 * (reserveBytes(waiting) + requestBytes), AHEAD_BYTES.max);
+    const wanted = (waiting: Waiting): number => Math.min(AHEAD_BYTES.min + 2 * (reserveBytes(waiting) + request.length), AHEAD_BYTES.max);
     if (!notes.reach.isLimit && !this.#fits((waiting) => before + wanted(waiting) <= notes.reach.bytes)) this.#probe(2 * wanted(notes.waiting));
     try {
       const [text, isCommitted] = this.#storage.transactionSync(() => {
-        const result = run();
+        const result = run(fitted(request, this.#free));
+        if (takesTooMuch(request, this.#free) && this.#used > before) throw NO_ROOM;
         this.#admit(before);
         return result;
       });

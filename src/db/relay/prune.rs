@@ -46,21 +46,21 @@ pub async fn prune(
     pruned.next(&transaction.run(database).await?)
 }
 
-/// Prunes the oldest finished mails whatever their age, to make room. Returns whether there may be more.
+/// Prunes the oldest finished mails to make room, and leaves all else to the retention. Returns how many.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick goes on.
-pub async fn prune_early(database: &impl Database, now: Millis) -> Result<bool, DatabaseError> {
+pub async fn prune_early(database: &impl Database, now: Millis, settled_until: Millis) -> Result<u64, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
         "relay/prune_receipts_early",
-        settled_until = now,
+        settled_until = settled_until,
         rows_max = FEW_MAILS
     ));
     // Events that the rates have not counted would stay.
     rates::count(&mut transaction);
-    let mails = add_mails(&mut transaction, now, now, FEW_MAILS);
-    Ok(transaction.run(database).await?.affected(&mails)? >= FEW_MAILS.unsigned_abs())
+    let mails = add_mails(&mut transaction, now, settled_until, FEW_MAILS);
+    transaction.run(database).await?.affected(&mails)
 }
 
 /// The next mails that are past their retention.

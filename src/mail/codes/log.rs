@@ -33,6 +33,8 @@ codes! {
         "alarm, warn, info" => AlarmRaised = "alarm_raised", AlarmOver = "alarm_over";
         /// A request found [no room](runbook.md#a-full-database) in the database.
         "warn" => DatabaseFull = "database_full";
+        /// So many finished `mails` have lost their content before `RETENTION_MS`, to [make room](runbook.md#a-full-database).
+        "warn" => PrunedEarly = "pruned_early";
         /// The Durable Object has more requests than it can take. The caller gets `database_ambiguous`, and this instance of the Worker waits one to two seconds before it asks again.
         "warn" => DatabaseOverloaded = "database_overloaded";
         /// The Durable Object was restarted during a request, as at each deployment, or the connection to it broke. The request is repeated if that is safe.

@@ -1,6 +1,8 @@
 //! Steps 5 and 6 of the relay: look-ups, pruning and deletion, with the time and subrequests that a tick has left. No
 //! mail waits for them.
 
+use core::time::Duration;
+
 use crate::config::Config;
 use crate::db::receipts::look_up::due;
 use crate::db::relay::delete::delete_page;
@@ -9,9 +11,9 @@ use crate::db::relay::tick::Cleanup;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::look_up::{self, LookUpRequest};
-use crate::ports::database::DatabaseError;
+use crate::ports::database::{DatabaseError, Room};
 use crate::ports::subrequests::{LOOK_UP, REQUEST, Subrequests};
-use crate::ports::{Clock as _, Log as _, World};
+use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// The most calls of a tick's look-up. Each minute it takes that many slots from sending, a tenth of them at one call a
 /// second. Five pages and one candidate fit; an operator's look-up can go further.
@@ -23,6 +25,10 @@ const TICK_MAILS: i64 = 25_000;
 /// After each transaction, other writers have the database this many times as long. Otherwise each step of a sign-in code
 /// would wait for another portion.
 const REST_FACTOR: u32 = 2;
+/// The shortest `RETENTION_MS`. Most events about a mail come within it, and need its letter.
+const EARLY_AGE: Duration = Duration::from_secs(3_600);
+/// Beyond this share of its limit, the object is about to refuse ordinary mails, which is worse.
+const PRESSING_PERCENT: u64 = 85;
 
 /// Asks the provider about the next unknown mail. One a tick is enough: they wait for days anyway, and sending needs the pace.
 pub(super) async fn look_up_unknown_mail<W: World>(
@@ -96,10 +102,22 @@ pub(super) async fn clean_up<W: World>(
             left.prunes = next.inspect_err(warn).unwrap_or(None);
         }
     }
-    while world.database_object().is_some_and(|object| object.room().is_short) {
+    while let Some(age) = world.database_object().and_then(|object| early_age(object.room())) {
         let Some(now) = turn().await else { return };
-        if prune_early(world.database(), now).await.inspect_err(warn) != Ok(true) {
+        let Ok(mails @ 1..) = prune_early(world.database(), now, now.minus(age))
+            .await
+            .inspect_err(warn)
+        else {
             return;
-        }
+        };
+        let fields = [("mails", Field::Number(az::saturating_cast(mails)))];
+        world.log().write(Level::Warn, LogCode::PrunedEarly, &fields);
     }
+}
+
+/// How long a finished mail keeps its content in an object that is short of room.
+fn early_age(room: Room) -> Option<Duration> {
+    let is_pressing = room.bytes.saturating_mul(100) > room.limit_bytes.saturating_mul(PRESSING_PERCENT);
+    room.is_short
+        .then_some(if is_pressing { Duration::ZERO } else { EARLY_AGE })
 }

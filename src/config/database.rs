@@ -1,0 +1,35 @@
+//! Where the database is, and how large it may grow.
+
+use super::read::{self, Lookup, SettingError};
+
+/// The largest Durable Object.
+const OBJECT_MB_MAX: u64 = 10_000;
+/// The default of `DATABASE_ALARM_MB`, as a share of `DATABASE_LIMIT_MB`.
+const DATABASE_ALARM_PERCENT: u64 = 40;
+
+/// `None` for the Durable Object.
+pub(super) fn url(lookup: &dyn Lookup) -> Result<Option<String>, SettingError> {
+    const JURISDICTION: &str = "DATABASE_JURISDICTION";
+    if !matches!(
+        read::optional(lookup, JURISDICTION).as_deref(),
+        None | Some("eu" | "fedramp")
+    ) {
+        return Err(SettingError::invalid(JURISDICTION, "must be eu or fedramp"));
+    }
+    if read::optional(lookup, "DATABASE_URL").is_none() && lookup.get("DATABASE").is_some() {
+        return Ok(None);
+    }
+    let url = read::address(lookup, "DATABASE_URL")?;
+    if !read::is_loopback(&url) {
+        read::required(lookup, "DATABASE_TOKEN")?;
+    }
+    Ok(Some(url))
+}
+
+/// `DATABASE_LIMIT_MB` and `DATABASE_ALARM_MB`.
+pub(super) fn sizes_mb(lookup: &dyn Lookup) -> Result<(u64, u64), SettingError> {
+    let limit = read::number(lookup, "DATABASE_LIMIT_MB", OBJECT_MB_MAX, (1, OBJECT_MB_MAX))?;
+    let by_default = limit.saturating_mul(DATABASE_ALARM_PERCENT).div_ceil(100);
+    let alarm = read::number(lookup, "DATABASE_ALARM_MB", by_default, (1, OBJECT_MB_MAX))?;
+    Ok((limit, alarm))
+}
