@@ -1,5 +1,6 @@
 // A small object that fills up, and one that is overloaded.
 import assert from 'node:assert/strict';
+import { createHash, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 import { mailHtml } from '../../benches/html.ts';
@@ -38,6 +39,11 @@ async function fill(stack, name, more) {
     assert.deepEqual(refusal(answer), FULL);
   }
   return ids;
+}
+
+async function takeLastPages(stack) {
+  const { bytes } = (await stack.fetch('/health', { token: stack.secrets.operatorToken })).body.database;
+  await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${TEST_PAGES * 4_096 - bytes - 8_192})`);
 }
 
 for (const [name, vars, more, least] of [
@@ -140,13 +146,30 @@ test('an object that is full to the last page, with nothing to compress, is back
     await settled(stack, ids);
   }
   ids.push(...(await record(stack, notices('waiting', 100, { ...BULK, content: { subject: 'News', text: 'Good news. '.repeat(150) } }))));
-  const { bytes } = (await stack.fetch('/health', { token: stack.secrets.operatorToken })).body.database;
-  await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${TEST_PAGES * 4_096 - bytes - 8_192})`);
+  await takeLastPages(stack);
   await sealpost(stack, 'backup --file last.db');
   await settled(stack, ids, { ticks: true });
   await assertSentOnce(stack, ids);
   assert.doesNotMatch(stack.workerLog(), /open_failed|settle_failed/);
   await until(() => stack.tick().then(() => record(stack, notices('next', 1))));
+});
+
+test('one that holds only waiting files sends them whole, and forgets them', async (context) => {
+  const { stack, operator } = await start({ TEST_PAGES });
+  context.after(() => stack.stop());
+  await operator('/v1/pauses', { scope: 'report', until: new Date(Date.now() + HOUR_MS).toISOString(), reason: 'manual', note: 'Until it is full.' });
+  const file = randomBytes(30_000);
+  const attachments = [{ filename: 'a.pdf', content: file.toString('base64') }];
+  const ids = await record(stack, notices('file', 24, { family: 'report', to: 'ada@example.org', attachments }));
+  await until(async () => (await stack.sql('SELECT 1 FROM paused_mails')).length === ids.length);
+  await takeLastPages(stack);
+  await operator('/v1/pauses/report/lift', {});
+  await settled(stack, ids, { ticks: true, timeoutMs: 60_000 });
+  await assertSentOnce(stack, ids);
+  const hashes = new Set((await stack.accepted()).map((mail) => mail.attachments[0].sha256));
+  assert.deepEqual([...hashes], [createHash('sha256').update(file).digest('hex')]);
+  await operator('/v1/recipients/forget', { address: 'ada@example.org' });
+  assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
 });
 
 test('the days that are left follow the fastest growth of the last week', () => {

@@ -62,6 +62,16 @@ export class Engine {
     return this.#letters.compressOld();
   }
 
+  /** Wins room from files, and from letters that do not compress. It follows `compressOldLetters`, which keeps 0.4.0 from starting. */
+  packLongTexts(): boolean {
+    try {
+      return this.#storage.transactionSync(() => this.#longTexts.pack());
+    } catch (error) {
+      if (described(error).code === 'SQLITE_FULL') return false;
+      throw error;
+    }
+  }
+
   /** Whether the schema has this version or a later one. */
   hasVersion(version: number): boolean {
     if (this.#version >= version) return true;

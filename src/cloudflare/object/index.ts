@@ -12,7 +12,7 @@ const SENDING_MS_MAX = 30_000;
 
 export class SealpostDatabase extends DurableObject implements Database {
   readonly #engine = new Engine(this.ctx.storage);
-  readonly #room = new Room(this.ctx.storage, () => this.#engine.compressOldLetters());
+  readonly #room = new Room(this.ctx.storage, this.#engine);
   readonly #sending = new Set<{ since: number }>();
 
   async run(body: string | Uint8Array, version: number, offer?: Offer, limitBytes?: number): Promise<Answer> {
@@ -25,10 +25,10 @@ export class SealpostDatabase extends DurableObject implements Database {
 
   /** The answer, and whether it was committed; nothing if the schema is older. Tests put their faults here. */
   async transact(body: string, version: number): Promise<[string, boolean] | undefined> {
-    this.#room.prepare();
+    this.#room.prepare(body.length);
     if (!this.#engine.hasVersion(version)) return undefined;
     // Migrations name no version, and may find no tables.
-    return version > 0 ? this.#room.guard(body, (request) => this.#engine.run(request)) : this.#engine.run(body);
+    return version > 0 ? this.#room.run(body) : this.#engine.run(body);
   }
 
   /** The platform lets no call to the provider out before the writes that precede it are stored. */

@@ -1,6 +1,7 @@
 // Keeps room for the mails that were accepted. A transaction that records a mail, by whichever way, is rolled back unless the
 // database and the reserve of its waiting mails stay within a share of the limit. A repeated request records none, and passes.
 import type { Storage } from 'cloudflare:workers';
+import type { Engine } from './engine.ts';
 import { freeBytes } from './free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, type Size, withSize } from './growth.ts';
 import { fitted, LAST_RESORTS, takesTooMuch } from './last-resort.ts';
@@ -73,35 +74,36 @@ export class Room {
   /** `DATABASE_LIMIT_MB`, as the last caller has read it. */
   settingBytes = Number.POSITIVE_INFINITY;
   readonly #storage: Storage;
-  readonly #compressNext: () => boolean;
+  readonly #engine: Engine;
   #notes: Notes;
   #saved: Notes;
   #countableAt = 0;
   #isCompressing = false;
 
-  /** `compressNext` compresses a portion of old letters, and says whether more are left. */
-  constructor(storage: Storage, compressNext: () => boolean) {
+  constructor(storage: Storage, engine: Engine) {
     this.#storage = storage;
-    this.#compressNext = compressNext;
+    this.#engine = engine;
     this.#saved = { ...FIRST_NOTES, ...storage.kv.get<Notes>(KEY) };
     this.#notes = { ...this.#saved };
   }
 
   /** Looks for a lower limit, and makes room. It comes before each request, also before a migration. */
-  prepare(): void {
+  prepare(requestBytes: number): void {
     const { at, bytes, isLimit } = this.#notes.reach;
     const ahead = bytes - this.#used;
     // A limit can rise with the plan. One that a probe cannot reach any more is believed for a day.
     if (isLimit && Date.now() - at > (ahead < PROBE_BYTES_MAX ? RECHECK_MS : DAY_MS)) this.#probe(PROBE_BYTES_MAX);
     if (!isLimit && ahead < AHEAD_BYTES.min) this.#probe(2 * AHEAD_BYTES.min);
     if (this.#used < this.#limit * COMPRESS_SHARE) return;
-    this.#winSpace(this.#compressNext);
-    for (const statement of LAST_RESORTS) this.#winSpace(() => this.#storage.sql.exec(statement).rowsWritten > 0);
+    const wanted = FREE_BYTES_MIN + requestBytes;
+    this.#winSpace(wanted, () => this.#engine.compressOldLetters());
+    this.#winSpace(wanted, () => this.#engine.packLongTexts());
+    for (const statement of LAST_RESORTS) this.#winSpace(FREE_BYTES_MIN, () => this.#storage.sql.exec(statement).rowsWritten > 0);
     if (!this.#isCompressing) this.#compress();
   }
 
   /** Runs a request on the migrated database. */
-  guard(request: string, run: (request: string) => Result): Result {
+  run(request: string): Result {
     const notes = this.#notes;
     const before = this.#used;
     notes.sizes = withSize(notes.sizes, { at: Date.now(), bytes: before });
@@ -111,7 +113,7 @@ export class Room {
     if (!notes.reach.isLimit && !this.#fits((waiting) => before + wanted(waiting) <= notes.reach.bytes)) this.#probe(2 * wanted(notes.waiting));
     try {
       const [text, isCommitted] = this.#storage.transactionSync(() => {
-        const result = run(fitted(request, this.#free));
+        const result = this.#engine.run(fitted(request, this.#free));
         if (takesTooMuch(request, this.#free) && this.#used > before) throw NO_ROOM;
         this.#admit(before);
         return result;
@@ -207,15 +209,15 @@ export class Room {
   }
 
   /** `next` says whether it has found anything. */
-  #winSpace(next: () => boolean): void {
-    for (let portion = 0; portion < PORTIONS_MAX && this.#free < FREE_BYTES_MIN; portion += 1) if (!next()) return;
+  #winSpace(bytes: number, next: () => boolean): void {
+    for (let portion = 0; portion < PORTIONS_MAX && this.#free < bytes; portion += 1) if (!next()) return;
   }
 
   #compress(): void {
     const notes = this.#notes;
     this.#isCompressing = false;
     if (notes.isCompressed || this.#used < this.#limit * COMPRESS_SHARE) return;
-    notes.isCompressed = !this.#compressNext();
+    notes.isCompressed = !this.#engine.compressOldLetters();
     this.#save();
     this.#isCompressing = true;
     setTimeout(() => this.#compress(), COMPRESS_PAUSE_MS);
