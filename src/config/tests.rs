@@ -106,7 +106,8 @@ fn the_documents_give_the_bounds_and_the_default_that_hold() {
         let default = table()
             .remove(default.trim_matches('`'))
             .map_or(default, |(theirs, _)| theirs);
-        assert_eq!(read(&[(&name, &default)]).unwrap().timing, usual, "{name}");
+        let default = if default == "none" { "" } else { &default };
+        assert_eq!(read(&[(&name, default)]).unwrap().timing, usual, "{name}");
     }
     assert!(numbers >= 16, "only {numbers} numbers are in the table");
 }
