@@ -25,7 +25,7 @@ const times = (count, text) => Array(count).fill(text).join(',');
 const DESCRIBED = Object.fromEntries(
   [...readFileSync(join(root, 'docs', 'configuration.md'), 'utf8').matchAll(/^\| `([A-Z_]+)` \| (.*?) \| (.*?) \|/gm)].map(([, name, usual, bounds]) => {
     const [, alone, most, least = alone] = bounds.match(/^(\d+) to (\d+)(?:$|; from (\d+))/) ?? [];
-    return [name, least ? { default: Number(usual), least: Number(least), most: Number(most) } : { required: usual.startsWith('required') }];
+    return [name, least ? { default: usual === 'none' ? null : Number(usual), least: Number(least), most: Number(most) } : { required: usual.startsWith('required') }];
   }),
 );
 const NUMBERS = Object.entries(DESCRIBED).filter(([, { most }]) => most);
