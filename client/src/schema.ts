@@ -228,6 +228,7 @@ export type AnswerCode =
   | 'database_ambiguous'
   | 'database_busy'
   | 'database_constraint'
+  | 'database_full'
   | 'database_in_use'
   | 'database_moved'
   | 'database_refused'
@@ -431,4 +432,4 @@ export type FieldCode =
   | 'window_empty';
 
 /** Failures of the service after which it is known that nothing was written. */
-export const NOTHING_WRITTEN: readonly string[] = ['check_unavailable', 'database_busy', 'database_refused', 'event_not_forwarded', 'files_unavailable', 'provider_not_reached', 'schema_mismatch', 'setting_invalid', 'setting_missing', 'setting_out_of_bounds', 'settings_contradict', 'upload_too_slow', 'worker_busy'];
+export const NOTHING_WRITTEN: readonly string[] = ['check_unavailable', 'database_busy', 'database_full', 'database_refused', 'event_not_forwarded', 'files_unavailable', 'provider_not_reached', 'schema_mismatch', 'setting_invalid', 'setting_missing', 'setting_out_of_bounds', 'settings_contradict', 'upload_too_slow', 'worker_busy'];

@@ -48,7 +48,7 @@ fn every_fault_of_the_provider_model_is_described_and_no_other() {
 fn an_app_that_shares_the_database_knows_every_name_that_is_taken() {
     let schema = read("migrations/schema.sql");
     let mut wanted = between(&schema, "\nCREATE TABLE ", " (");
-    wanted.extend(between(&schema, "\nCREATE VIEW ", " AS"));
+    wanted.extend(between(&schema, "\nCREATE VIEW ", " "));
     let document = read("docs/flows.md");
     let section = document.split("## Tables in a shared database").nth(1).unwrap();
     let list = section.split("\n## ").next().unwrap();
