@@ -92,7 +92,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Forgotte
         keeps_pledges: arguments.keep_pledges,
         cancels_waiting: arguments.cancel_waiting,
         erases_elsewhere: arguments.erase_elsewhere,
-        policy: &config.policy,
+        policy: config.policy,
     };
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let done = forget(world.database(), person, &attribution).await?;

@@ -7,6 +7,7 @@ import { mailHtml } from '../../benches/html.ts';
 import { BackupFile } from '../../npm/backup/file.ts';
 import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
 import { mustRun } from '../../npm/lib/run.mjs';
+import { freeBytes, planBytesLeft } from '../../src/cloudflare/object/free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, withSize } from '../../src/cloudflare/object/growth.ts';
 import { assertSentOnce, notices, record, STEADY, settled } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
@@ -207,4 +208,13 @@ describe('a call of the object', async () => {
     await assertSentOnce(stack, ids);
     assert.equal((await stack.knock('object-calls')).length, 2);
   });
+});
+
+test("Cloudflare's own limit is known by its words, and without a probe", () => {
+  const exec = () => {
+    throw new Error('Exceeded the maximum database size.');
+  };
+  assert.equal(freeBytes({ transactionSync: (work) => work(), sql: { exec } }, 1e6), 0);
+  const left = [planBytesLeft(10 * 2 ** 30, 1e10), planBytesLeft(2 ** 30, 1e9), planBytesLeft(1e9, 1e9), planBytesLeft(2e9, 1e9)];
+  assert.deepEqual(left, [0, 0, 7e7, 8.7e9]);
 });

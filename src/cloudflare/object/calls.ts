@@ -1,4 +1,5 @@
 // How the Worker calls the object. A new Worker can meet the object of the version before, so what is sent here may only grow.
+import { isFull } from './free-space.ts';
 import type { Report } from './room.ts';
 
 /** A mail that the transaction records, and that leaves at once. */
@@ -72,7 +73,7 @@ type Fault = 'overloaded' | 'full' | 'reset' | 'other';
 function faultOf(error: unknown): Fault {
   const { overloaded, retryable, durableObjectReset, message } = Object(error) as Record<string, unknown>;
   if (overloaded) return 'overloaded';
-  if (String(message).includes('SQLITE_FULL')) return 'full';
+  if (isFull(message)) return 'full';
   return retryable || durableObjectReset ? 'reset' : 'other';
 }
 

@@ -1,5 +1,6 @@
 // The object's SQLite behind the two requests that src/db/hrana/request.rs writes: a transaction and a migration's script.
 import type { Storage, Value } from 'cloudflare:workers';
+import { isFull } from './free-space.ts';
 import { Letters } from './letters.ts';
 import { isTooLong, LongTexts } from './long-texts.ts';
 
@@ -67,7 +68,7 @@ export class Engine {
     try {
       return this.#storage.transactionSync(() => this.#longTexts.pack());
     } catch (error) {
-      if (described(error).code === 'SQLITE_FULL') return false;
+      if (isFull(error)) return false;
       throw error;
     }
   }
@@ -206,5 +207,5 @@ function described(error: unknown): { code: string; message: string } {
   const message = error instanceof Error ? error.message : '';
   // The last code is the engine's; a trigger's own text comes before it.
   const code = message.match(/SQLITE_[A-Z]+/g)?.at(-1) ?? (/Exceeded allowed/.test(message) ? 'BLOCKED' : 'SQLITE_UNKNOWN');
-  return { code, message };
+  return { code: isFull(message) ? 'SQLITE_FULL' : code, message };
 }

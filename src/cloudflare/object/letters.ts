@@ -4,6 +4,7 @@
 // transaction that compresses adds a second. That row also holds the rowid up to which old letters have been looked at.
 import type { Storage } from 'cloudflare:workers';
 import { Compression, LETTER_BYTES_MIN } from './compression.ts';
+import { isFull } from './free-space.ts';
 
 /** The old letters that one transaction looks at. It ends early with the one that takes it beyond the bytes. */
 const OLD_LETTERS_MAX = 200;
@@ -63,7 +64,7 @@ export class Letters {
         this.#lookedAt(rows);
       });
     } catch (error) {
-      if (!String(error).includes('SQLITE_FULL')) throw error;
+      if (!isFull(error)) throw error;
       // These letters free no page. The next ones may.
       this.#lookedAt(rows);
     }

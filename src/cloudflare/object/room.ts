@@ -2,7 +2,7 @@
 // database and the reserve of its waiting mails stay within a share of the limit. A repeated request records none, and passes.
 import type { Storage } from 'cloudflare:workers';
 import type { Engine } from './engine.ts';
-import { freeBytes } from './free-space.ts';
+import { freeBytes, planBytesLeft } from './free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, type Size, withSize } from './growth.ts';
 import { fitted, LAST_RESORTS, takesTooMuch } from './last-resort.ts';
 import { countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
@@ -204,7 +204,7 @@ export class Room {
   }
 
   #probe(bytesMax: number): void {
-    const free = freeBytes(this.#storage, bytesMax);
+    const free = freeBytes(this.#storage, Math.min(bytesMax, planBytesLeft(this.#used, this.settingBytes)));
     this.#notes.reach = { at: Date.now(), bytes: this.#used + free, isLimit: free < bytesMax };
   }
 

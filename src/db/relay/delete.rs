@@ -11,7 +11,7 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 const ROWS_MAX: i64 = 250;
 /// The time between two passes, each of which reads the old mails that stay.
 const REST: Duration = Duration::from_secs(3_600);
-/// The time until the next try if a tick's first page fails. That may be an index that takes too long, and holds up all mail.
+/// The time until the next try if the first deletion fails. That may be an index that takes too long, and holds up all mail.
 const RETRY_AFTER: Duration = Duration::from_secs(86_400);
 
 /// The tables that only the deletion searches by mail. No migration makes these indexes, because they cost each mail a written
@@ -39,7 +39,12 @@ pub(in crate::db) fn index_of(table: &str) -> Option<Statement> {
 
 /// The statement that returns a row if this tick is to begin or continue a pass.
 pub(super) fn lease(now: Millis) -> Statement {
-    query!("relay/lease_deletion", now = now, rests_until = now.plus(RETRY_AFTER))
+    query!(
+        "relay/lease_deletion",
+        now = now,
+        rests_until = now.plus(REST),
+        retry_at = now.plus(RETRY_AFTER)
+    )
 }
 
 /// Deletes the mails of the next page that ended at least `age` ago. Returns whether the pass goes on.

@@ -16,7 +16,7 @@
 //! 5. *Look up* an unknown mail, if a key that may read is configured (see [`crate::pipeline::look_up`]). After a
 //!    crash the mail is due again ten minutes later.
 //! 6. *Prune* what step 4 left and *delete* old mails, one transaction after the other. After a crash the next tick
-//!    goes on, but a deletion whose first page did not run waits a day.
+//!    goes on, but a deletion whose first page did not run waits an hour, or a day the first time.
 //!
 //! Beside 0 to 3 it probes the paused providers (`consume/health_check.rs`). Between 4 and 5 it sweeps the file store, if there is one (`files.rs`).
 //!
