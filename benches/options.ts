@@ -19,7 +19,7 @@ export const ABOUT_SECONDS = {
   rows: 10,
   database: 25,
   load: 30,
-  'load-spread': 45,
+  'load-spread': 60,
   events: 45,
   size: 45,
   memory: 25,
