@@ -169,7 +169,7 @@ impl Alarm {
                 "The database has this many megabytes. The dashboard says how long its room lasts. Lower RETENTION_MS, set DELETE_AFTER_DAYS, or move to Turso."
             }
             Self::DatabaseFull => {
-                "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails still go out, which makes room. If it lasts, lower RETENTION_MS, or move to Turso."
+                "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails still go out, which makes room. If it lasts, set DELETE_AFTER_DAYS, or move to Turso."
             }
         }
     }

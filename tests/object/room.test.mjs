@@ -7,8 +7,10 @@ import { mailHtml } from '../../benches/html.ts';
 import { BackupFile } from '../../npm/backup/file.ts';
 import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
 import { mustRun } from '../../npm/lib/run.mjs';
-import { freeBytes, planBytesLeft } from '../../src/cloudflare/object/free-space.ts';
+import { callObject } from '../../src/cloudflare/object/calls.ts';
+import { freeBytes } from '../../src/cloudflare/object/free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, withSize } from '../../src/cloudflare/object/growth.ts';
+import { Room } from '../../src/cloudflare/object/room.ts';
 import { assertSentOnce, notices, record, STEADY, settled } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 
@@ -210,11 +212,19 @@ describe('a call of the object', async () => {
   });
 });
 
-test("Cloudflare's own limit is known by its words, and without a probe", () => {
+test("Cloudflare's own limit is known by its words, also where only the caller hears of it", async () => {
   const exec = () => {
     throw new Error('Exceeded the maximum database size.');
   };
   assert.equal(freeBytes({ transactionSync: (work) => work(), sql: { exec } }, 1e6), 0);
-  const left = [planBytesLeft(10 * 2 ** 30, 1e10), planBytesLeft(2 ** 30, 1e9), planBytesLeft(1e9, 1e9), planBytesLeft(2e9, 1e9)];
-  assert.deepEqual(left, [0, 0, 7e7, 8.7e9]);
+  // It takes every write, and only the commit fails.
+  const room = new Room({ transactionSync: (work) => work(), sql: { exec() {}, databaseSize: 1e9 }, kv: { get() {} } });
+  const run = async (...given) => {
+    if (!given[4]) exec();
+    room.hitPlanLimit();
+    return room.report();
+  };
+  const call = () => callObject({ DATABASE: { idFromName() {}, get: () => ({ run }) } }, '', 1, 60_000, 1e10);
+  await assert.rejects(call, (fault) => fault === 'full');
+  assert.partialDeepStrictEqual(await call(), { limitBytes: 1e9, isFull: true, isShort: true });
 });

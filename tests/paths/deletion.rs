@@ -228,13 +228,13 @@ async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
             later,
             notice_with_key("dead"),
             notice_with_key("copied"),
-            notice_with_key("corrects"),
+            notice_with_key("deadline"),
         ])
         .await;
     ok(world.cancel(&ids[0]).await);
     world.spoil_letter(&ids[1], None).await;
-    let corrects = "UPDATE outbox SET revision = 1, not_after = 9e12 WHERE id = ?1";
-    world.sql(corrects, vec![ids[3].as_str().into()]).await;
+    let deadline = "UPDATE outbox SET not_after = 9e12 WHERE id = ?1";
+    world.sql(deadline, vec![ids[3].as_str().into()]).await;
     for (flow, body) in [
         ("invitations", crate::deployments::invitation(0)),
         ("pledges", crate::deployments::pledge()),

@@ -1,5 +1,5 @@
 // How the Worker calls the object. A new Worker can meet the object of the version before, so what is sent here may only grow.
-import { isFull } from './free-space.ts';
+import { isFull, isPlanLimit } from './free-space.ts';
 import type { Report } from './room.ts';
 
 /** A mail that the transaction records, and that leaves at once. */
@@ -18,7 +18,7 @@ export interface Answer extends Report {
 
 export interface Database {
   /** Runs a request of Turso's protocol, if the schema has at least this version. RPC would count a string's characters twice. */
-  run(body: string | Uint8Array, version: number, offer?: Offer, limitBytes?: number): Promise<Answer>;
+  run(body: string | Uint8Array, version: number, offer?: Offer, limitBytes?: number, wasRefused?: boolean): Promise<Answer>;
 }
 
 interface Namespace {
@@ -66,6 +66,8 @@ export async function stampOf(env: object): Promise<string> {
 /** How long this isolate leaves an overloaded object alone, in ms. Each call waits up to as long again, so that they do not come together. */
 const OVERLOAD_PAUSE_MS = 1_000;
 let pausedUntil = 0;
+/** Whether Cloudflare has refused a commit for the object's size, and the object has not answered since. */
+let wasRefused = false;
 
 /** What a failed call is rejected with. */
 type Fault = 'overloaded' | 'full' | 'reset' | 'other';
@@ -95,8 +97,11 @@ export async function callObject(
     const pauseMs = pausedUntil - Date.now();
     if (pauseMs > 0) await Promise.race([new Promise((resolve) => setTimeout(resolve, pauseMs + Math.random() * OVERLOAD_PAUSE_MS)), late]);
     // A stub that has failed stays broken, so each call takes a new one.
-    return await Promise.race([objectOf(target).run(new TextEncoder().encode(body), version, offer, limitBytes), late]);
+    const answer = await Promise.race([objectOf(target).run(new TextEncoder().encode(body), version, offer, limitBytes, wasRefused), late]);
+    wasRefused = false;
+    return answer;
   } catch (error) {
+    wasRefused ||= isPlanLimit(error);
     const fault = faultOf(error);
     if (fault === 'overloaded') pausedUntil = Date.now() + OVERLOAD_PAUSE_MS;
     throw fault;

@@ -9,17 +9,10 @@ const WRITE = "INSERT INTO object_mark (mark) SELECT zeroblob(?) FROM json_each(
 
 const ROLL_BACK = new Error('only tried');
 
-/** SQLite's own limit, and Cloudflare's, which users report in these words. */
-export const isFull = (error: unknown): boolean => /SQLITE_FULL|maximum database size/.test(String(error));
+/** Cloudflare's limit, in the words that its users report. It may refuse only a commit, which no probe reaches. */
+export const isPlanLimit = (error: unknown): boolean => String(error).includes('maximum database size');
 
-/** Just below Cloudflare's limits of 1 and 10 GiB. They may refuse only a commit, which no probe reaches. */
-const PLAN_BYTES = { free: 1_070_000_000, paid: 10_700_000_000 };
-
-/** The bytes that the plan has left. Only the setting tells that it is the free one. */
-export function planBytesLeft(usedBytes: number, settingBytes: number): number {
-  const isFree = Math.max(usedBytes, settingBytes) <= 2 ** 30;
-  return Math.max(0, (isFree ? PLAN_BYTES.free : PLAN_BYTES.paid) - usedBytes);
-}
+export const isFull = (error: unknown): boolean => String(error).includes('SQLITE_FULL') || isPlanLimit(error);
 
 /** The bytes that the object can still take, counted up to `bytesMax`. */
 export function freeBytes(storage: Storage, bytesMax: number): number {

@@ -2,7 +2,7 @@
 // database and the reserve of its waiting mails stay within a share of the limit. A repeated request records none, and passes.
 import type { Storage } from 'cloudflare:workers';
 import type { Engine } from './engine.ts';
-import { freeBytes, planBytesLeft } from './free-space.ts';
+import { freeBytes } from './free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, type Size, withSize } from './growth.ts';
 import { fitted, LAST_RESORTS, takesTooMuch } from './last-resort.ts';
 import { countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
@@ -55,6 +55,8 @@ export interface Report {
 interface Notes {
   /** A size that the object can reach, and whether it can reach no more. */
   reach: Size & { isLimit: boolean };
+  /** Its size when Cloudflare last refused a commit. For a day, no probe goes beyond that. */
+  planLimit?: Size;
   waiting: Waiting;
   /** The room that the last refused request needs, with the share that it has to leave free. */
   refusal: Size | undefined;
@@ -85,6 +87,12 @@ export class Room {
     this.#engine = engine;
     this.#saved = { ...FIRST_NOTES, ...storage.kv.get<Notes>(KEY) };
     this.#notes = { ...this.#saved };
+  }
+
+  /** Takes its present size for the limit. Only the caller hears that Cloudflare has refused a commit. */
+  hitPlanLimit(): void {
+    this.#notes.planLimit = { at: Date.now(), bytes: Math.max(this.#used, this.#notes.planLimit?.bytes ?? 0) };
+    this.#probe(PROBE_BYTES_MAX);
   }
 
   /** Looks for a lower limit, and makes room. It comes before each request, also before a migration. */
@@ -204,8 +212,10 @@ export class Room {
   }
 
   #probe(bytesMax: number): void {
-    const free = freeBytes(this.#storage, Math.min(bytesMax, planBytesLeft(this.#used, this.settingBytes)));
-    this.#notes.reach = { at: Date.now(), bytes: this.#used + free, isLimit: free < bytesMax };
+    const { planLimit } = this.#notes;
+    const left = planLimit && Date.now() - planLimit.at < DAY_MS ? planLimit.bytes - this.#used : Number.POSITIVE_INFINITY;
+    const free = freeBytes(this.#storage, Math.min(bytesMax, left));
+    this.#notes.reach = { at: Date.now(), bytes: this.#used + Math.min(free, left), isLimit: Math.min(free, left) < bytesMax };
   }
 
   /** `next` says whether it has found anything. */

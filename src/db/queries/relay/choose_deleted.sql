@@ -3,8 +3,8 @@
 WITH page AS MATERIALIZED (
   SELECT o.seq, o.id, o.created_at, CASE
     WHEN o.pruned_at IS NULL OR max(o.settled_at, coalesce(o.not_before, 0)) > :ended_until THEN 0
-    -- A correction keeps lower revisions from being sent.
-    WHEN o.revision > 0 AND o.not_after > :now THEN 0
+    -- Until its deadline, a repetition or a lower revision would be sent.
+    WHEN o.not_after > :now THEN 0
     -- A mail that an operator sent again and its copy tell each other's state.
     WHEN coalesce(o.resend_of, o.copy_of) IS NOT NULL OR EXISTS (SELECT 1 FROM outbox WHERE resend_of = o.id)
       OR EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id) THEN 0
