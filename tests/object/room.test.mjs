@@ -218,7 +218,8 @@ test("Cloudflare's own limit is known by its words, also where only the caller h
   };
   assert.equal(freeBytes({ transactionSync: (work) => work(), sql: { exec } }, 1e6), 0);
   // It takes every write, and only the commit fails.
-  const room = new Room({ transactionSync: (work) => work(), sql: { exec() {}, databaseSize: 1e9 }, kv: { get() {} } });
+  const sql = { exec() {}, databaseSize: 1e9 };
+  const room = new Room({ transactionSync: (work) => work(), sql, kv: { get() {}, put() {} } });
   const run = async (...given) => {
     if (!given[4]) exec();
     room.hitPlanLimit();
@@ -227,4 +228,10 @@ test("Cloudflare's own limit is known by its words, also where only the caller h
   const call = () => callObject({ DATABASE: { idFromName() {}, get: () => ({ run }) } }, '', 1, 60_000, 1e10);
   await assert.rejects(call, (fault) => fault === 'full');
   assert.partialDeepStrictEqual(await call(), { limitBytes: 1e9, isFull: true, isShort: true });
+  sql.databaseSize = 9e8;
+  room.hitPlanLimit();
+  assert.equal(room.report().limitBytes, 1e9, 'a late report changes nothing');
+  room.settingBytes = 9e9;
+  room.prepare(0);
+  assert.equal(room.report().limitBytes, 9e9);
 });

@@ -55,8 +55,8 @@ export interface Report {
 interface Notes {
   /** A size that the object can reach, and whether it can reach no more. */
   reach: Size & { isLimit: boolean };
-  /** Its size when Cloudflare last refused a commit. For a day, no probe goes beyond that. */
-  planLimit?: Size;
+  /** Its size when Cloudflare last refused a commit. It takes the place of a probe for a day, or until the setting changes. */
+  planLimit?: (Size & { settingBytes: number }) | undefined;
   waiting: Waiting;
   /** The room that the last refused request needs, with the share that it has to leave free. */
   refusal: Size | undefined;
@@ -91,12 +91,17 @@ export class Room {
 
   /** Takes its present size for the limit. Only the caller hears that Cloudflare has refused a commit. */
   hitPlanLimit(): void {
-    this.#notes.planLimit = { at: Date.now(), bytes: Math.max(this.#used, this.#notes.planLimit?.bytes ?? 0) };
+    this.#notes.planLimit = { at: Date.now(), bytes: Math.max(this.#used, this.#planBytes), settingBytes: this.settingBytes };
     this.#probe(PROBE_BYTES_MAX);
   }
 
   /** Looks for a lower limit, and makes room. It comes before each request, also before a migration. */
   prepare(requestBytes: number): void {
+    const { planLimit } = this.#notes;
+    if (planLimit && (Date.now() - planLimit.at > DAY_MS || planLimit.settingBytes !== this.settingBytes)) {
+      this.#notes.planLimit = undefined;
+      this.#probe(PROBE_BYTES_MAX);
+    }
     const { at, bytes, isLimit } = this.#notes.reach;
     const ahead = bytes - this.#used;
     // A limit can rise with the plan. One that a probe cannot reach any more is believed for a day.
@@ -150,6 +155,10 @@ export class Room {
 
   get #used(): number {
     return this.#storage.sql.databaseSize;
+  }
+
+  get #planBytes(): number {
+    return this.#notes.planLimit?.bytes ?? 0;
   }
 
   get #limit(): number {
@@ -212,10 +221,9 @@ export class Room {
   }
 
   #probe(bytesMax: number): void {
-    const { planLimit } = this.#notes;
-    const left = planLimit && Date.now() - planLimit.at < DAY_MS ? planLimit.bytes - this.#used : Number.POSITIVE_INFINITY;
-    const free = freeBytes(this.#storage, Math.min(bytesMax, left));
-    this.#notes.reach = { at: Date.now(), bytes: this.#used + Math.min(free, left), isLimit: Math.min(free, left) < bytesMax };
+    const planBytes = this.#planBytes;
+    const free = planBytes ? planBytes - this.#used : freeBytes(this.#storage, bytesMax);
+    this.#notes.reach = { at: Date.now(), bytes: this.#used + free, isLimit: planBytes > 0 || free < bytesMax };
   }
 
   /** `next` says whether it has found anything. */

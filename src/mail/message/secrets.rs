@@ -47,7 +47,11 @@ impl Secrets {
                 let is_token = |part: &&&str| part.len() > ID_BYTES_MAX || (is_mixed(part) && part.len() >= bytes_min);
                 let own = in_path.iter().chain(&in_query).filter(is_token).chain(likeliest);
                 all.extend(own.copied().chain([url.as_str()]).map(str::to_owned));
-                for (name, value) in url.query_pairs() {
+                let fragment = url
+                    .fragment()
+                    .and_then(|text| text.rsplit('?').next())
+                    .unwrap_or_default();
+                for (name, value) in url.query_pairs().chain(form_urlencoded::parse(fragment.as_bytes())) {
                     let is_called_so = TOKEN_NAMES.iter().any(|known| name.eq_ignore_ascii_case(known));
                     // An address to return to may have a token of its own.
                     let parts = value.split(['/', '?', '&', '=']).filter(|part| may_be_token(part));
@@ -331,6 +335,8 @@ mod tests {
     fn an_id_beside_a_token_stays() {
         let secrets = Secrets::of(["https://a.example/ORD-4711?user=usr_123&code=482913&sig=Zx81kQpp0Zx8"]);
         assert_eq!(secrets.hide("ORD-4711 usr_123 482913"), "ORD-4711 usr_123 ******");
+        let secrets = Secrets::of(["https://a.example/#/verify?code=482913&sig=Zx81kQpp0Zx8"]);
+        assert_eq!(secrets.hide("482913"), "******");
     }
 
     #[test]
