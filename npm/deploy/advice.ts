@@ -43,6 +43,7 @@ interface Cause {
 
 interface Pause {
   scope: string;
+  state: string;
   reason: string;
 }
 
@@ -52,9 +53,17 @@ const MOVING = ['pending', 'enqueued', 'processing', 'retry'];
 const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
 
 /** Whether waiting longer would change nothing. */
-export function isFinal({ troubles, fallback, hasOtherEvents }: Deployment, mail: Mail): boolean {
-  if (mail.status !== 'sent') return !MOVING.includes(mail.status) || (mail.cause === 'paused' && !fallback);
+export async function isFinal(deployment: Deployment, mail: Mail): Promise<boolean> {
+  const { troubles, fallback, hasOtherEvents } = deployment;
+  if (mail.status !== 'sent') return !MOVING.includes(mail.status) || (mail.cause === 'paused' && !fallback && (await staysPaused(deployment, mail)));
   return mail.delivery ? !ON_ITS_WAY.includes(mail.delivery) : !hasOtherEvents && troubles.some((trouble) => trouble.startsWith('receipt_'));
+}
+
+/** After a pause is lifted, a mail still waits while another one is the probe. */
+async function staysPaused({ url, operatorToken }: Deployment, { id }: Mail): Promise<boolean> {
+  const { pausedFor } = (await ask<Cause>(`${url}/v1/explain/${id}`, operatorToken)).body;
+  const { items = [] } = (await ask<{ items: Pause[] }>(`${url}/v1/pauses`, operatorToken)).body;
+  return items.some(({ scope, state }) => scope === pausedFor && state === 'in_force');
 }
 
 export async function advice(deployment: Deployment, mail: Mail): Promise<string> {

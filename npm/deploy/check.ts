@@ -136,7 +136,7 @@ async function follow(deployment: Deployment, id: string, waitMs: number): Promi
   for (const step of STEPS) {
     while (!step.isPassed(mail)) {
       const isLate = Date.now() - started > waitMs;
-      if (isLate || isFinal(deployment, mail)) throw stop(deployment.environment, step.name, await advice(deployment, mail));
+      if (isLate || (await isFinal(deployment, mail))) throw stop(deployment.environment, step.name, await advice(deployment, mail));
       if (Date.now() - heartbeat > HEARTBEAT_MS) {
         heartbeat = Date.now();
         sayPart(step.name, `not yet, after ${seconds(heartbeat - started)} of ${seconds(waitMs)} (${mail.lastError ?? mail.status})`);

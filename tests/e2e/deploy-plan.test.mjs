@@ -1,9 +1,11 @@
 // The plan of `deploy`, in one process.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { isFinal } from '../../npm/deploy/advice.ts';
 import { versionWithMails } from '../../npm/deploy/move.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
 import { Failure } from '../../npm/lib/say.mjs';
+import { serve } from '../../npm/local/serve.ts';
 import { newMachine, planOf, World } from './deploy-world.mjs';
 
 const [SEEDS, EVENTS] = [Number(process.env.SEALPOST_PLAN_SEEDS ?? 400), 80];
@@ -225,4 +227,13 @@ test('Workers Builds takes its empty Worker, and generates no token', () => {
   const shell = { RESEND_API_KEY: 're_key', KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' };
   const facts = new World().facts(newMachine({ ...shell, WRANGLER_CI_OVERRIDE_NAME: 'sealpost' }));
   assert.deepEqual(planOf({ ...facts, bindings: [] }).secrets.upload, shell);
+});
+
+test('the check after a deployment waits for a probe, and stops at a pause that is in force', async (context) => {
+  let state;
+  const answerOf = () => JSON.stringify(state ? { pausedFor: '*', items: [{ scope: '*', state }] } : { pausedFor: null, items: [] });
+  const { url, close } = await serve('127.0.0.1:0', async (_call, answer) => answer.end(answerOf()));
+  context.after(close);
+  for (state of ['in_force', 'probing', undefined])
+    assert.equal(await isFinal({ url }, { id: 'a', status: 'retry', cause: 'paused' }), state === 'in_force', state);
 });
