@@ -55,7 +55,7 @@ export interface Report {
 interface Notes {
   /** A size that the object can reach, and whether it can reach no more. */
   reach: Size & { isLimit: boolean };
-  /** Its size when Cloudflare last refused a commit. It takes the place of a probe for a day, or until the setting changes. */
+  /** Its size when Cloudflare last refused a commit. It takes the place of a probe for a day, or until the setting changes to a higher size. */
   planLimit?: (Size & { settingBytes: number }) | undefined;
   waiting: Waiting;
   /** The room that the last refused request needs, with the share that it has to leave free. */
@@ -98,7 +98,7 @@ export class Room {
   /** Looks for a lower limit, and makes room. It comes before each request, also before a migration. */
   prepare(requestBytes: number): void {
     const { planLimit } = this.#notes;
-    if (planLimit && (Date.now() - planLimit.at > DAY_MS || planLimit.settingBytes !== this.settingBytes)) {
+    if (planLimit && (Date.now() - planLimit.at > DAY_MS || (planLimit.settingBytes !== this.settingBytes && this.settingBytes > planLimit.bytes))) {
       this.#notes.planLimit = undefined;
       this.#probe(PROBE_BYTES_MAX);
     }
