@@ -33,6 +33,15 @@ impl Mode {
     }
 }
 
+/// A family's `max_per_recipient`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+pub struct RecipientLimit {
+    /// The most mails to one person that are due within any such window.
+    pub mails: u32,
+    /// The length of the sliding window, in seconds.
+    pub window_s: u32,
+}
+
 /// One kind of mail with its policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub struct Family {
@@ -70,6 +79,12 @@ pub struct Family {
     pub expires_after_s: Option<u32>,
     /// Mails a minute at most; 0 for no limit of the family's own.
     pub pace_per_minute: u32,
+    /// The most mails that one person gets in some time.
+    #[serde(default)]
+    pub max_per_recipient: Option<RecipientLimit>,
+    /// Whether it is paused when too many of its mails bounce or are complained about.
+    #[serde(default)]
+    pub pause_on_bounces: bool,
     /// Whether up to a hundred mails that wait together may go out in one batch call. A mail with files goes alone.
     pub batch: bool,
     /// Whether mails may carry attachments.
@@ -127,6 +142,8 @@ pub const EMAILS: Family = Family {
     window_hours: None,
     expires_after_s: None,
     pace_per_minute: 0,
+    max_per_recipient: None,
+    pause_on_bounces: false,
     batch: true,
     attachments: true,
     from: None,

@@ -265,6 +265,8 @@ fn family((name, family): &(String, FileFamily)) -> Json {
         "window_hours": family.window_hours,
         "expires_after_s": family.expires_after.map(|lifetime| lifetime.0),
         "pace_per_minute": family.pace_per_minute.unwrap_or(0),
+        "max_per_recipient": family.max_per_recipient,
+        "pause_on_bounces": family.pause_on_bounces,
         "batch": family.batch,
         "attachments": family.attachments,
         "from": family.from,

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 
-use self::times::{Lifetime, QuietHours};
+use self::times::{Lifetime, QuietHours, RecipientLimit};
 
 /// How the file is called in messages.
 pub const FILE: &str = "families.toml";
@@ -85,6 +85,11 @@ pub struct FileFamily {
     pub expires_after: Option<Lifetime>,
     /// Mails a minute at most; absent: the provider's pace alone.
     pub pace_per_minute: Option<u32>,
+    /// The most mails that one person gets in some time.
+    pub max_per_recipient: Option<RecipientLimit>,
+    /// It is paused when too many of its mails bounce or are complained about.
+    #[serde(default)]
+    pub pause_on_bounces: bool,
     /// Up to a hundred mails may go out in one batch call.
     #[serde(default)]
     pub batch: bool,

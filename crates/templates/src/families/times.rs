@@ -1,10 +1,12 @@
 //! The times in `families.toml`.
 
 use jiff::{Span, SpanRelativeTo};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 /// The longest `expires_after`, in days.
 const LIFETIME_DAYS_MAX: u32 = 366;
+/// The most mails of a `max_per_recipient`. The intake reads up to twice as many for each recipient.
+const RECIPIENT_MAILS_MAX: u32 = 1_000;
 
 /// Quiet hours as minutes since midnight: from (included) until (excluded).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -61,5 +63,35 @@ impl TryFrom<toml::Value> for Lifetime {
                 "expires_after must be a duration such as \"90s\", \"10m\", \"2h\" or \"3d\", from a second to {LIFETIME_DAYS_MAX} days"
             )),
         }
+    }
+}
+
+/// So many mails in so much time, written as `10/hour` or `3/15m`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(try_from = "toml::Value")]
+pub struct RecipientLimit {
+    /// The most mails.
+    pub mails: u32,
+    /// The time, in seconds.
+    pub window_s: u32,
+}
+
+impl TryFrom<toml::Value> for RecipientLimit {
+    type Error = String;
+
+    fn try_from(value: toml::Value) -> Result<Self, String> {
+        let limit = || {
+            let (mails, time) = value.as_str()?.split_once('/')?;
+            let (mails, time) = (mails.trim().parse().ok()?, time.trim());
+            let is_unit = time.chars().all(char::is_alphabetic);
+            let time = if is_unit { format!("1{time}") } else { time.to_owned() };
+            let Lifetime(window_s) = Lifetime::try_from(toml::Value::String(time)).ok()?;
+            (1..=RECIPIENT_MAILS_MAX)
+                .contains(&mails)
+                .then_some(Self { mails, window_s })
+        };
+        limit().ok_or_else(|| format!(
+            "max_per_recipient must be 1 to {RECIPIENT_MAILS_MAX} mails in up to {LIFETIME_DAYS_MAX} days, such as \"10/hour\", \"3/15m\" or \"50/30d\""
+        ))
     }
 }
