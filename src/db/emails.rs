@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::db::intake::limit::Limit;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
@@ -63,14 +64,15 @@ pub async fn newer(
     .await
 }
 
-/// Gives a scheduled mail of the app another time, and its family's entry of `deadlines`. Returns whether it was still waiting
-/// for its time.
+/// Gives a scheduled mail of the app another time, and its family's entries of `deadlines` and `limits`. Returns whether it was
+/// still waiting for its time.
 pub async fn reschedule(
     database: &impl Database,
     names: &[String],
     id: &str,
     at: Millis,
     deadlines: &BTreeMap<&str, i64>,
+    limits: &BTreeMap<&str, Limit>,
     now: Millis,
 ) -> Result<bool, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
@@ -82,5 +84,14 @@ pub async fn reschedule(
         deadlines = json(deadlines),
         now = now
     ));
+    if !limits.is_empty() {
+        transaction.add(query!(
+            "emails/limit_moved",
+            id = id,
+            at = at,
+            limits = json(limits),
+            now = now
+        ));
+    }
     Ok(transaction.run(database).await?.affected(&moved)? > 0)
 }

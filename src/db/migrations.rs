@@ -146,6 +146,12 @@ pub const MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0019_deletion.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 20,
+        name: "0020_recipient_limit",
+        script: include_str!("../../migrations/0020_recipient_limit.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

@@ -13,6 +13,7 @@ row!(Reach {
     delivery,
     hashes,
     left_out,
+    limited,
     has_only_refusals,
     news
 });

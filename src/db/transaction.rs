@@ -97,6 +97,12 @@ impl TransactionBuilder {
     pub(in crate::db) async fn run(self, database: &impl Database) -> Result<Results, DatabaseError> {
         database.run(self.transaction).await.map(Results).map_err(guarded)
     }
+
+    /// Makes it a dry run.
+    pub(in crate::db) fn rolled_back(mut self) -> Self {
+        self.transaction = self.transaction.as_dry_run();
+        self
+    }
 }
 
 impl Results {

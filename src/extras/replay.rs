@@ -5,7 +5,7 @@
 //!
 //! 1. *Record* (one transaction): the intake's own, plus the request's line in the list of replays. An intent that conflicts with
 //!    a recorded one is reported and does not hold back the others. After a crash the same request finds its rows and counts them
-//!    all as known; the relay publishes. A dry run only counts instead, in one transaction that reads and leaves nothing.
+//!    all as known; the relay publishes. A dry run only counts instead, and leaves nothing.
 //! 2. *Answer*; then *publish*, as after an intake (see [`crate::pipeline::publish`]). Backfilled mails are not published.
 
 use std::sync::Arc;
@@ -75,6 +75,9 @@ pub struct Item {
     pub seq: i64,
     /// Its state.
     pub status: Status,
+    /// As for an intake.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cause: Option<String>,
     /// For a known intent, whether its key or only its send's name matched, as for an intake.
     #[serde(rename = "duplicateOf", skip_serializing_if = "Option::is_none")]
     pub duplicate_of: Option<&'static str>,
@@ -136,7 +139,7 @@ pub struct Forecast {
     pub changed: OutcomeGroup,
     /// Would be recorded outside their window.
     pub outside_window: OutsideWindow,
-    /// Would be recorded and suppressed: their recipient must not be written to.
+    /// Would be recorded and suppressed: their recipient must not be written to, or is over `max_per_recipient`.
     pub suppressed: OutcomeGroup,
 }
 
@@ -249,6 +252,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                     Vec::new()
                 },
                 requested: false,
+                limit: None,
                 app: config.caller.as_ref().map(|app| app.name.clone()),
                 app_tokens: config.caller_tokens(),
                 via_emails: false,
@@ -324,6 +328,7 @@ impl Work {
                 id: receipt.id,
                 seq: receipt.seq,
                 status: receipt.status,
+                cause: receipt.cause,
                 duplicate_of: receipt.duplicate_of.filter(|_| outcome == Outcome::Known),
                 secret: receipt.secret,
             }

@@ -34,7 +34,7 @@ codes! {
         Complained = "email.complained";
         /// It did not go out, and never will. `data.failed` says why.
         Failed = "email.failed";
-        /// Sealpost or the provider kept it from a suppressed recipient. `data.suppressed` says who did.
+        /// Sealpost or the provider kept it from a recipient who is suppressed or over `max_per_recipient`. `data.suppressed` says which.
         Suppressed = "email.suppressed";
         /// It was opened, if the provider tracks that. `data.open` says when.
         Opened = "email.opened";
@@ -208,7 +208,7 @@ pub enum Detail {
     },
     /// Of `email.suppressed`.
     Suppressed {
-        /// `OnSealpostSuppressionList`, or the provider's word.
+        /// `OnSealpostSuppressionList`, `RecipientLimit`, or the provider's word.
         r#type: String,
         /// The same for a person.
         message: String,

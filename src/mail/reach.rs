@@ -17,6 +17,8 @@ pub struct Reach {
     pub hashes: Vec<String>,
     /// The positions of those that its frozen request leaves out, or that the mail server refused.
     pub left_out: Vec<usize>,
+    /// The hashes of those among them who were over `max_per_recipient`.
+    pub limited: Vec<String>,
     /// Whether its provider has no events, so that a bounce is that of somebody who was left out. Lists do not read it.
     pub has_only_refusals: Option<bool>,
     /// The newest event of each kind for each recipient. A mail with one recipient needs none.
@@ -40,6 +42,8 @@ pub struct Reached<'a> {
     pub hash: &'a str,
     /// Whether the mail went without them.
     pub is_left_out: bool,
+    /// Whether that is because of `max_per_recipient`.
+    pub is_limited: bool,
     /// The mail's status, or `suppressed` for somebody who was left out without a bounce.
     pub status: Status,
     /// The mail's delivery to them, as far as it is known.
@@ -67,6 +71,7 @@ impl Reach {
             Reached {
                 hash,
                 is_left_out,
+                is_limited: self.limited.contains(hash),
                 status: if is_kept_back { Status::Suppressed } else { self.status },
                 delivery: own.or(common).filter(|_| !is_kept_back),
                 is_unclear: is_unclear && own.is_none() && !is_left_out,
@@ -79,6 +84,7 @@ impl Reach {
         self.each().find(|one| Some(one.hash) == hash).unwrap_or(Reached {
             hash: "",
             is_left_out: false,
+            is_limited: false,
             status: self.status,
             delivery: self.delivery,
             is_unclear: false,
@@ -118,9 +124,11 @@ impl Reached<'_> {
         state_of(self.status.as_str(), self.delivery.map_or("", EventKind::as_str))
     }
 
-    /// The mail's cause for this recipient. Why somebody was left out is not stored.
+    /// The mail's cause for this recipient. Of the reasons to leave somebody out, only the limit is stored.
     pub fn cause<'a>(&self, of_mail: &'a str) -> &'a str {
-        if self.is_left_out {
+        if self.is_limited {
+            Cause::RecipientLimit.as_str()
+        } else if self.is_left_out {
             Cause::RecipientLeftOut.as_str()
         } else {
             of_mail

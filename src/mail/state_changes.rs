@@ -85,6 +85,12 @@ pub const ALL: &[StateChange] = &[
         Causes::Of(&[Cause::Backfilled]),
     ),
     change(
+        "It is recorded or moved beyond `max_per_recipient`",
+        WAITING,
+        Suppressed,
+        Causes::Of(&[Cause::RecipientLimit]),
+    ),
+    change(
         "The queue takes its message",
         &[Pending, Retry],
         Enqueued,

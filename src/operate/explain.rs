@@ -6,7 +6,7 @@ use crate::db::operate::explain::known;
 use crate::http::answers::{Time, answers};
 use crate::mail::attempt::Outcome;
 use crate::mail::delivery::EventKind;
-use crate::mail::explain::{May, Why, explain};
+use crate::mail::explain::{May, SOME_LIMITED, Why, explain};
 use crate::mail::intent::FamilyLookup as _;
 use crate::mail::message::letter::Letter;
 use crate::mail::next_step::StopCause;
@@ -52,7 +52,9 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explaine
         delivery: mail.delivery.map(EventKind::as_str),
         why: explanation.why,
         text: in_doubt.unwrap_or_else(|| explanation.why.text_for(mail.recipients.len())),
-        advice: explanation.advice(&mail),
+        advice: explanation
+            .advice(&mail)
+            .or((known.row.recipients_limited > 0).then_some(SOME_LIMITED)),
         second_copy: second_copy(&known.row),
         until: explanation.until.map(Time),
         stop: explanation.stop.map(StopCause::as_str),
@@ -91,7 +93,7 @@ answers! {
         delivery: Option<&'static str>,
         why: Why,
         text: &'static str,
-        /// What to do about a refusal that Sealpost cannot place.
+        /// What to do about a refusal that Sealpost cannot place, or about recipients who were over their limit.
         #[serde(skip_serializing_if = "Option::is_none")]
         advice: Option<&'static str>,
         #[serde(skip_serializing_if = "Option::is_none")]

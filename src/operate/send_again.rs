@@ -304,6 +304,8 @@ fn new_row<W: World>(
         letter_bytes: row.letter_bytes.saturating_add(file_bytes),
         // It gets the facts of the first mail instead.
         facts: Vec::new(),
+        // This is how support reaches somebody whose limit a stranger has used up.
+        limit: None,
         ..row
     })
 }

@@ -45,8 +45,12 @@ pub(super) fn timeline(course: &Course, config: &Config) -> Timeline {
     steps.extend(states(story));
     let each = course.reach.each().enumerate().filter(|_| row.status == Status::Sent);
     let left_out = each.filter(|(_, one)| one.status == Status::Suppressed);
-    steps.extend(left_out.map(|(position, _)| {
-        let text = "It was not sent to them, because they were suppressed, the mail server refused them, or this deployment may not write to them.";
+    steps.extend(left_out.map(|(position, one)| {
+        let text = if one.is_limited {
+            "It was not sent to them, because they had reached the limit for this kind of mail."
+        } else {
+            "It was not sent to them, because they were suppressed, the mail server refused them, or this deployment may not write to them."
+        };
         step(
             row.settled_at.unwrap_or(row.updated_at),
             "left_out",
@@ -175,6 +179,9 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
         (Status::Failed, _) => "It was not sent, because the provider refused it for good.",
         (Status::Suppressed, "recipient_not_allowed") => {
             "It was not sent, because this deployment may not write to the recipient."
+        }
+        (Status::Suppressed, "recipient_limit") => {
+            "It was not sent, because the recipient had reached the limit for this kind of mail."
         }
         (Status::Suppressed, "unsubscribed") => "It was not sent, because the recipient unsubscribed.",
         (Status::Suppressed, _) => "It was not sent, because the recipient is on the suppression list.",

@@ -7,11 +7,13 @@ use super::errors::agent;
 use super::translate::new_time_of;
 use crate::config::Config;
 use crate::db::emails::{self, Email};
+use crate::db::intake::limit::Limit;
 use crate::db::intake::origin::{Origin, origin};
 use crate::http::answers::{Time, answers};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::as_stored;
+use crate::mail::order::Gather as _;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::operate::cancel;
@@ -105,7 +107,11 @@ pub(super) async fn update<W: World>(
     let at = new_time_of(&request.json_body()?, now).map_err(|problem| Response::refused(&problem))?;
     require_own(world, names, id).await?;
     let deadlines = default_deadlines(world.zones(), config, at.max(now));
-    if !emails::reschedule(world.database(), names, id, at, &deadlines, now).await? {
+    let families = config.policy.families();
+    let limits = families
+        .filter_map(|family| Some((family.name, Limit::of(family, at.max(now))?)))
+        .gather();
+    if !emails::reschedule(world.database(), names, id, at, &deadlines, &limits, now).await? {
         return Ok(Response::problem(
             RefusalCode::TooLate,
             "Only a mail that still waits for its scheduled time can be moved.",

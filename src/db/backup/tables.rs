@@ -62,6 +62,7 @@ pub const TABLES: &[Table] = &[
     table("outbox_streaks", "provider"),
     table("outbox_deletion", "id"),
     table("outbox_links", "outbox_id"),
+    table("outbox_recipient_counts", "outbox_id,recipient_hash"),
 ];
 
 const fn table(name: &'static str, key: &'static str) -> Table {

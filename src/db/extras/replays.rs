@@ -68,11 +68,11 @@ pub struct Foreseen {
     pub status: Option<Status>,
     /// True if the key is known with another meaning.
     pub changed: bool,
-    /// True if a suppression of its recipient is in force.
+    /// True if a suppression of its recipient is in force, or they are over `max_per_recipient`.
     pub suppressed: bool,
 }
 
-/// Predicts what recording these intents would do. It writes nothing.
+/// Predicts what recording these intents would do. It changes nothing.
 pub async fn foresee(
     database: &impl Database,
     intents: &[NewIntent],
@@ -84,7 +84,22 @@ pub async fn foresee(
         owners = owners(intents),
         now = now
     );
-    read_all(database, statement).await
+    if intents.iter().all(|intent| intent.limit.is_none()) {
+        return read_all(database, statement).await;
+    }
+    // Only recording them tells which are over a limit.
+    let recording = Recording::new(intents, now, Options::default());
+    let mut transaction = recording.begin().rolled_back();
+    let foreseen = transaction.fetch::<Foreseen>(statement);
+    recording.insert(&mut transaction);
+    let (recorded, results) = recording.commit(transaction, database).await?;
+    let mut foreseen = results.all(&foreseen)?;
+    for one in &mut foreseen {
+        one.suppressed |= recorded
+            .iter()
+            .any(|row| row.position == one.position && row.status == Status::Suppressed);
+    }
+    Ok(foreseen)
 }
 
 /// What the requests of one replay came to.

@@ -3,6 +3,7 @@
 pub mod former;
 mod identities;
 pub mod known;
+pub mod limit;
 pub mod origin;
 pub mod record;
 pub mod request;

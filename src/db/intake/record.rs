@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use super::former::{self, Former};
 use super::identities::identities;
+use super::limit::{self, Limit};
 use super::revisions::{self, RevisionKey};
 use super::send_secrets;
 use crate::db::lists::lists;
@@ -48,6 +49,9 @@ pub struct NewIntent {
     pub to_hashes: Vec<String>,
     /// Whether its family is mail that people ask for.
     pub requested: bool,
+    /// Its family's `max_per_recipient`, if that applies to it.
+    #[serde(skip)]
+    pub limit: Option<Limit>,
     /// The app that records it.
     pub app: Option<String>,
     /// Where that app has a name: the beginnings of its tokens' hashes.
@@ -150,6 +154,8 @@ pub struct RecordedIntent {
     pub seq: i64,
     /// Its state now.
     pub status: Status,
+    /// Only if `max_per_recipient` has stopped it: that cause. The Durable Object looks for the word, too.
+    pub cause: Option<String>,
     /// True if it was found by its key. Otherwise only the name of its send matched, and the fact has no mail of its
     /// own.
     pub by_key: bool,
@@ -272,6 +278,9 @@ impl<'a> Recording<'a> {
                 attachments = attached.items,
                 long_text = attached.long_text
             ));
+        }
+        if let Some(statement) = limit::statement(intents, self.options.revisions, now) {
+            transaction.add(statement);
         }
         // Revisions come before secrets: a correction need not repeat the link of a mail that never goes out.
         transaction.add_all(revisions::statements(self.options.revisions, intents, now));

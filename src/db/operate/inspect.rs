@@ -50,6 +50,8 @@ pub struct IntentRow {
     pub app_tokens: Vec<String>,
     pub recipients: usize,
     pub recipients_left_out: usize,
+    /// How many of those were over `max_per_recipient`.
+    pub recipients_limited: usize,
     pub pruned_at: Option<i64>,
     pub doubts: u32,
     pub first_copy_provider: Option<String>,

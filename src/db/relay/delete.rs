@@ -19,13 +19,14 @@ const RETRY_AFTER: Duration = Duration::from_secs(86_400);
 const INDEXED: [&str; 5] = ["intent_keys", "letterbox", "applications", "invitations", "pledges"];
 /// The tables with rows of a mail, each with the column that names it. Pruning has emptied the first four, but a row that came
 /// later would stop every pass by its foreign key.
-const ROWS_OF_MAIL: [(&str, &str); 9] = [
+const ROWS_OF_MAIL: [(&str, &str); 10] = [
     ("letters", "outbox_id"),
     ("attachments", "outbox_id"),
     ("letter_secrets", "outbox_id"),
     ("attempts", "outbox_id"),
     ("intent_keys", "outbox_id"),
     ("outbox_recipients", "outbox_id"),
+    ("outbox_recipient_counts", "outbox_id"),
     ("letterbox", "outbox_id"),
     ("events", "outbox_id"),
     ("outbox", "id"),

@@ -150,6 +150,7 @@ fn stands(decision: Decision, (id, seq, status): (String, i64, Status)) -> Outco
                 duplicate: true,
                 duplicate_of: Some("key"),
                 status,
+                cause: None,
                 secret: None,
             },
         },

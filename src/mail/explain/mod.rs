@@ -55,6 +55,8 @@ pub struct Explanation<'a> {
 pub const REFUSES_ALL: &str = "The provider refused mails to several people, in words that Sealpost cannot place. Read its answer: often a sending limit is reached, or the account is blocked or not yet active. The mails are kept, and a limit passes by itself. Mend anything else at the provider, and then lift the pause.";
 /// The advice for a mail that waits after such a refusal.
 pub const REFUSES_ONE: &str = "The provider's refusal does not show whether the mail or the account is at fault, so the mail is kept and tried again. Read the answer on the mail's page, or with sealpost message. If it is about the account, mend that and try the mail now; if it is about the mail, cancel it.";
+/// The advice for a mail that goes out without some of its recipients.
+pub const SOME_LIMITED: &str = "Some of its recipients had reached the family's max_per_recipient, and are left out. If one of them needs the mail, send it again to that person once it has gone out.";
 
 impl Explanation<'_> {
     /// What to do about a refusal that Sealpost cannot place, while it keeps this mail.
@@ -114,6 +116,7 @@ pub fn explain<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Ex
             None | Some(EventKind::Scheduled | EventKind::Sent | EventKind::Delayed) => ended(Why::Taken, &[]),
         },
         Status::Failed => ended(Why::Refused, &[]),
+        Status::Suppressed if mail.cause == "recipient_limit" => ended(Why::RecipientLimit, suppressed),
         Status::Suppressed => ended(Why::Suppressed, suppressed),
         Status::Expired => ended(Why::Expired, &[]),
         Status::Canceled if mail.cause == "first_was_sent" => ended(Why::FirstWasSent, &[]),

@@ -45,6 +45,8 @@ pub enum Why {
     Refused,
     /// Its recipient must not be written to.
     Suppressed,
+    /// Its recipient had reached its family's `max_per_recipient`.
+    RecipientLimit,
     /// Its window closed.
     Expired,
     /// It was canceled.
@@ -67,7 +69,7 @@ pub enum Why {
 
 impl Why {
     /// Every reason.
-    pub const ALL: [Self; 28] = [
+    pub const ALL: [Self; 29] = [
         Self::BeingSent,
         Self::ClaimLost,
         Self::Stopped,
@@ -87,6 +89,7 @@ impl Why {
         Self::NotDelivered,
         Self::Refused,
         Self::Suppressed,
+        Self::RecipientLimit,
         Self::Expired,
         Self::Canceled,
         Self::FirstWasSent,
@@ -126,6 +129,7 @@ impl Why {
             | Self::NotDelivered
             | Self::Refused
             | Self::Suppressed
+            | Self::RecipientLimit
             | Self::Expired
             | Self::Canceled
             | Self::FirstWasSent
@@ -202,6 +206,9 @@ impl Why {
             }
             Self::Suppressed => {
                 "Nothing went out: its recipient must not be written to. If that is over, lift the suppression, or add the recipient to ALLOWED_RECIPIENTS if the cause is recipient_not_allowed; then its producer sends it again with a higher revision."
+            }
+            Self::RecipientLimit => {
+                "Nothing went out: its recipient had reached the family's max_per_recipient. That says nothing against the address, and new mails go out once the earlier ones are old enough. If the person needs this one, send it again before its deadline: the limit does not apply to that."
             }
             Self::Expired => "Nothing went out, because its window closed first. It is too late for it now.",
             Self::Canceled => {

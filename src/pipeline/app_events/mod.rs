@@ -7,6 +7,7 @@ use super::view::{MailView, ShownHead};
 use crate::config::Config;
 use crate::db::app_events::EventRow;
 use crate::mail::app_event::{AppEvent, AppEventType, Detail, EventData, EventHeader, OwnData, event_id};
+use crate::mail::codes::Cause;
 use crate::mail::delivery::{BounceKind, Details, EventKind};
 use crate::mail::message::recipients::Role;
 use crate::mail::message::secrets::{HIDDEN_CODE, HIDDEN_LINK};
@@ -108,6 +109,11 @@ fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>,
         AppEventType::Suppressed if row.is_news => Detail::Suppressed {
             r#type: word("type", "OnAccountSuppressionList"),
             message: text("message", "The recipient is on the provider's suppression list."),
+        },
+        AppEventType::Suppressed if Cause::RecipientLimit == row.cause.as_str() => Detail::Suppressed {
+            r#type: "RecipientLimit".to_owned(),
+            message: "The recipient had reached the limit for this kind of mail. Do not mark the address as bad."
+                .to_owned(),
         },
         AppEventType::Suppressed => Detail::Suppressed {
             r#type: "OnSealpostSuppressionList".to_owned(),

@@ -71,10 +71,12 @@ pub(super) fn route_and_render(
         }
         (written, _) => written,
     };
-    written.map_err(|cause| match cause == Cause::RecipientNotAllowed {
-        true => NotCalled::Ends(Status::Suppressed, cause),
-        false => NotCalled::Ends(Status::DeadLetter, cause),
-    })
+    written.map_err(
+        |cause| match [Cause::RecipientSuppressed, Cause::RecipientNotAllowed].contains(&cause) {
+            true => NotCalled::Ends(Status::Suppressed, cause),
+            false => NotCalled::Ends(Status::DeadLetter, cause),
+        },
+    )
 }
 
 /// Renders the letter of a mail that has no request yet. Returns the body, and the positions of the recipients that it leaves out.
@@ -93,7 +95,11 @@ fn render(
     let mut letter =
         Letter::from_json(&stored.letter.ok_or(Cause::LetterMissing)?).map_err(|_| Cause::LetterUnreadable)?;
     let selected = letter.recipients.select(suppressed, config.allowed.as_ref());
-    let (recipients, left_out) = selected.ok_or(Cause::RecipientNotAllowed)?;
+    let (recipients, left_out) = selected.ok_or_else(|| match letter.recipients.select(suppressed, None) {
+        Some(_) => Cause::RecipientNotAllowed,
+        // Some in `to` were over their limit, and the others are suppressed.
+        None => Cause::RecipientSuppressed,
+    })?;
     let attachments = attachments(stored.attachments, &letter)?;
     let unsubscribe = unsubscribe_link(claimed, &letter, config)?;
     if unsubscribe.is_some() && letter.recipients.are_several() {

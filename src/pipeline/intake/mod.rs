@@ -56,6 +56,9 @@ pub struct AcceptedIntent {
     pub duplicate_of: Option<&'static str>,
     /// Its state.
     pub status: Status,
+    /// `recipient_limit` if it is `suppressed` by its family's `max_per_recipient`. Nothing is wrong with the address then.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cause: Option<String>,
     /// Where the mail's secret (codes and links) is from: `stored` for this request, `reused` for an earlier one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secret: Option<&'static str>,
@@ -235,10 +238,12 @@ pub(crate) fn build_answer(
             duplicate,
             duplicate_of: duplicate.then_some(if !row.by_key { "id" } else { "key" }),
             status: row.status,
+            cause: row.cause.clone(),
             secret: secret_origin(row),
         });
         let due_at = intent.not_before.unwrap_or(0);
-        if !duplicate && intent.publish_count == 1 && Millis::new(due_at) < now.plus(config.timing.tick) {
+        let is_reserved = !duplicate && intent.publish_count == 1 && row.status != Status::Suppressed;
+        if is_reserved && Millis::new(due_at) < now.plus(config.timing.tick) {
             to_publish.push(Reservation {
                 id: row.id.clone(),
                 publish_count: 1,

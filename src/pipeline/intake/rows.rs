@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::keys::Hashes;
 use crate::config::{Config, Owners};
+use crate::db::intake::limit::Limit;
 use crate::db::intake::record::{NewAttachment, NewIntent};
 use crate::db::stored_mail::StoredMail;
 use crate::mail::codes::Cause;
@@ -141,6 +142,8 @@ pub(crate) fn mark_as_bulk(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewInten
 /// When a new mail may be sent.
 #[derive(Clone, Copy, Debug)]
 struct SendTimes {
+    /// The time for which the app asked. Neither quiet hours nor a wait in the letterbox move it.
+    due: Millis,
     /// The start of its window or the end of its delay, or the end of the quiet hours that this time falls into.
     not_before: Option<Millis>,
     /// Whether its window closes before that time, so that it will never be sent.
@@ -178,6 +181,7 @@ fn send_times(zones: &impl Zones, config: &Config, intent: &Intent, asked_at: Mi
     let never = not_after.is_some_and(|end| permitted >= end);
     let not_before = if permitted > at { Some(permitted) } else { opens };
     SendTimes {
+        due,
         not_before: if never { intent.window.opens } else { not_before },
         never,
         not_after,
@@ -270,6 +274,7 @@ fn new_intent(
             Vec::new()
         },
         requested: family.is_some_and(|family| family.requested),
+        limit: family.and_then(|family| Limit::of(family, times.due)),
         app,
         app_tokens: config.caller_tokens(),
         via_emails,

@@ -2,6 +2,7 @@
 -- frozen again under a new idempotency key, because the provider may remember the old one. Only mails that this very
 -- list has just changed are affected: a late repetition would find other requests. :changes lists only mails that give
 -- up their request. Without a request, `left_out` names the recipients that the next one leaves out.
+-- Those who were over max_per_recipient stay among them.
 -- A first copy is given up although it may have been accepted, once. It keeps its provider, whose answer or event may
 -- still come.
 UPDATE outbox SET
@@ -9,7 +10,11 @@ UPDATE outbox SET
   first_copy_provider = coalesce(first_copy_provider, iif(doubts > 0, provider, NULL)),
   provider = iif(doubts > 0, coalesce(first_copy_provider, provider), NULL),
   provider_scope = iif(doubts > 0, provider_scope, NULL),
-  window_anchor_at = NULL, left_out = given_up.leaves_out, updated_at = :now,
+  window_anchor_at = NULL, updated_at = :now,
+  left_out = (SELECT nullif(json_group_array(r.position), '[]') FROM outbox_recipients r
+    LEFT JOIN outbox_recipient_counts c ON c.outbox_id = r.outbox_id AND c.recipient_hash = r.recipient_hash
+    WHERE r.outbox_id = outbox.id
+      AND (c.stopped_at IS NOT NULL OR r.position IN (SELECT value FROM json_each(given_up.leaves_out)))),
   goes_alone = max(goes_alone, given_up.was_refused, given_up.is_first_copy),
   idempotency_key = CASE
     WHEN outbox.request_id <> idempotency_key THEN idempotency_key

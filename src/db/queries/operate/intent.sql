@@ -5,6 +5,7 @@ SELECT id, seq, family, revision, status, cause, dead_class, delivery, delivery_
   not_after, provider, provider_message_id, last_error, created_at, updated_at, settled_at, app, app_tokens,
   max(1, (SELECT count(*) FROM outbox_recipients r WHERE r.outbox_id = o.id)) AS recipients,
   coalesce(json_array_length(left_out), 0) AS recipients_left_out, pruned_at,
+  coalesce(json_array_length({limited_people}), 0) AS recipients_limited,
   {state} AS state, doubts, first_copy_provider,
   iif(first_copy_provider IS NULL, NULL, coalesce(
     (SELECT a.provider FROM possible_attempts a WHERE a.outbox_id = o.id AND a.request_id = o.request_id),

@@ -1,0 +1,55 @@
+//! `max_per_recipient`. The intake's own transaction applies it, so no other request and no crash comes between counting and
+//! recording. The rule is the trigger `outbox_limit_checked`.
+
+use serde::Serialize;
+
+use super::former::owners;
+use super::record::NewIntent;
+use super::revisions::RevisionKey;
+use crate::db::query::json;
+use crate::mail::family::Family;
+use crate::mail::time::Millis;
+use crate::ports::database::Statement;
+
+/// The limit that a mail is held to, and the time at which it counts.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct Limit {
+    mails: u32,
+    window_ms: i64,
+    due_at: i64,
+}
+
+impl Limit {
+    /// For a mail that its app wants to go out at `due`; `None` if the family has no limit.
+    pub fn of(family: &Family, due: Millis) -> Option<Self> {
+        family.max_per_recipient.map(|limit| Self {
+            mails: limit.mails,
+            window_ms: i64::from(limit.window_s).saturating_mul(1_000),
+            due_at: due.get(),
+        })
+    }
+}
+
+#[derive(Serialize)]
+struct Limited<'a> {
+    id: &'a str,
+    #[serde(flatten)]
+    limit: Limit,
+}
+
+/// The statement that runs once the new mails have their keys and recipients; none if no mail has a limit.
+pub(super) fn statement(intents: &[NewIntent], revisions: &[RevisionKey], now: Millis) -> Option<Statement> {
+    let limited = intents
+        .iter()
+        .filter_map(|intent| intent.limit.map(|limit| Limited { id: &intent.id, limit }));
+    let limited = Vec::from_iter(limited);
+    (!limited.is_empty()).then(|| {
+        query!(
+            "intake/limit_recipients",
+            limited = json(&limited),
+            keys = json(&revisions),
+            owners = owners(intents),
+            now = now
+        )
+    })
+}
