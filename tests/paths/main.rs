@@ -61,6 +61,7 @@ mod privacy;
 mod rates;
 mod readme;
 mod receipts;
+mod recipient_limit;
 mod recipients;
 mod refusals_shown;
 mod refused_recipients;

@@ -106,6 +106,7 @@ impl Tour {
 
     /// Resend's API, several recipients, an app that is kept apart, and a file store with more than one page.
     async fn whole_messages(&mut self) {
+        self.world.config.policy = crate::recipient_limit::limited(9).policy;
         let mut mail = crate::emails::email("ada");
         mail["cc"] = json!("eve@example.com");
         mail["scheduled_at"] = json!("in 1 hour");

@@ -13,7 +13,7 @@ pub fn notice(revision: u32, day: u32) -> Json {
     })
 }
 
-async fn owe(world: &TestWorld, notices: &[Json]) -> Json {
+pub async fn owe(world: &TestWorld, notices: &[Json]) -> Json {
     let body = json!({ "notices": notices });
     let answer = world.post("/v1/flows/renewal-notices", PRODUCER, &body).await;
     assert_eq!(answer.status, 202, "{}", answer.body);
@@ -21,7 +21,7 @@ async fn owe(world: &TestWorld, notices: &[Json]) -> Json {
 }
 
 /// Lets every window pass, and returns the subjects of the mails that went out.
-async fn subjects(world: &TestWorld) -> Vec<String> {
+pub async fn subjects(world: &TestWorld) -> Vec<String> {
     world.run_for(12 * DAY, 12 * HOUR).await;
     let mails = world.mailer.mails();
     mails

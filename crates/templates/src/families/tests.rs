@@ -148,6 +148,34 @@ fn a_lifetime_has_a_unit_of_fixed_length() {
 }
 
 #[test]
+fn a_recipient_limit_is_a_number_of_mails_in_a_time() {
+    let read = |text: &str| {
+        RecipientLimit::try_from(toml::Value::from(text))
+            .ok()
+            .map(|limit| (limit.mails, limit.window_s))
+    };
+    for (time, seconds) in [
+        ("minute", 60),
+        ("hour", 3_600),
+        (" h ", 3_600),
+        ("day", 86_400),
+        ("week", 604_800),
+        ("15m", 900),
+        ("2 hours", 7_200),
+    ] {
+        for mails in 0..=1_001 {
+            let wanted = (1..=1_000).contains(&mails).then_some((mails, seconds));
+            assert_eq!(read(&format!("{mails}/{time}")), wanted, "{mails}/{time}");
+        }
+    }
+    for text in [
+        "", "10", "10/", "/hour", "-1/hour", "1.5/hour", "10/60", "10/0m", "10/month", "1/h/h",
+    ] {
+        assert_eq!(read(text), None, "{text}");
+    }
+}
+
+#[test]
 fn family_names_are_snake_case() {
     for name in ["Invitation", "in-vite", "1st", "a__b", "a_", "_a", "\"a.b\""] {
         let message = one(name, GOOD).unwrap_err();

@@ -1,0 +1,234 @@
+//! `max_per_recipient`: what counts, when it counts, and who is told. The simulation has it amid crashes and other faults.
+
+use futures_util::future::join_all;
+use sealpost::config::Config;
+use sealpost::mail::family::{Mode, RecipientLimit};
+use serde_json::{Value as Json, json};
+
+use crate::emails::email;
+use crate::flows::renewals::{notice, owe, subjects};
+use crate::send_again::{mentions, sent_again};
+use sealpost_testkit::{
+    DAY, HOUR, MINUTE, PRODUCER, TestWorld, Wire, config, items, look, notice_to, ok, policy_with, state,
+};
+
+const ADA: &str = "ada@example.com";
+
+/// Every family allows so many mails in an hour.
+pub fn limited(mails: u32) -> Config {
+    limited_with(mails, |_| ())
+}
+
+fn limited_with(mails: u32, change: impl Fn(&mut sealpost::mail::family::Family)) -> Config {
+    let policy = policy_with(|family| {
+        family.max_per_recipient = Some(RecipientLimit { mails, window_s: 3_600 });
+        change(family);
+    });
+    Config { policy, ..config() }
+}
+
+fn to_ada(keys: std::ops::Range<u32>) -> Vec<Json> {
+    keys.map(|key| notice_to(&format!("k{key}"), ADA)).collect()
+}
+
+/// Records the intents, and tells of each whether the limit has let it through.
+async fn passes(world: &TestWorld, intents: &[Json]) -> Vec<bool> {
+    let receipts = world.intake(intents).await.unwrap().receipts;
+    receipts.iter().map(|receipt| receipt.cause.is_none()).collect()
+}
+
+#[tokio::test]
+async fn an_excess_mail_is_never_published_everybody_is_told_and_support_can_send_it() {
+    let world = TestWorld::with(limited_with(2, |family| family.sensitive = true)).await;
+    ok(world.get("/v1/events", PRODUCER).await);
+    let mut intents = to_ada(0..2);
+    intents.extend([
+        notice_to("loud", "Ada <ADA@Example.com>"),
+        notice_to("other", "bo@example.com"),
+    ]);
+    world.transport.next(Wire::LoseAnswer);
+    let stopped = world.submit(PRODUCER, &intents).await.body["intents"][2].clone();
+    assert_eq!(
+        [&stopped["status"], &stopped["cause"]],
+        ["suppressed", "recipient_limit"]
+    );
+    assert_eq!(world.broker.len(), 3);
+    assert_eq!(passes(&world, &intents).await, [true, true, false, true]);
+
+    let id = stopped["id"].as_str().unwrap();
+    let explained = ok(look(&world, &format!("/v1/explain/{id}")).await);
+    assert_eq!(
+        [&explained["why"], &explained["may"]],
+        [&json!("recipient_limit"), &json!([])]
+    );
+    let events = ok(world.get("/v1/events", PRODUCER).await).to_string();
+    assert_eq!(events.matches(r#""type":"RecipientLimit""#).count(), 1, "{events}");
+
+    let copy = sent_again(&world, id, json!({})).await;
+    assert_eq!(world.status(&copy).await, "sent");
+    assert_eq!(world.mailer.accepted(), 4);
+}
+
+#[tokio::test]
+async fn a_loop_raises_one_alarm_gets_no_dearer_and_locks_nobody_out_for_longer() {
+    let world = TestWorld::with(limited(10)).await.with_groups();
+    join_all(to_ada(0..20).chunks(1).map(|one| world.record(one))).await;
+    world.deliver().await;
+    let mut rows_read = Vec::new();
+    for round in 1..6 {
+        world.clock.advance(10 * MINUTE);
+        let before = world.transport.rows_read();
+        assert_eq!(passes(&world, &to_ada(round * 50..round * 50 + 50)).await, [false; 50]);
+        rows_read.push(world.transport.rows_read() - before);
+        world.tick().await;
+    }
+    assert!(rows_read[4] * 100 <= rows_read[0] * 101, "{rows_read:?}");
+    assert_eq!(world.mailer.accepted(), 10);
+    assert_eq!(
+        world.log.text().matches("recipient_limit").count(),
+        1,
+        "{}",
+        world.log.text()
+    );
+    let is_raised = async || {
+        items(&world, "/v1/alarms")
+            .await
+            .iter()
+            .any(|alarm| alarm["code"] == "recipient_limit")
+    };
+    assert!(is_raised().await);
+    world.clock.advance(11 * MINUTE);
+    assert_eq!(passes(&world, &to_ada(900..910)).await, [true; 10]);
+    world.run_for(2 * HOUR, 30 * MINUTE).await;
+    assert!(!is_raised().await);
+}
+
+#[tokio::test]
+async fn scheduled_mails_in_any_order_pass_exactly_if_no_hour_gets_too_many() {
+    let world = TestWorld::with(limited(3)).await;
+    let (start, mut passed) = (world.clock.now(), Vec::new());
+    for mut intents in [to_ada(0..50), to_ada(50..100)] {
+        let mut wanted = Vec::new();
+        for intent in &mut intents {
+            let minute = 60 + 10 * u32::try_from(world.random.number() % 150).unwrap();
+            intent["notBefore"] = start.plus(minute * MINUTE).to_string().into();
+            let has_room = |from| passed.iter().filter(|at| (from..from + 60).contains(*at)).count() < 3;
+            let fits = (minute - 59..=minute).all(has_room);
+            passed.extend(fits.then_some(minute));
+            wanted.push(fits);
+        }
+        assert_eq!(passes(&world, &intents).await, wanted);
+    }
+    assert!((30..80).contains(&passed.len()));
+}
+
+#[tokio::test]
+async fn a_backlog_in_the_letterbox_or_behind_quiet_hours_is_no_flood() {
+    let world = TestWorld::with(limited_with(1, |family| family.quiet_hours = Some((0, 20 * 60)))).await;
+    for (number, intent) in to_ada(0..5).iter().enumerate() {
+        let put = "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, ?3)";
+        let (id, now) = (format!("letter-{number}"), world.clock.now().get());
+        world
+            .sql(put, vec![id.into(), intent.to_string().into(), now.into()])
+            .await;
+        world.clock.advance(30 * MINUTE);
+    }
+    world.run_for(DAY, HOUR).await;
+    assert_eq!((world.mailer.accepted(), world.count("suppressed").await), (3, 2));
+}
+
+#[tokio::test]
+async fn only_mails_that_may_go_out_count_and_a_new_limit_holds_at_once() {
+    let mut world = TestWorld::with(limited_with(1, |family| family.mode = Mode::Shadow)).await;
+    assert_eq!(passes(&world, &to_ada(0..2)).await, [true; 2]);
+    world.config = limited_with(1, |family| family.mode = Mode::Hold);
+    let ids = world.record(&to_ada(2..4)).await;
+    assert_eq!(world.statuses(&ids).await, ["pending", "suppressed"]);
+    world.cancel(&ids[0]).await;
+    world.config = limited(1);
+    sent_again(&world, &ids[1], json!({})).await;
+    assert_eq!(passes(&world, &to_ada(4..6)).await, [true, false]);
+    world.config = limited(3);
+    assert_eq!(passes(&world, &to_ada(6..9)).await, [true, true, false]);
+}
+
+#[tokio::test]
+async fn each_recipient_has_a_limit_of_their_own_also_in_a_new_request() {
+    let world = TestWorld::with(limited(1)).await;
+    let mail = |to: &str, cc: &str| {
+        let mut mail = email(to);
+        mail["cc"] = format!("{cc}@example.com").into();
+        mail
+    };
+    let batch = json!([
+        mail("ada", "team"),
+        mail("bo", "team"),
+        mail("ada", "eve"),
+        email("eve")
+    ]);
+    let answer = ok(world.post("/emails/batch", PRODUCER, &batch).await);
+    let ids = [0, 1, 2, 3].map(|at| answer["data"][at]["id"].as_str().unwrap().to_owned());
+    // The shared request is given up, and each mail gets another.
+    world.mailer.fault("refuse", 1);
+    world.run_for(5 * MINUTE, MINUTE).await;
+    assert_eq!(world.statuses(&ids).await, ["sent", "sent", "suppressed", "sent"]);
+    assert_eq!(mentions(&world, "team@").iter().filter(|has| **has).count(), 1);
+    assert_eq!(world.intent(&ids[1]).await["recipientsLeftOut"], 1);
+    let explained = ok(look(&world, &format!("/v1/explain/{}", ids[1])).await);
+    assert!(explained["advice"].as_str().unwrap().contains("max_per_recipient"));
+    let message = crate::message::message(&world, &ids[1]).await.to_string();
+    assert!(message.contains("Recipient 2: It was not sent to them, because they had reached the limit"));
+
+    world.suppress("gone@example.com").await;
+    let ids = world
+        .record(&[notice_to("a", ADA), notice_to("b", json!([ADA, "gone@example.com"]))])
+        .await;
+    world.deliver().await;
+    assert_eq!(world.state(&ids[1]).await, state("suppressed", "recipient_suppressed"));
+}
+
+#[tokio::test]
+async fn a_moved_mail_counts_at_its_new_time() {
+    let world = TestWorld::with(limited(1)).await;
+    for last_event in ["scheduled", "suppressed"] {
+        let mut mail = email("ada");
+        mail["scheduled_at"] = "in 9 hours".into();
+        let sent = ok(world.post("/emails", PRODUCER, &mail).await);
+        let path = format!("/emails/{}", sent["id"].as_str().unwrap());
+        for time in ["in 530 minutes", "in 2 hours"] {
+            ok(world
+                .call("PATCH", &path, PRODUCER, &[], &json!({ "scheduled_at": time }))
+                .await);
+        }
+        assert_eq!(ok(world.get(&path, PRODUCER).await)["last_event"], last_event);
+    }
+}
+
+#[tokio::test]
+async fn a_correction_takes_the_place_of_the_waiting_mail_or_leaves_it_alone() {
+    let world = TestWorld::with(limited(1)).await;
+    let mut other = notice(0, 10);
+    other["subscriptionId"] = "another".into();
+    owe(&world, &[notice(0, 6), other]).await;
+    assert_eq!(owe(&world, &[notice(1, 6)]).await["status"], "pending");
+    assert_eq!(owe(&world, &[notice(2, 10)]).await["cause"], "recipient_limit");
+    assert_eq!(subjects(&world).await.len(), 2);
+    assert!(world.mailer.mails()[0].contains("/cancel/1"));
+}
+
+#[tokio::test]
+async fn a_replay_is_limited_as_its_dry_run_says() {
+    let world = TestWorld::with(limited(2)).await;
+    let mut body = json!({ "batch": "b", "intents": to_ada(0..5), "dryRun": true });
+    let before = world.everything().await;
+    let forecast = ok(world.post("/v1/replays", PRODUCER, &body).await);
+    assert_eq!(
+        [&forecast["new"]["count"], &forecast["suppressed"]["count"]],
+        [5, 3],
+        "{forecast}"
+    );
+    assert_eq!(world.everything().await, before);
+    body["dryRun"] = false.into();
+    world.post("/v1/replays", PRODUCER, &body).await;
+    assert_eq!((world.count("pending").await, world.count("suppressed").await), (2, 3));
+}
