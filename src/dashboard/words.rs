@@ -134,6 +134,7 @@ pub(super) fn phrase(code: &str) -> String {
         "window_missed" => "Its time to be sent ran out",
         "recipient_suppressed" => "The recipient is suppressed",
         "recipient_not_allowed" => "The recipient is not in ALLOWED_RECIPIENTS",
+        "recipient_limit" => "The recipient had reached the limit for this kind of mail",
         "recipient_left_out" => "This recipient was left out",
         "testing_recipient" => "The provider account may not write to this recipient",
         "canceled_by_producer" => "Canceled by the app",

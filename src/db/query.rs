@@ -53,6 +53,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "is_of_renamed_app_apart",
     "known_mail",
     "letter_size",
+    "limited_families",
     "limited_people",
     "listed_letter",
     "live_copies",

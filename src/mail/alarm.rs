@@ -48,6 +48,8 @@ pub enum Alarm {
     MailsDropped,
     /// Mails reached their deadline after a failed try. With a short one, they never count as late.
     MailsExpired,
+    /// In so many families, `max_per_recipient` has kept a mail from somebody.
+    RecipientLimit,
     /// Fewer rows exist than were recorded.
     RowsMissing,
     /// The app's endpoint has not accepted these events for too long.
@@ -64,7 +66,7 @@ pub enum Alarm {
 
 impl Alarm {
     /// Every alarm.
-    pub const ALL: [Self; 18] = [
+    pub const ALL: [Self; 19] = [
         Self::RowsLate,
         Self::LettersLate,
         Self::QueueStuck,
@@ -77,6 +79,7 @@ impl Alarm {
         Self::DeadLetters,
         Self::MailsDropped,
         Self::MailsExpired,
+        Self::RecipientLimit,
         Self::RowsMissing,
         Self::WebhookFails,
         Self::BouncesHigh,
@@ -105,6 +108,7 @@ impl Alarm {
             Self::DeadLetters => "dead_letters",
             Self::MailsDropped => "mails_dropped",
             Self::MailsExpired => "mails_expired",
+            Self::RecipientLimit => "recipient_limit",
             Self::RowsMissing => "rows_missing",
             Self::WebhookFails => "webhook_fails",
             Self::BouncesHigh => "bounces_high",
@@ -152,6 +156,9 @@ impl Alarm {
             }
             Self::MailsExpired => {
                 "These mails expired within the last day, after a try had failed. Each mail's page has the provider's answer."
+            }
+            Self::RecipientLimit => {
+                "In this many families, max_per_recipient kept mails from somebody within the last hour. Look for a loop in the app or a bot at one of its forms, or raise the limit if the mails are wanted."
             }
             Self::RowsMissing => {
                 "Rows were removed from the outbox by somebody else than Sealpost. Compare with a backup before anything is replayed, then accept it."

@@ -21,6 +21,9 @@ const AGAIN_MS: i64 = 86_400_000;
 /// How long a provider has been paused before that is an alarm, in ms. A single error is over by then.
 const DOWN_FOR_MS: i64 = 30_000;
 
+/// How long the alarm `recipient_limit` lasts after the last mail that was stopped, in ms.
+const LIMITED_FOR_MS: i64 = 3_600_000;
+
 /// One alarm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
@@ -124,6 +127,7 @@ impl AlarmCheck {
             now = now,
             late_since = now.get().saturating_sub(late),
             down_since = now.get().saturating_sub(DOWN_FOR_MS),
+            limited_since = now.get().saturating_sub(LIMITED_FOR_MS),
             failing_since = now.minus(FAILING_FOR),
             parked_alarm_at = watch.parked_alarm_at,
             stuck = watch.stuck,

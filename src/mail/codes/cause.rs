@@ -56,6 +56,8 @@ codes! {
         CauseGroup::General => RecipientNotAllowed = "recipient_not_allowed";
         /// Only in a search for a person: the mail went out without them, for one of the two reasons above, or because the mail server refused them.
         CauseGroup::General => RecipientLeftOut = "recipient_left_out";
+        /// The recipient had reached the family's [`max_per_recipient`](families.md#a-limit-for-each-recipient).
+        CauseGroup::General => RecipientLimit = "recipient_limit";
         /// Its files could not be read from R2, or the binding `FILES` is missing. It is tried again, and this uses up no try.
         CauseGroup::General => FilesUnavailable = "files_unavailable";
         /// Other large files hold the Worker's memory. It keeps its turn and is tried again in a second, and this uses up no try.
