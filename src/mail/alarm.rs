@@ -158,7 +158,7 @@ impl Alarm {
                 "These mails expired within the last day, after a try had failed. Each mail's page has the provider's answer."
             }
             Self::RecipientLimit => {
-                "In this many families, max_per_recipient kept mails from somebody within the last hour. Look for a loop in the app or a bot at one of its forms, or raise the limit if the mails are wanted."
+                "Within the last hour, a family's max_per_recipient has kept mails from somebody. Look for a loop in the app or a bot at one of its forms, or raise the limit if the mails are wanted."
             }
             Self::RowsMissing => {
                 "Rows were removed from the outbox by somebody else than Sealpost. Compare with a backup before anything is replayed, then accept it."

@@ -3,13 +3,14 @@
 use futures_util::future::join_all;
 use sealpost::config::Config;
 use sealpost::mail::family::{Mode, RecipientLimit};
+use sealpost::ports::World as _;
 use serde_json::{Value as Json, json};
 
 use crate::emails::email;
 use crate::flows::renewals::{notice, owe, subjects};
 use crate::send_again::{mentions, sent_again};
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, PRODUCER, TestWorld, Wire, config, items, look, notice_to, ok, policy_with, state,
+    DAY, HOUR, MINUTE, PRODUCER, TestWorld, Wire, config_with, items, look, notice_to, ok, policy_with, state,
 };
 
 const ADA: &str = "ada@example.com";
@@ -24,7 +25,10 @@ fn limited_with(mails: u32, change: impl Fn(&mut sealpost::mail::family::Family)
         family.max_per_recipient = Some(RecipientLimit { mails, window_s: 3_600 });
         change(family);
     });
-    Config { policy, ..config() }
+    Config {
+        policy,
+        ..config_with(&[])
+    }
 }
 
 fn to_ada(keys: std::ops::Range<u32>) -> Vec<Json> {
@@ -85,16 +89,16 @@ async fn a_loop_raises_one_alarm_gets_no_dearer_and_locks_nobody_out_for_longer(
     assert!(rows_read[4] * 100 <= rows_read[0] * 101, "{rows_read:?}");
     assert_eq!(world.mailer.accepted(), 10);
     assert_eq!(
-        world.log.text().matches("recipient_limit").count(),
+        world.notes.text().matches("recipient_limit").count(),
         1,
         "{}",
-        world.log.text()
+        world.notes.text()
     );
     let is_raised = async || {
         items(&world, "/v1/alarms")
             .await
             .iter()
-            .any(|alarm| alarm["code"] == "recipient_limit")
+            .any(|alarm| alarm["alarm"] == "recipient_limit")
     };
     assert!(is_raised().await);
     world.clock.advance(11 * MINUTE);
@@ -110,7 +114,7 @@ async fn scheduled_mails_in_any_order_pass_exactly_if_no_hour_gets_too_many() {
     for mut intents in [to_ada(0..50), to_ada(50..100)] {
         let mut wanted = Vec::new();
         for intent in &mut intents {
-            let minute = 60 + 10 * u32::try_from(world.random.number() % 150).unwrap();
+            let minute = 60 + 10 * u32::try_from(world.random().number() % 150).unwrap();
             intent["notBefore"] = start.plus(minute * MINUTE).to_string().into();
             let has_room = |from| passed.iter().filter(|at| (from..from + 60).contains(*at)).count() < 3;
             let fits = (minute - 59..=minute).all(has_room);
@@ -221,7 +225,7 @@ async fn a_replay_is_limited_as_its_dry_run_says() {
     let world = TestWorld::with(limited(2)).await;
     let mut body = json!({ "batch": "b", "intents": to_ada(0..5), "dryRun": true });
     let before = world.everything().await;
-    let forecast = ok(world.post("/v1/replays", PRODUCER, &body).await);
+    let forecast = &ok(world.post("/v1/replays", PRODUCER, &body).await)["forecast"];
     assert_eq!(
         [&forecast["new"]["count"], &forecast["suppressed"]["count"]],
         [5, 3],
