@@ -17,6 +17,9 @@ const MODES = { notice: 'shadow', report: 'hold', announcement: 'hold' };
 /** Returns the folder of a build with the repository's families and templates. */
 export const buildUsual = () => build(FAMILIES, []);
 
+/** Returns the folder of a build in which `/emails` has this `max_per_recipient`. */
+export const buildLimited = (limit) => build(`${FAMILIES}\n[family.emails]\nurgent = true\nmax_per_recipient = "${limit}"\n`, []);
+
 /** Returns the folder of a build that also has the families and templates of the corpus, and with them other layouts. */
 export function buildOther() {
   const families = Object.entries(MODES).reduce((all, [family, mode]) => all.replace(`[family.${family}]\n`, `$&mode = "${mode}"\n`), FAMILIES);

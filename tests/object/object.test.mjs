@@ -6,11 +6,14 @@ import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 import { mailHtml } from '../../benches/html.ts';
 import { root } from '../../npm/lib/paths.mjs';
+import { buildLimited } from '../contract/builds.mjs';
 import { notices, record, SHORT, STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 
 const counts = async (stack) =>
   Object.fromEntries((await stack.sql('SELECT status, count(*) AS mails FROM outbox GROUP BY 1')).map(({ status, mails }) => [status, mails]));
+
+const wasTakenIn = async (stack, id) => JSON.parse(await until(() => new RegExp(`\\{"offered":"${id}".*`).exec(stack.workerLog())?.[0])).hasTaken;
 
 describe('the object', async () => {
   // A mail leaves at once only if its call fits into the time after an answer.
@@ -22,7 +25,7 @@ describe('the object', async () => {
     const { body } = await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: { to, subject: 'Code', text: '1234' } });
     return body.id;
   };
-  const wasTaken = async (id) => JSON.parse(await until(() => new RegExp(`\\{"offered":"${id}".*`).exec(stack.workerLog())?.[0])).hasTaken;
+  const wasTaken = (id) => wasTakenIn(stack, id);
 
   test('sends a mail that leaves at once by itself, and only once', async () => {
     await stack.knock('queue', { refuse: true });
@@ -127,6 +130,18 @@ describe('the object', async () => {
     await stack.configure({ DATABASE_ALARM_MB: 1 });
     assert.equal((await alarms()).length, 1);
   });
+});
+
+test('the object starts no consumer for a mail over max_per_recipient', async (context) => {
+  const vars = { ...STEADY, PROVIDER_TIMEOUT_MS: 20_000 };
+  const stack = await startStack({ vars, build: buildLimited('1/hour'), isObject: true, isGated: false, files: false });
+  context.after(() => stack.stop());
+  const request = { method: 'POST', token: stack.secrets.producerToken, body: { to: 'ada@example.org', subject: 'Code', text: '1234' } };
+  for (const status of ['sent', 'suppressed']) {
+    const { id } = (await stack.fetch('/emails', request)).body;
+    await until(async () => (await stack.intent(id)).status === status, { what: status });
+    assert.equal(await wasTakenIn(stack, id), status === 'sent');
+  }
 });
 
 test('a Worker migrates an object that has an older schema, keeps its rows, and sends new mails', async (context) => {
