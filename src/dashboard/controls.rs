@@ -16,6 +16,7 @@ use crate::http::message::Response;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::providers::PAUSE_PREFIX;
+use crate::mail::rates::is_rate_reason;
 use crate::operate::pauses::ShownPause;
 use crate::operate::queues::{FamilySettings, Queue};
 use crate::operate::reveal::RevealedMail;
@@ -150,7 +151,11 @@ pub(super) fn pauses(listed: &Listed<'_>, items: &[ShownPause]) -> Markup {
             badge(state, tone),
             html! { (phrase(&pause.reason)) @if let Some(id) = &pause.caused_by { small { (link(&mail_url(id), "See the answer")) } } },
             html! { (by) small { (when(pause.since, now)) } },
-            when(pause.until, now),
+            if holds && pause.strikes > 0 && is_rate_reason(&pause.reason) {
+                plain("When it is lifted")
+            } else {
+                when(pause.until, now)
+            },
             html! { @if holds { (visit.button(&url("lift_pause", &[("scope", &pause.scope)]), "Lift")) } },
         ]
     };

@@ -16,6 +16,7 @@ use crate::http::message::Response;
 use crate::mail::attempt::Outcome;
 use crate::mail::explain::{May, Why};
 use crate::mail::id::is_outbox_id;
+use crate::mail::rates::is_rate_reason;
 use crate::mail::status::Status;
 use crate::operate::catalogue::Answer;
 use crate::operate::explain::Explained;
@@ -262,6 +263,9 @@ fn render(
 
 /// Says when a waiting mail gets its next try; empty for any other.
 fn goes_out(visit: &Visit<'_>, explained: &Explained) -> Markup {
+    if explained.why == Why::Paused && is_rate_reason(or_empty(&explained.pause_reason)) {
+        return html! { "When the pause is lifted" };
+    }
     if let Some(Time(at)) = explained.until.filter(|_| explained.why != Why::BeingSent) {
         return html! {
             @if explained.why == Why::Paused { "When the pause is lifted, or else " }

@@ -98,7 +98,11 @@ pub(super) fn tiles(rates: &Rates, address: &dyn Fn(&str) -> String) -> Markup {
     let total = &rates.total.counts;
     let [bounces, complaints] = Rate::both(total, &rates.limits);
     let rate = |name: &str, state: &str, rate: Rate| {
-        let hint = format!("{}; the limit is {}", counted(rate.mails, "mail"), percent(rate.limit));
+        let (mails, limit) = (counted(rate.mails, "mail"), percent(rate.limit));
+        let hint = match rates.limits.provider {
+            Some(provider) => format!("{mails}; {provider}'s limit is {limit}"),
+            None => format!("{mails}; keep it below {limit}"),
+        };
         tile(name, &address(state), &rate.figure, &hint, rate.tone)
     };
     let slowest = match total.accept_p95_ms {

@@ -15,6 +15,7 @@ use crate::http::answers::{Items, Time};
 use crate::mail::alarm::{Alarm, UNHEARD, UNHEARD_TEXT};
 use crate::mail::explain::May;
 use crate::mail::providers::PAUSE_PREFIX;
+use crate::mail::rates::is_rate_reason;
 use crate::mail::time::{Millis, whole_ms};
 use crate::operate::causes::{Class, Holdup};
 use crate::operate::health::health;
@@ -164,7 +165,7 @@ fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
         " · " @if cause.app.is_some() { code { (why) } } @else { (phrase(why)) }
         " · began " (when(cause.since, visit.now))
         @if cause.last_at.is_some() { " · last " (when(cause.last_at, visit.now)) }
-        @if cause.until.is_some_and(|Time(until)| until > visit.now) { " · ends " (when(cause.until, visit.now)) }
+        @if !is_rate_reason(why) && cause.until.is_some_and(|Time(until)| until > visit.now) { " · ends " (when(cause.until, visit.now)) }
         // The session may belong to another host than that of `PUBLIC_URL`.
         @if let Some((_, id)) = or_empty(&cause.link).rsplit_once('/') { " · " (link(&mail_url(id), "See the answer")) }
         @if let Some(explanation) = &cause.explanation { br; strong { (explanation) } }
@@ -293,10 +294,10 @@ fn advice(alarm: Alarm) -> &'static str {
             "Mail is not affected. See what the app's endpoint answers, and retry the events when it works again."
         }
         "bounces_high" => {
-            "At least 3% of the recent mails have bounced, and a provider may stop an account at 4%. See which family it is, and check where its addresses come from."
+            "At least 3% of the recent mails have bounced, which puts the account with the provider at risk. See which family it is, and check where its addresses come from."
         }
         "complaints_high" => {
-            "At least 0.06% of the recent mails were marked as spam, and a provider may stop an account at 0.08%. See which family it is, and pause it if its mails are unwanted."
+            "At least 0.06% of the recent mails were marked as spam, which puts the account with the provider at risk. See which family it is, and pause it if its mails are unwanted."
         }
         _ => alarm.text(),
     }

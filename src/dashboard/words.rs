@@ -116,6 +116,8 @@ pub(super) fn phrase(code: &str) -> String {
         "published" => "In the queue",
         "claimed" => "Being sent",
         "provider_down" => "Its provider is paused",
+        "bounces_high" => "Too many bounces in the family",
+        "complaints_high" => "Too many complaints in the family",
         "fallback_refused" => "The fallback refused it",
         "refusal_unexplained" => "Refused, and it is not clear why",
         "second_copy" => "Its family prefers a second copy to none",

@@ -69,6 +69,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "pace_has_room",
     "passes_filter",
     "people_of_mail",
+    "rate_reasons",
     "reach",
     "replaced_mails",
     "request_doubts",

@@ -34,7 +34,7 @@ pub enum Alarm {
     QueueRefuses,
     /// The provider gives errors, or no answer at all.
     ProviderFails,
-    /// Sending is paused for a reason that concerns every mail.
+    /// Sending is paused for a reason that concerns every mail, or every mail of a family.
     SendingPaused,
     /// A provider is paused, and the fallback sends in its place.
     ProviderDown,
@@ -167,10 +167,10 @@ impl Alarm {
                 "The app's endpoint does not accept events. Mail is not affected. Run sealpost undelivered-events to see why, and retry-events when it works again."
             }
             Self::BouncesHigh => {
-                "At least 3% of the recent mails have bounced, and Resend may stop an account at 4%. Run sealpost rates to see which family it is, and check where its addresses come from."
+                "At least 3% of the recent mails have bounced, which puts the account with the provider at risk. Run sealpost rates to see which family it is, and check where its addresses come from."
             }
             Self::ComplaintsHigh => {
-                "At least 0.06% of the recent mails were marked as spam, and Resend may stop an account at 0.08%. Run sealpost rates to see which family it is, and pause it if its mails are unwanted."
+                "At least 0.06% of the recent mails were marked as spam, which puts the account with the provider at risk. Run sealpost rates to see which family it is, and pause it if its mails are unwanted."
             }
             Self::DatabaseLarge => {
                 "The database has this many megabytes. The dashboard says how long its room lasts. Lower RETENTION_MS, set DELETE_AFTER_DAYS, or move to Turso."

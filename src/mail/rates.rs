@@ -13,17 +13,44 @@ pub const WAIT_BOUNDS_MS: [i64; 10] = [
     250, 500, 1_000, 2_000, 5_000, 15_000, 60_000, 300_000, 3_600_000, DAY_MS,
 ];
 
-/// A provider's limit on a share of the sent mails, and our alarm before it.
+/// From so many of 10,000 mails on, a provider acts against an account.
+#[derive(Clone, Copy, Debug)]
+pub struct Tolerance {
+    /// The provider's name, for a person.
+    pub provider: &'static str,
+    /// Bounces.
+    pub bounces: i64,
+    /// Complaints.
+    pub complaints: i64,
+}
+
+impl Tolerance {
+    /// The sentence that follows the text of an alarm about a rate.
+    pub fn warning(self, alarm: Alarm) -> Option<String> {
+        let limits = [(BOUNCES.alarm, self.bounces), (COMPLAINTS.alarm, self.complaints)];
+        let (_, limit) = limits.into_iter().find(|(of, _)| *of == alarm)?;
+        Some(format!(" {}'s limit is {}%.", self.provider, as_percent(limit)))
+    }
+}
+
+/// So many of 10,000, in percent.
+pub fn as_percent(per_10000: i64) -> f64 {
+    f64::from(u32::try_from(per_10000).unwrap_or_default()) / 100.0
+}
+
+/// A limit on a share of the sent mails, and our alarm before it.
 #[derive(Clone, Copy, Debug)]
 pub struct Limit {
     /// The alarm.
     pub alarm: Alarm,
-    /// Resend may stop an account from so many of 10,000 mails on.
+    /// So many of 10,000 mails are too many, where no provider's [`Tolerance`] is known.
     pub per_10000: i64,
     /// The alarm comes from so many of 10,000 mails on.
     pub alarm_per_10000: i64,
     /// Fewer such mails raise no alarm: they may be chance.
     mails_min: i64,
+    /// Fewer in a week pause no family. A needless pause costs more than a needless alarm.
+    pause_mails_min: i64,
 }
 
 /// The limit on bounces.
@@ -32,6 +59,7 @@ pub const BOUNCES: Limit = Limit {
     per_10000: 400,
     alarm_per_10000: 300,
     mails_min: 3,
+    pause_mails_min: 5,
 };
 
 /// The limit on complaints.
@@ -40,6 +68,7 @@ pub const COMPLAINTS: Limit = Limit {
     per_10000: 8,
     alarm_per_10000: 6,
     mails_min: 2,
+    pause_mails_min: 3,
 };
 
 /// A period with fewer sent mails raises no alarm.
@@ -48,24 +77,51 @@ const SENT_MIN: i64 = 50;
 /// long one has enough mails of a small sender.
 const PERIODS_DAYS: [i64; 2] = [2, 7];
 
-/// When one period raises one alarm.
+/// The shortest period that can pause a family, in ms. A good day does not hide a bad hour.
+const HOUR_MS: i64 = 3_600_000;
+
+/// What to do about a family that `pause_on_bounces` has paused.
+pub const PAUSED_FOR_RATE: &str = "Too many of the family's recent mails have bounced or were marked as spam, so it is paused until an admin lifts the pause. Find out where the addresses came from, purge the waiting mails that should not go out, and then lift the family's pause.";
+
+/// Whether a pause with this reason was begun by `pause_on_bounces`.
+pub fn is_rate_reason(reason: &str) -> bool {
+    [BOUNCES, COMPLAINTS].iter().any(|limit| limit.alarm.as_str() == reason)
+}
+
+/// When the mails since some time raise one alarm, or pause their family.
 #[derive(Clone, Copy, Debug, Serialize)]
-pub struct AlarmRule {
+pub struct RateRule {
     code: Alarm,
-    first_day: i64,
+    since: i64,
     sent_min: i64,
     mails_min: i64,
     per_10000: i64,
 }
 
 /// The rules of all alarms about rates.
-pub fn alarm_rules(now: Millis) -> Vec<AlarmRule> {
+pub fn alarm_rules(now: Millis) -> Vec<RateRule> {
     let of_limit = |limit: Limit| {
-        PERIODS_DAYS.map(|days| AlarmRule {
+        PERIODS_DAYS.map(|days| RateRule {
             code: limit.alarm,
-            first_day: first_day(now, days),
+            since: first_day(now, days).saturating_mul(DAY_MS),
             sent_min: SENT_MIN,
             mails_min: limit.mails_min,
+            per_10000: limit.alarm_per_10000,
+        })
+    };
+    [BOUNCES, COMPLAINTS].map(of_limit).concat()
+}
+
+/// The rules of `pause_on_bounces`. Short periods are many, so chance fills one sooner, and each needs more bad mails.
+pub fn pause_rules(now: Millis) -> Vec<RateRule> {
+    let [days, week] = PERIODS_DAYS.map(|days| first_day(now, days).saturating_mul(DAY_MS));
+    let periods = [(week, 1), (days, 2), (now.get().saturating_sub(HOUR_MS), 4)];
+    let of_limit = |limit: Limit| {
+        periods.map(|(since, times)| RateRule {
+            code: limit.alarm,
+            since,
+            sent_min: SENT_MIN,
+            mails_min: limit.pause_mails_min.saturating_mul(times),
             per_10000: limit.alarm_per_10000,
         })
     };

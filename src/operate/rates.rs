@@ -8,9 +8,10 @@ use crate::http::answers::answers;
 use crate::http::lists::refuse_unknown_family;
 use crate::mail::codes::RefusalCode;
 use crate::mail::order::Gather;
-use crate::mail::rates::{BOUNCES, COMPLAINTS, Counts, DAY_MS, first_day};
+use crate::mail::rates::{BOUNCES, COMPLAINTS, Counts, DAY_MS, as_percent, first_day};
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
+use crate::provider::lowest_tolerance;
 
 /// The days of an answer where the request names no number.
 const DAYS_DEFAULT: i64 = 7;
@@ -48,14 +49,19 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Rates, F
         reports_delivery: config.providers.reports_delivery(config.providers.of_family(family)),
         period: period(&by_day),
     };
+    let tolerance = match &family {
+        Some(family) => lowest_tolerance(config.providers.ways_of(family)),
+        None => lowest_tolerance(config.providers.in_use()),
+    };
     Ok(Rates {
         from: date(first),
         until: date(today),
         items: families.into_iter().map(of_family).collect(),
         total: period(&total),
         limits: RateLimits {
-            bounce_percent: as_percent(BOUNCES.per_10000),
-            complaint_percent: as_percent(COMPLAINTS.per_10000),
+            provider: tolerance.map(|known| known.provider),
+            bounce_percent: as_percent(tolerance.map_or(BOUNCES.per_10000, |known| known.bounces)),
+            complaint_percent: as_percent(tolerance.map_or(COMPLAINTS.per_10000, |known| known.complaints)),
             bounce_alarm_percent: as_percent(BOUNCES.alarm_per_10000),
             complaint_alarm_percent: as_percent(COMPLAINTS.alarm_per_10000),
         },
@@ -88,10 +94,6 @@ fn shown(counts: &Counts) -> RateCounts {
         accept_p50_ms: counts.accepted_within_ms(50),
         accept_p95_ms: counts.accepted_within_ms(95),
     }
-}
-
-fn as_percent(per_10000: i64) -> f64 {
-    f64::from(u32::try_from(per_10000).unwrap_or_default()) / 100.0
 }
 
 /// A day since 1970 as `2026-12-24`.
@@ -142,8 +144,10 @@ answers! {
         period: PeriodRates,
     }
 
-    /// From which shares on Resend may stop an account, and from which on Sealpost raises an alarm.
+    /// From which shares on the provider may review or stop an account, and from which on Sealpost raises an alarm.
     struct RateLimits {
+        /// The strictest provider in use. Null if the limits of none are known; the figures are then a guide.
+        provider: Option<&'static str>,
         bounce_percent: f64,
         complaint_percent: f64,
         bounce_alarm_percent: f64,

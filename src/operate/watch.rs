@@ -18,6 +18,7 @@ use crate::mail::alarm::Alarm;
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
+use crate::provider::lowest_tolerance;
 
 /// The default number of hours without a final event after which a mail counts as undelivered. Greylisting and full mailboxes
 /// have cleared by then, or never will.
@@ -45,7 +46,10 @@ fn shown(alarm: &alarms::Raised, config: &Config) -> RaisedAlarm {
         since: time(alarm.since),
         told_at: alarm.told_at.filter(|_| !(posts && alarm.is_to_be_posted())).map(time),
         unheard: posts && alarm.reached_nobody(),
-        text: alarm.text(config.public_url.as_deref()),
+        text: alarm.text(
+            config.public_url.as_deref(),
+            lowest_tolerance(config.providers.in_use()),
+        ),
         link: alarm.link(config.public_url.as_deref()),
     }
 }

@@ -9,9 +9,11 @@ use crate::config::Config;
 use crate::db::watch::alarms::{Posted, Raised, record_post};
 use crate::mail::alarm::Alarm;
 use crate::mail::codes::LogCode;
+use crate::mail::rates::Tolerance;
 use crate::mail::time::Millis;
 use crate::ports::subrequests::{ALARMS, Subrequests};
 use crate::ports::{AlarmSink as _, Clock as _, Field, Level, Log as _, World};
+use crate::provider::lowest_tolerance;
 
 /// The longest message, in characters: Discord refuses more, and other chats take more.
 const MESSAGE_CHARS_MAX: usize = 2_000;
@@ -23,8 +25,8 @@ pub(crate) fn log<W: World>(world: &W, alarms: &[Raised]) {
             ("alarm", Field::Code(alarm.code.as_str())),
             ("figure", Field::Number(alarm.figure)),
         ];
-        // The pause was logged when it began.
-        let level = if alarm.code == Alarm::SendingPaused {
+        // The breaker has logged its pause when it began.
+        let level = if alarm.code == Alarm::SendingPaused && alarm.paused_families.is_none() {
             Level::Warn
         } else {
             Level::Alarm
@@ -42,7 +44,7 @@ pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut
     else {
         return;
     };
-    let body = body(url, &config.sender.environment, config.public_url.as_deref(), alarms);
+    let body = body(url, config, alarms);
     let posted = if world.alarm_sink().post(url, &body.to_string()).await {
         Posted::Taken
     } else {
@@ -57,8 +59,10 @@ pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut
 
 /// What is posted. Programs read `alarms`, Slack and Mattermost `text`, Discord `content`; each ignores the rest. Google Chat
 /// and Teams are known by the path of their webhooks, since their hosts vary.
-fn body(url: &str, environment: &str, public_url: Option<&str>, alarms: &[Raised]) -> Value {
-    let text = message(environment, public_url, alarms);
+fn body(url: &str, config: &Config, alarms: &[Raised]) -> Value {
+    let (environment, public_url) = (&config.sender.environment, config.public_url.as_deref());
+    let tolerance = lowest_tolerance(config.providers.in_use());
+    let text = message(environment, public_url, tolerance, alarms);
     let path = url.split('?').next().unwrap_or(url);
     if path.contains("/v1/spaces/") && path.ends_with("/messages") {
         // Google Chat refuses every member that it does not know.
@@ -69,7 +73,7 @@ fn body(url: &str, environment: &str, public_url: Option<&str>, alarms: &[Raised
             "alarm": alarm.code,
             "figure": alarm.figure,
             "since": Millis::new(alarm.since).to_string(),
-            "text": alarm.text(public_url),
+            "text": alarm.text(public_url, tolerance),
             "link": alarm.link(public_url),
         })
     };
@@ -99,8 +103,9 @@ fn body(url: &str, environment: &str, public_url: Option<&str>, alarms: &[Raised
 
 /// The alarms for a person, one a line. Every alarm is named, and explained while there is room.
 ///
-/// It has only our own words and links, numbers and the environment's name (letters, digits, `_` and `-`), so it can mention nobody.
-fn message(environment: &str, public_url: Option<&str>, alarms: &[Raised]) -> String {
+/// It has only our own words and links, numbers, and the names of families and the environment (letters, digits, `_` and `-`),
+/// so it can mention nobody.
+fn message(environment: &str, public_url: Option<&str>, tolerance: Option<Tolerance>, alarms: &[Raised]) -> String {
     let name = |alarm: &Raised| {
         if matches!(alarm.code, Alarm::RowsLate | Alarm::LettersLate) {
             format!("{} ({} min)", alarm.code.as_str(), alarm.figure / 60_000)
@@ -115,7 +120,7 @@ fn message(environment: &str, public_url: Option<&str>, alarms: &[Raised]) -> St
     for alarm in alarms {
         message.push('\n');
         message.push_str(&name(alarm));
-        let advice = format!(": {}", alarm.text(public_url));
+        let advice = format!(": {}", alarm.text(public_url, tolerance));
         if let Some(left) = room.checked_sub(advice.len()) {
             message.push_str(&advice);
             room = left;
@@ -137,10 +142,11 @@ mod tests {
             told_at: None,
             is_new: true,
             unheard: 1,
+            paused_families: None,
             reason: Some("x".repeat(40)),
             outbox_id: Some("i".repeat(64)),
         });
-        let message = message(&"e".repeat(64), Some(&"u".repeat(512)), &alarms);
+        let message = message(&"e".repeat(64), Some(&"u".repeat(512)), None, &alarms);
         assert!(message.chars().count() <= 2_000, "{message}");
         assert!(Alarm::ALL.iter().all(|alarm| message.contains(alarm.as_str())));
         assert!(message.contains(Alarm::RowsLate.text()));

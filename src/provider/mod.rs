@@ -34,6 +34,7 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::head::Head;
 use crate::mail::problem::FieldError;
+use crate::mail::rates::Tolerance;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
 use crate::render::message::REQUEST_BYTES_MAX;
@@ -100,6 +101,11 @@ pub trait Provider: Debug + Sync {
     /// Whether it has events about deliveries at all.
     fn reports_delivery(&self) -> bool {
         true
+    }
+
+    /// The rates of bounces and complaints at which it says that it reviews or stops an account.
+    fn tolerance(&self) -> Option<Tolerance> {
+        None
     }
 
     /// Whether nothing is missing for its events to arrive.
@@ -269,6 +275,13 @@ pub enum Call<'a> {
 /// The provider of this name.
 pub fn named(name: &str) -> Option<&'static dyn Provider> {
     ALL.into_iter().find(|provider| provider.name() == name)
+}
+
+/// The limits of the strictest of these providers, if any has known ones.
+pub fn lowest_tolerance(names: impl Iterator<Item = &'static str>) -> Option<Tolerance> {
+    names
+        .filter_map(|name| named(name)?.tolerance())
+        .min_by_key(|tolerance| tolerance.bounces)
 }
 
 /// The provider that wrote a parked event: the first that recognises its form.

@@ -55,6 +55,7 @@ mod operations;
 mod pace;
 mod passed_on;
 mod pasted;
+mod pause_on_bounces;
 mod pauses;
 mod plans;
 mod privacy;

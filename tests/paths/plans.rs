@@ -531,6 +531,8 @@ async fn no_statement_walks_a_table_that_grows() {
     tour.world.notes.refuses.set(false);
     tour.operators().await;
     tour.whole_messages().await;
+    tour.world.config = crate::pause_on_bounces::guarded();
+    tour.tick_and_deliver().await;
     tour.events().await;
     tour.world.config = config_with(crate::deletion::SETTINGS);
     tour.tick_and_deliver().await;

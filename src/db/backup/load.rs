@@ -10,6 +10,7 @@ use super::read::stop_noting;
 use super::{CLOSED, State, TABLES, Table, step_from, step_of};
 use crate::db::lists::lists;
 use crate::db::operate::operator_log::{Attribution, line};
+use crate::db::operate::pauses::UNTIL_LIFTED;
 use crate::db::query::json;
 use crate::db::relay::delete::index_of;
 use crate::db::row::{derive_with, row};
@@ -26,8 +27,6 @@ pub const INCOMPLETE: Guard = Guard("restore_incomplete");
 const ROWS_MAX: u32 = 2_000;
 /// The same for the long bodies of mails.
 const BODIES_MAX: u32 = 200;
-/// How long the pause after a restore lasts: until an operator lifts it.
-const PAUSE: Duration = Duration::from_secs(3_650 * 86_400);
 /// The `serves_from` of the first migration.
 const OPEN: i64 = 1;
 
@@ -150,7 +149,7 @@ pub async fn complete(
 /// second run takes the next ones.
 pub async fn doubt(database: &impl Database, backup: &str, now: Millis, skew: Duration) -> Result<u64, DatabaseError> {
     let mut transaction = step_of(backup, true);
-    transaction.add(query!("backup/pause", now = now, until = now.plus(PAUSE)));
+    transaction.add(query!("backup/pause", now = now, until = now.plus(UNTIL_LIFTED)));
     transaction.add(query!("backup/doubt_letters", now = now));
     let mails = query!(
         "backup/doubt_mails",

@@ -6,6 +6,8 @@
 //! pause holds back any more (`wake`). Waking depends neither on the time that a mail was given, nor on the mails that
 //! still have to wait.
 
+use core::time::Duration;
+
 use libsql::Value;
 
 use super::operator_log::Attribution;
@@ -20,6 +22,9 @@ use crate::provider::code::{ProviderCode, ends_by_itself};
 /// The most mails that one transaction wakes; each costs an update and an event. The next tick wakes the next ones, and
 /// no pace that we know sends as many in a minute.
 pub const WAKE_ROWS_MAX: i64 = 1_000;
+
+/// The length of a pause that only an operator ends.
+pub(in crate::db) const UNTIL_LIFTED: Duration = Duration::from_secs(3_650 * 86_400);
 
 /// A pause.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -31,6 +31,8 @@ pub struct TickRecord<'a> {
     pub sender: Sender<'a>,
     /// The scopes of the providers that can have a pause of their own.
     pub pause_scopes: &'a [String],
+    /// The families with `pause_on_bounces`.
+    pub guarded_families: &'a [&'a str],
     /// What alarms need to know.
     pub watch: Watch,
     /// Whether the app has an endpoint for events.
@@ -78,6 +80,9 @@ pub async fn record_tick(
     tick: &TickRecord<'_>,
 ) -> Result<TickSeen, DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add_all(events::joined_late(now));
+    rates::count(&mut transaction);
+    rates::pause_bouncing(&mut transaction, tick.guarded_families, now);
     let remaining = transaction.fetch(query!(
         "relay/tick",
         now = now,
@@ -90,11 +95,9 @@ pub async fn record_tick(
         full_since = now.get().saturating_sub(FULL_FOR_MS),
         rows_max = BUCKETS_MAX
     ));
-    transaction.add_all(events::joined_late(now));
     if !tick.has_webhook {
         transaction.add(query!("app_events/stop_webhook"));
     }
-    rates::count(&mut transaction);
     let pruned = prune::add(&mut transaction, now, tick.prune_settled_until, prune::FEW_MAILS);
     let deletion = tick.deletes.then(|| transaction.fetch(delete::lease(now)));
     transaction.add(query!(

@@ -6,7 +6,7 @@ use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_all};
 use crate::mail::alarm::{Alarm, LATE_MAX, mail_page};
 use crate::mail::app_event::FAILING_FOR;
-use crate::mail::rates::alarm_rules;
+use crate::mail::rates::{PAUSED_FOR_RATE, Tolerance, alarm_rules};
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::BrokerError;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -44,6 +44,8 @@ pub struct Raised {
     pub reason: Option<String>,
     /// The mail whose answer caused that pause.
     pub outbox_id: Option<String>,
+    /// Of `sending_paused`: the families that `pause_on_bounces` has paused, each with its reason. `reason` leaves them out.
+    pub paused_families: Option<String>,
 }
 
 /// In the column `unheard`: its post was refused, or had no answer.
@@ -68,7 +70,12 @@ impl Raised {
     }
 
     /// What to do, for a person.
-    pub fn text(&self, public_url: Option<&str>) -> String {
+    pub fn text(&self, public_url: Option<&str>, tolerance: Option<Tolerance>) -> String {
+        let limit = tolerance.and_then(|tolerance| tolerance.warning(self.code));
+        let families = self
+            .paused_families
+            .as_ref()
+            .map(|families| format!(" Paused by pause_on_bounces: {families}. {PAUSED_FOR_RATE}"));
         let reason = self.reason.as_ref().map(|reason| format!(" The reason is {reason}."));
         let answer = self.outbox_id.as_ref().map(|id| match public_url {
             Some(_) => format!(" For the provider's answer, see {}", mail_page(public_url, id)),
@@ -76,7 +83,9 @@ impl Raised {
         });
         [
             self.code.text(),
+            &limit.unwrap_or_default(),
             &reason.unwrap_or_default(),
+            &families.unwrap_or_default(),
             &answer.unwrap_or_default(),
         ]
         .concat()

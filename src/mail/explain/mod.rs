@@ -9,6 +9,7 @@ use serde::Serialize;
 use super::delivery::EventKind;
 use super::facts::{Mail, Pause, Surroundings};
 use super::next_step::{NextStep, Reason, StopCause, kept_back, later, next_step};
+use super::rates::{PAUSED_FOR_RATE, is_rate_reason};
 use super::status::Status;
 use super::time::Millis;
 pub use why::Why;
@@ -59,9 +60,10 @@ pub const REFUSES_ONE: &str = "The provider's refusal does not show whether the 
 pub const SOME_LIMITED: &str = "Some of its recipients had reached the family's max_per_recipient, and are left out. If one of them needs the mail, send it again to that person once it has gone out.";
 
 impl Explanation<'_> {
-    /// What to do about a refusal that Sealpost cannot place, while it keeps this mail.
+    /// What to do about high rates, or a refusal that Sealpost cannot place, while it keeps this mail.
     pub fn advice(&self, mail: &Mail) -> Option<&'static str> {
         let (code, advice) = match self.pause {
+            Some(pause) if is_rate_reason(&pause.reason) => return Some(PAUSED_FOR_RATE),
             Some(pause) => (&pause.reason, REFUSES_ALL),
             None if mail.status == Status::Retry => (mail.last_error.as_ref()?, REFUSES_ONE),
             None => return None,

@@ -4,6 +4,7 @@ use super::Class;
 use crate::db::watch::causes::Kept;
 use crate::mail::explain::{INVALID_DATA_CAUSES, May, REFUSES_ALL, REFUSES_ONE};
 use crate::mail::providers::{PAUSE_PREFIX, Providers};
+use crate::mail::rates::PAUSED_FOR_RATE;
 use crate::provider;
 use crate::provider::code::{ACCOUNT_CODES, ProviderCode, ends_by_itself};
 
@@ -141,6 +142,11 @@ fn paused(kept: &Kept, remedy: Option<&'static str>) -> Meaning {
             remedy,
         ),
         "forbidden" | "endpoint_wrong" => ("Sending is paused: the provider refuses our requests", remedy),
+        "bounces_high" => ("A family is paused: too many of its mails bounce", PAUSED_FOR_RATE),
+        "complaints_high" => (
+            "A family is paused: too many of its mails are marked as spam",
+            PAUSED_FOR_RATE,
+        ),
         "restored" => (
             "Sending is paused: the database was restored from a backup",
             "It lacks what happened since: mails, cancellations and suppressions. Make up for those that you know of, and then lift the pause.",

@@ -235,6 +235,7 @@ async fn finish_tick<W: World>(
     let room = world.database_object().map(|object| object.room());
     let megabytes = room.map(|room| room.bytes / 1_000_000);
     let large_mb = megabytes.filter(|size| *size >= config.database_alarm_mb);
+    let guarded = config.policy.families().filter(|family| family.pause_on_bounces);
     let record = TickRecord {
         published: tick.published,
         moved: tick.moved,
@@ -247,6 +248,7 @@ async fn finish_tick<W: World>(
             provider_scope: &config.provider_scope,
         },
         pause_scopes: &config.providers.pause_scopes(),
+        guarded_families: &guarded.map(|family| family.name).collect::<Vec<_>>(),
         watch: Watch {
             parked_alarm_at: config.parked_alarm_at,
             several_providers: config.providers.are_several(),

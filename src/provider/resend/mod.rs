@@ -28,6 +28,7 @@ use crate::mail::message::address::Address;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
 use crate::mail::order::Gather;
+use crate::mail::rates::Tolerance;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
 use crate::render::Message;
@@ -111,6 +112,14 @@ impl Provider for Resend {
             key: settings.required("RESEND_API_KEY")?,
             reading_key: settings.optional("RESEND_READ_KEY"),
             ..Access::default()
+        })
+    }
+
+    fn tolerance(&self) -> Option<Tolerance> {
+        Some(Tolerance {
+            provider: "Resend",
+            bounces: 400,
+            complaints: 8,
         })
     }
 

@@ -23,6 +23,7 @@ use super::{Access, Call, Provider};
 use crate::mail::delivery::{Details, EventKind, Reading};
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::problem::FieldError;
+use crate::mail::rates::Tolerance;
 use crate::mail::time::Millis;
 use crate::ports::{MailAnswer, MailRequest};
 use crate::render::Message;
@@ -91,6 +92,14 @@ impl Provider for Ses {
             None => format!("https://email.{region}.amazonaws.com"),
         };
         Ok(Access { key: key?, ..access })
+    }
+
+    fn tolerance(&self) -> Option<Tolerance> {
+        Some(Tolerance {
+            provider: "Amazon SES",
+            bounces: 500,
+            complaints: 10,
+        })
     }
 
     fn pace_setting(&self) -> &'static str {

@@ -1,0 +1,217 @@
+//! `pause_on_bounces`: what pauses a family, who is told, and that only a lift ends it.
+
+use std::time::Duration;
+
+use sealpost::config::Config;
+use serde_json::{Value as Json, json};
+
+use sealpost_testkit::{
+    DAY, TestWorld, Wire, config_with, hear, items, look, message_ids, notice_with_key, ok, order, policy_with,
+    refusal, report, state, unknown_rows,
+};
+
+const HOUR: Duration = Duration::from_secs(3_600);
+const SECOND: Duration = Duration::from_secs(1);
+
+/// Every family has the setting.
+pub fn guarded() -> Config {
+    Config {
+        policy: policy_with(|family| family.pause_on_bounces = true),
+        ..config_with(&[])
+    }
+}
+
+/// Sends so many more notices, and returns the provider's ids of them.
+async fn send(world: &TestWorld, count: usize) -> Vec<String> {
+    let before = message_ids(world).len();
+    let intents = Vec::from_iter((before..before + count).map(|key| notice_with_key(&format!("k{key}"))));
+    for some in intents.chunks(100) {
+        world.clock.advance(SECOND);
+        world.record(some).await;
+        world.deliver().await;
+    }
+    let sent = message_ids(world).split_off(before);
+    assert_eq!(sent.len(), count);
+    sent
+}
+
+/// Reports a complaint or this kind of bounce for each mail.
+async fn come_back(world: &TestWorld, mails: &[String], kind: &str) {
+    for id in mails {
+        let bounce = json!({ "bounce": { "type": kind, "subType": "General", "message": "No." } });
+        match kind {
+            "Complaint" => hear(world, id, id, "email.complained", json!({})).await,
+            _ => hear(world, id, id, "email.bounced", bounce).await,
+        };
+    }
+}
+
+/// The pauses that hold after a tick.
+async fn pauses(world: &TestWorld) -> String {
+    world.tick().await;
+    let all = items(world, "/v1/pauses").await;
+    let name = |pause: &Json| ["scope", "reason"].map(|name| pause[name].as_str().unwrap()).join(" ");
+    Vec::from_iter(all.iter().filter(|pause| pause["state"] != "run_out").map(name)).join(", ")
+}
+
+/// The next tick pauses `notice`. Also returns the sent mails of which nothing was heard yet.
+async fn bouncing() -> (TestWorld, Vec<String>) {
+    let world = TestWorld::with(guarded()).await;
+    let mut sent = send(&world, 50).await;
+    come_back(&world, &sent.split_off(45), "Permanent").await;
+    (world, sent)
+}
+
+#[tokio::test]
+async fn a_family_is_paused_at_the_rates_of_the_alarms_on_enough_mails() {
+    for (sent, bad, kind, wanted) in [
+        (49, 9, "Permanent", ""),
+        (50, 4, "Permanent", ""),
+        (50, 5, "Undetermined", "notice bounces_high"),
+        (50, 9, "Transient", ""),
+        (200, 6, "Permanent", "notice bounces_high"),
+        (201, 6, "Permanent", ""),
+        (50, 2, "Complaint", ""),
+        (50, 3, "Complaint", "notice complaints_high"),
+    ] {
+        let world = TestWorld::with(guarded()).await;
+        come_back(&world, &send(&world, sent).await[..bad], kind).await;
+        assert_eq!(pauses(&world).await, wanted, "{bad} {kind} of {sent}");
+    }
+}
+
+#[tokio::test]
+async fn a_good_day_does_not_hide_a_bad_hour_around_midnight() {
+    let world = TestWorld::with(guarded()).await;
+    let to_midnight = (-world.clock.now().get()).rem_euclid(86_400_000).unsigned_abs();
+    world.clock.advance(Duration::from_millis(to_midnight) + 22 * HOUR);
+    send(&world, 700).await;
+    world.clock.advance(HOUR * 7 / 4);
+    come_back(&world, &send(&world, 25).await[..10], "Permanent").await;
+    world.clock.advance(HOUR / 2);
+    let sent = send(&world, 25).await;
+    come_back(&world, &sent[..9], "Permanent").await;
+    assert_eq!(pauses(&world).await, "");
+    come_back(&world, &sent[9..10], "Permanent").await;
+    assert_eq!(pauses(&world).await, "notice bounces_high");
+}
+
+#[tokio::test]
+async fn only_the_own_mails_of_a_family_with_the_setting_count() {
+    let (mut world, _) = bouncing().await;
+    world.config.policy = policy_with(|family| family.pause_on_bounces = family.name != "notice");
+    for number in 0..5 {
+        let mut mail = report(&format!("w{number}"), json!(null));
+        mail["to"] = json!(format!("w{number}@example.com"));
+        world.record(&[mail]).await;
+        world.deliver().await;
+    }
+    come_back(&world, &message_ids(&world)[50..55], "Permanent").await;
+    assert_eq!(pauses(&world).await, "");
+    world.config = config_with(&[]);
+    world.transport.take_requests();
+    world.tick().await;
+    assert!(!world.transport.bodies().concat().contains("pauses_behind"));
+}
+
+#[tokio::test]
+async fn everybody_is_told_and_only_a_lift_of_the_family_ends_the_pause() {
+    let (mut world, _) = bouncing().await;
+    world.transport.next_with("suspects", Wire::LoseAnswer);
+    assert_eq!(pauses(&world).await, "notice bounces_high");
+    let mut code = notice_with_key("code");
+    code["notAfter"] = json!(world.clock.now().plus(HOUR).to_string());
+    let ids = world
+        .record(&[notice_with_key("waits"), code, report("other", json!(null))])
+        .await;
+    world.deliver().await;
+    assert_eq!(world.intent(&ids[0]).await["cause"], "paused");
+    let explained = format!("/v1/explain/{}", ids[0]);
+    for (path, said) in [
+        ("/health", "sending_paused"),
+        ("/v1/alarms", "purge"),
+        ("/v1/causes", "purge"),
+        (&explained, "purge"),
+    ] {
+        let text = look(&world, path).await.body.to_string();
+        assert!(
+            ["notice", "bounces_high", said].iter().all(|word| text.contains(word)),
+            "{text}"
+        );
+    }
+    let lifted = order(&world, "/v1/pauses/*/lift", &json!({})).await;
+    assert_eq!(refusal(&lifted), (404, "no_such_pause"));
+    world.pause("notice", HOUR).await;
+    world.config = config_with(&[]);
+    world.run_for(200 * DAY, 50 * DAY).await;
+    assert_eq!(world.statuses(&ids).await, ["retry", "expired", "sent"]);
+    assert_eq!(world.lift("notice").await, (1, 0));
+    world.run_for(10 * SECOND, SECOND).await;
+    assert_eq!(world.state(&ids[0]).await, state("sent", "accepted"));
+}
+
+#[tokio::test]
+async fn after_a_lift_only_new_mails_count() {
+    let world = TestWorld::with(guarded()).await;
+    unknown_rows(&world, 5).await;
+    come_back(&world, &send(&world, 50).await[45..], "Permanent").await;
+    assert_eq!(pauses(&world).await, "notice bounces_high");
+    world.lift("notice").await;
+    // The probe goes alone.
+    send(&world, 1).await;
+    let sent = send(&world, 49).await;
+    // Five of these become `sent` only now.
+    come_back(&world, &message_ids(&world)[..10], "Permanent").await;
+    come_back(&world, &sent[..4], "Permanent").await;
+    assert_eq!((pauses(&world).await.as_str(), world.count("unknown").await), ("", 0));
+    come_back(&world, &sent[4..5], "Permanent").await;
+    assert_eq!(pauses(&world).await, "notice bounces_high");
+}
+
+#[tokio::test]
+async fn the_pause_of_an_operator_waits_behind_it() {
+    let (world, late) = bouncing().await;
+    world.pause("notice", DAY).await;
+    assert_eq!(pauses(&world).await, "notice bounces_high, notice maintenance");
+    world.lift("notice").await;
+    come_back(&world, &late[..1], "Permanent").await;
+    assert_eq!(pauses(&world).await, "notice maintenance");
+}
+
+#[tokio::test]
+async fn it_takes_a_pause_from_its_probe_and_is_reported_beside_an_earlier_alarm() {
+    let world = TestWorld::with(guarded()).await;
+    let sent = send(&world, 50).await;
+    let probed = "INSERT INTO pauses (scope, reason, until, probe_token, created_at)
+      VALUES ('notice', 'domain_not_verified', ?1, 'clm', 1)";
+    world.sql(probed, vec![world.clock.now().plus(HOUR).get().into()]).await;
+    world.tick().await;
+    world.notes.take();
+    come_back(&world, &sent[..5], "Permanent").await;
+    for _ in 0..2 {
+        world.clock.advance(SECOND);
+        assert_eq!(pauses(&world).await, "notice bounces_high");
+    }
+    assert_eq!(items(&world, "/v1/pauses").await[0]["state"], "in_force");
+    assert_eq!(world.notes.text().matches("sending_paused").count(), 1);
+}
+
+#[tokio::test]
+async fn the_limits_are_those_of_the_provider_in_use() {
+    let (mut world, _) = bouncing().await;
+    world.tick().await;
+    for (provider, name, percent, end) in [
+        ("resend", Some("Resend"), 4.0, "come from. Resend's limit is 4%."),
+        ("ses", Some("Amazon SES"), 5.0, "come from. Amazon SES's limit is 5%."),
+        ("smtp", None, 4.0, "come from."),
+    ] {
+        world.config.providers.usual = provider;
+        let limits = &ok(look(&world, "/v1/rates").await)["limits"];
+        assert_eq!(
+            (limits["provider"].as_str(), limits["bouncePercent"].as_f64()),
+            (name, Some(percent))
+        );
+        let alarm = items(&world, "/v1/alarms").await.remove(0);
+        assert!(alarm["text"].as_str().unwrap().ends_with(end), "{alarm}");
+    }
+}
