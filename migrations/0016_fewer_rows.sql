@@ -9,12 +9,12 @@ DROP INDEX outbox_owed;
 DROP VIEW owed_mails;
 
 CREATE INDEX outbox_owed ON outbox (max(created_at, kept_until, coalesce(not_before, 0)))
-  WHERE relay_at IS NOT NULL AND claim_token IS NULL AND cause NOT IN ('held', 'paused', 'outside_hours')
+  WHERE relay_at IS NOT NULL AND claim_token IS NULL AND cause NOT IN ('held', 'paused', 'outside_hours', 'app_limit')
     AND (bulk = 0 OR doubts > 0 OR status = 'enqueued');
 
 CREATE VIEW owed_mails AS SELECT id, family, cause, last_error, window_anchor_at, updated_at,
     max(created_at, kept_until, coalesce(not_before, 0)) AS owed_since FROM outbox
-  WHERE relay_at IS NOT NULL AND claim_token IS NULL AND cause NOT IN ('held', 'paused', 'outside_hours')
+  WHERE relay_at IS NOT NULL AND claim_token IS NULL AND cause NOT IN ('held', 'paused', 'outside_hours', 'app_limit')
     AND (bulk = 0 OR doubts > 0 OR status = 'enqueued')
   UNION ALL SELECT id, family, cause, last_error, window_anchor_at, updated_at,
     max(created_at, kept_until, coalesce(not_before, 0)) FROM outbox

@@ -14,8 +14,8 @@ export interface Receipt {
   /** Of a duplicate: `key` where this very fact is recorded; `id` where another mail with this `id` waits, and nobody owes this one. */
   duplicateOf?: 'key' | 'id';
   status: Status;
-  /** Only if it is `suppressed` by its family's `max_per_recipient`. Nothing is wrong with the address then. */
-  cause?: 'recipient_limit';
+  /** Only if it is `suppressed` by its family's `max_per_recipient`, or waits for the app's `per_day`. Nothing is wrong with the address then. */
+  cause?: 'recipient_limit' | 'app_limit';
   /** Whose codes and links the mail has: this request's, or those of an earlier one. */
   secret?: 'stored' | 'reused';
 }

@@ -3,9 +3,13 @@
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{TokenList, is_name};
 use crate::config::policy::Policy;
+use crate::mail::daily::DailyLimit;
 use crate::provider::resend::areas;
 
 const NAME: &str = "PRODUCER_RULES";
+
+/// The highest `per_day`, in mails.
+const PER_DAY_MAX: u32 = 1_000_000_000;
 
 /// An app and its rules. Without rules it may do everything that a producer may, but reaches nothing at Resend.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -20,6 +24,8 @@ pub struct App {
     families: Option<Vec<String>>,
     /// `senders=`: the only domains that its mails may come from.
     sender_domains: Option<Vec<String>>,
+    /// `per_day=`: how many mails it may send on one day.
+    pub per_day: Option<u32>,
     /// `resend=`: the areas of Resend's API that are passed on for it.
     pub resend_areas: Vec<&'static str>,
     /// Its rules as they were written.
@@ -54,6 +60,9 @@ impl App {
                 self.sender_domains.as_deref(),
                 other.sender_domains.as_deref(),
             ),
+            self.per_day
+                .filter(|own| other.per_day.is_none_or(|others| others > *own))
+                .map(|own| format!("per_day={own}")),
         ];
         dropped.into_iter().flatten().collect()
     }
@@ -74,8 +83,7 @@ impl App {
     }
 }
 
-const RULES: &str =
-    "must be like 'mails=own families=a,b senders=shop.example resend=contacts' for an app, with each rule once";
+const RULES: &str = "must be like 'mails=own families=a,b senders=shop.example per_day=5000 resend=contacts' for an app, with each rule once";
 
 const MALFORMED: SettingError = SettingError::invalid(
     NAME,
@@ -111,6 +119,19 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
     Ok(apps)
 }
 
+/// The limits in force. An app that has lost its last token sends nothing more: that token may have leaked.
+pub(super) fn daily_limits(apps: &[App], producers: &TokenList) -> Vec<DailyLimit> {
+    let limit = |app: &App| {
+        let per_day = app.per_day?;
+        let has_token = producers.real_names().contains(&app.name);
+        Some(DailyLimit {
+            names: app.names(),
+            per_day: if has_token { per_day } else { 0 },
+        })
+    };
+    apps.iter().filter_map(limit).collect()
+}
+
 /// Refuses a family that `PRODUCER_RULES` names and the project lacks. A token's secret may outlive a family.
 pub(super) fn check_families(apps: &[App], policy: &Policy) -> Result<(), SettingError> {
     let set = apps.iter().filter(|app| app.is_in_settings);
@@ -141,6 +162,13 @@ pub(super) fn parse(rules: &str) -> Result<App, SettingError> {
             Some(("senders", list)) if app.sender_domains.is_none() => {
                 let domains: Option<_> = list.split(',').map(read::domain).collect();
                 app.sender_domains = Some(domains.ok_or_else(|| wrong("has a sender that is no domain"))?);
+            }
+            Some(("per_day", number)) if app.per_day.is_none() => {
+                let mails = number.parse().ok().filter(|mails| *mails <= PER_DAY_MAX);
+                app.per_day =
+                    Some(mails.ok_or_else(|| {
+                        wrong("must have after per_day= a number from 0 to 1000000000, in digits alone")
+                    })?);
             }
             Some(("resend", list)) if app.resend_areas.is_empty() => {
                 let known: Option<_> = list.split(',').map(areas::named).collect();

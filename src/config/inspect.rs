@@ -170,5 +170,9 @@ mod tests {
             ["families=a,b"]
         );
         assert!(dropped(before, "senders=a.example families=b mails=own").is_empty());
+        assert!(dropped("per_day=5", "per_day=5").is_empty());
+        for wider in ["", "per_day=6"] {
+            assert_eq!(dropped("per_day=5", wider), ["per_day=5"]);
+        }
     }
 }

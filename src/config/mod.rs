@@ -25,7 +25,7 @@ pub use owners::{KeySpaces, Owners};
 pub use read::{Lookup, SettingError, TimingError};
 pub use resend_api::ResendApi;
 pub use timing::Timing;
-pub use tokens::{Token, TokenList};
+pub use tokens::{Token, TokenList, is_name};
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -34,6 +34,7 @@ use az::SaturatingAs;
 use sha2::{Digest as _, Sha256};
 
 use crate::config::policy::Policy;
+use crate::mail::daily::DailyLimit;
 use crate::mail::facts::Program;
 use crate::mail::family::Family;
 use crate::mail::message::recipients::AllowList;
@@ -86,6 +87,8 @@ pub struct Config {
     pub producers: TokenList,
     /// The apps that have rules.
     pub apps: Vec<App>,
+    /// The limits of those that have `per_day`.
+    pub daily_limits: Vec<DailyLimit>,
     /// Where the apps get their events.
     pub app_endpoints: Vec<AppEndpoint>,
     /// How Resend's API is served.
@@ -186,6 +189,7 @@ impl Config {
             dead_letter_queue_name: read::required(lookup, "DEAD_LETTER_QUEUE_NAME")?,
             events_queue_name: read::optional(lookup, "EVENTS_QUEUE_NAME"),
             app_endpoints: app_endpoints::read(lookup, &producers, &apps)?,
+            daily_limits: apps::daily_limits(&apps, &producers),
             apps,
             resend_api: resend_api::read(lookup)?,
             caller: None,

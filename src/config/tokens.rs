@@ -124,6 +124,16 @@ impl TokenList {
         [name.to_owned()].into_iter().chain(self.unnamed_of(name)).collect()
     }
 
+    /// The names and ids of the tokens that somebody has. What `sealpost token remove` leaves of one has zeros after its id.
+    pub fn real_names(&self) -> Vec<String> {
+        let real = self
+            .tokens
+            .iter()
+            .filter(|token| token.hash.get(4..20) != Some(&[0; 16]));
+        real.flat_map(|token| [token.name.clone(), unnamed(&token.hash)])
+            .collect()
+    }
+
     pub(super) fn is_first_and_unnamed(&self, token: &Token) -> bool {
         token.name == unnamed(&token.hash) && self.tokens.first().is_some_and(|first| first.hash == token.hash)
     }
@@ -156,7 +166,7 @@ impl TokenList {
 }
 
 /// Whether a token can have this name. It stands in a cookie and in a log: letters, digits, hyphens and underscores.
-pub(super) fn is_name(name: &str) -> bool {
+pub fn is_name(name: &str) -> bool {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
     (1..=NAME_CHARS_MAX).contains(&name.len()) && name.bytes().all(plain)
 }

@@ -68,6 +68,7 @@ const SCOPE: Field = required(
     "Family",
     Input::Family(&[("", "Choose"), ("*", "All families")]),
 );
+const APP: Field = optional("app", "App", Input::Typed("text"));
 const FROM: Field = optional("recordedFrom", "Recorded from (UTC)", Input::Typed("datetime-local"));
 const UNTIL: Field = optional("recordedUntil", "Recorded until (UTC)", Input::Typed("datetime-local"));
 const SUPPRESSION_END: Field = optional("until", "Duration", Input::End("Until it is lifted"));
@@ -144,10 +145,10 @@ const ACTIONS: [Action; 28] = [
     action(("try_now", None), "/mails", "Try failed mails now",
         "Mails that failed wait longer and longer between their tries. Use this when an outage is over.", &[FAMILY]),
     action(("purge", Some(("scope", "dead"))), "/dead_letters", "Cancel dead letters", PURGE,
-        &[FAMILY, FROM, UNTIL]),
+        &[FAMILY, APP, FROM, UNTIL]),
     action(("purge", Some(("scope", "all"))), "/mails", "Cancel waiting mails and dead letters", PURGE,
-        &[FAMILY, FROM, UNTIL]),
-    action(("purge", None), "/mails", "Cancel waiting mails", PURGE, &[FAMILY, FROM, UNTIL]),
+        &[FAMILY, APP, FROM, UNTIL]),
+    action(("purge", None), "/mails", "Cancel waiting mails", PURGE, &[FAMILY, APP, FROM, UNTIL]),
     action(("retry_dead", Some(("ids", "*"))), "/dead_letters", "Retry the mail",
         "It gets a fresh set of tries. Fix its cause first, or it ends as a dead letter again.", &[]),
     action(("retry_dead", None), "/dead_letters", "Retry dead letters",

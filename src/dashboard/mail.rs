@@ -277,6 +277,7 @@ fn goes_out(visit: &Visit<'_>, explained: &Explained) -> Markup {
         (Why::Queued, "Within seconds"),
         (Why::ToBePublished, "Within a minute"),
         (Why::WaitsForPace, "When the mails before it have gone out"),
+        (Why::AppLimit, "When its app has room again"),
         (Why::OnHold, "When its family is no longer on hold"),
     ];
     plain(

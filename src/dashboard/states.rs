@@ -82,6 +82,7 @@ pub(super) fn standing(explained: &Explained, recipients: &[RecipientState]) -> 
         }
         Why::SentAgain => "Nobody knows whether it went out. An operator had it sent again.",
         Why::TakenWithoutReports
+        | Why::AppLimit
         | Why::OnHold
         | Why::OtherAccount
         | Why::FirstWasSent

@@ -319,6 +319,8 @@ const fn about(alarm: Alarm) -> (&'static str, &'static str) {
         Alarm::MailsDropped => ("The provider dropped mails", "mails?which=unreached"),
         Alarm::MailsExpired => ("Mails expired after a failed try", "mails?which=unreached"),
         Alarm::RecipientLimit => ("A recipient has reached a family's limit", "mails?which=unreached"),
+        Alarm::AppLimitNear => ("An app has used most of its daily limit", "mails"),
+        Alarm::AppLimit => ("An app has reached its daily limit", "mails?cause=app_limit"),
         Alarm::RowsMissing => ("Mails are missing from the database", "reconciliation"),
         Alarm::WebhookFails => ("The app does not accept events", "undelivered_events"),
         Alarm::ProviderDown => ("A provider is paused, and the fallback takes over", "pauses"),

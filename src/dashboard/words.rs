@@ -125,6 +125,7 @@ pub(super) fn phrase(code: &str) -> String {
         "unreachable" => "The mail server could not be reached",
         "held" => "Its family is on hold",
         "paced" | "provider_braked" => "Waits for the rate limit",
+        "app_limit" => "Its app has reached its daily limit",
         "outside_hours" => "Quiet hours of the recipient",
         "frozen_anew" | "batch_stopped" => "Needs a new call to the provider",
         "worker_busy" => "Waits for memory for its files",

@@ -152,6 +152,12 @@ pub const MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0020_recipient_limit.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 21,
+        name: "0021_daily_limit",
+        script: include_str!("../../migrations/0021_daily_limit.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

@@ -12,6 +12,7 @@ pub use query::statement_text;
 pub mod app_events;
 pub mod backup;
 pub mod consume;
+pub mod daily;
 pub mod emails;
 pub mod extras;
 pub mod facts;

@@ -4,11 +4,13 @@ use core::time::Duration;
 
 use serde::Serialize;
 
+use crate::db::daily;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::shared::{Item, share};
 use crate::db::transaction::TransactionBuilder;
 use crate::db::waits::doubling_waits;
+use crate::mail::daily::DailyLimit;
 use crate::mail::facts::Pause;
 use crate::mail::order::Order;
 use crate::mail::time::Millis;
@@ -109,6 +111,8 @@ pub struct PageRequest<'a> {
     pub republish_cap_ms: i64,
     /// JSON array of `{family, template, version}` that this version can render.
     pub known_templates: &'a str,
+    /// If it releases mails that wait for `per_day`: the limits, and the names and ids of the apps' tokens.
+    pub releases: Option<(&'a [DailyLimit], Vec<String>)>,
 }
 
 /// A bulk mail that waits for its admission.
@@ -193,6 +197,9 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         now.get().div_euclid(60_000).saturating_mul(37).rem_euclid(256)
     );
     let mut transaction = TransactionBuilder::write();
+    if let Some((limits, tokens)) = &request.releases {
+        daily::release(&mut transaction, limits, tokens, now);
+    }
     let moved = transaction.fetch(query!(
         "publish/drive_again",
         known_templates = request.known_templates,

@@ -255,6 +255,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                 limit: None,
                 app: config.caller.as_ref().map(|app| app.name.clone()),
                 app_tokens: config.caller_tokens(),
+                daily_limit: None,
                 via_emails: false,
                 batch_of: None,
                 search_text: None,

@@ -50,6 +50,10 @@ pub enum Alarm {
     MailsExpired,
     /// In so many families, `max_per_recipient` has kept a mail from somebody.
     RecipientLimit,
+    /// So many apps have used four fifths of their `per_day`.
+    AppLimitNear,
+    /// The mails of so many apps wait because of `per_day`.
+    AppLimit,
     /// Fewer rows exist than were recorded.
     RowsMissing,
     /// The app's endpoint has not accepted these events for too long.
@@ -66,7 +70,7 @@ pub enum Alarm {
 
 impl Alarm {
     /// Every alarm.
-    pub const ALL: [Self; 19] = [
+    pub const ALL: [Self; 21] = [
         Self::RowsLate,
         Self::LettersLate,
         Self::QueueStuck,
@@ -80,6 +84,8 @@ impl Alarm {
         Self::MailsDropped,
         Self::MailsExpired,
         Self::RecipientLimit,
+        Self::AppLimitNear,
+        Self::AppLimit,
         Self::RowsMissing,
         Self::WebhookFails,
         Self::BouncesHigh,
@@ -109,6 +115,8 @@ impl Alarm {
             Self::MailsDropped => "mails_dropped",
             Self::MailsExpired => "mails_expired",
             Self::RecipientLimit => "recipient_limit",
+            Self::AppLimitNear => "app_limit_near",
+            Self::AppLimit => "app_limit",
             Self::RowsMissing => "rows_missing",
             Self::WebhookFails => "webhook_fails",
             Self::BouncesHigh => "bounces_high",
@@ -159,6 +167,12 @@ impl Alarm {
             }
             Self::RecipientLimit => {
                 "Within the last hour, a family's max_per_recipient has kept mails from somebody. Look for a loop in the app or a bot at one of its forms, or raise the limit if the mails are wanted."
+            }
+            Self::AppLimitNear => {
+                "An app has used at least 80% of its per_day. At the limit its mails wait, urgent ones too. Raise the limit if they are wanted; otherwise look for a loop or a leaked token."
+            }
+            Self::AppLimit => {
+                "An app's mails wait because of its per_day. If they are wanted, raise the limit or wait for 00:00 UTC; mails of a removed token need a new token and a limit. Otherwise run sealpost purge --app NAME."
             }
             Self::RowsMissing => {
                 "Rows were removed from the outbox by somebody else than Sealpost. Compare with a backup before anything is replayed, then accept it."

@@ -5,6 +5,7 @@ pub mod app_event;
 pub mod attempt;
 pub mod codes;
 pub(crate) mod constants;
+pub mod daily;
 pub mod delivery;
 pub mod envelope;
 pub mod explain;

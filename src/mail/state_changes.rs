@@ -91,6 +91,12 @@ pub const ALL: &[StateChange] = &[
         Causes::Of(&[Cause::RecipientLimit]),
     ),
     change(
+        "Its app has used up its `per_day`",
+        &[Pending, Processing],
+        Retry,
+        Causes::Of(&[Cause::AppLimit]),
+    ),
+    change(
         "The queue takes its message",
         &[Pending, Retry],
         Enqueued,

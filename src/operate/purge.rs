@@ -14,6 +14,7 @@ use serde_json::json;
 use super::handler::{Context, Failure};
 use super::queues::is_main;
 use super::story::time;
+use crate::config::is_name;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
 use crate::db::operate::queues::DeadClass;
@@ -29,12 +30,16 @@ const PURGES_MAX: i64 = 1_000;
 /// What becomes of the mails that a purge passes over.
 const GOES_ON: &str = "Those passed over are being sent, may have gone out, or are frozen with others. They go on as soon as nothing keeps them, also when a pause ends.";
 
+/// A removed app cannot be told from a misspelt one.
+const NO_SUCH_APP: &str = "No mail matches, and no app has this name now. If you expected mails, check its spelling.";
+
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct PurgeArguments {
     #[serde(default)]
     scope: Scope,
     family: Option<String>,
+    app: Option<String>,
     class: Option<DeadClass>,
     recorded_from: Option<String>,
     recorded_until: Option<String>,
@@ -61,9 +66,18 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Purged, 
         ));
     };
     let note = required_note(arguments.note)?;
+    let app = arguments.app.as_deref();
+    if app.is_some_and(|app| !is_name(app)) {
+        return Err(Failure::refused(
+            RefusalCode::SelectionInvalid,
+            "Send app as the name or the id of an app's token.",
+        ));
+    }
+    let names = app.map(|app| config.producers.names_of(app));
     let chosen = Purge {
         scope,
         family: family.as_deref(),
+        app: names.as_deref(),
         class,
         recorded_from,
         recorded_until,
@@ -72,6 +86,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Purged, 
     let selection = selection(json!({
         "scope": scope,
         "family": family,
+        "app": app,
         "class": class,
         "recordedFrom": recorded_from.map(|from| time(from.get())),
         "recordedUntil": recorded_until.map(|until| time(until.get())),
@@ -84,11 +99,14 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Purged, 
     let purged = purge(world.database(), &chosen, &attribution).await?;
     let found = purged.ids.len().max(purged.passed_over.saturating_as());
     refuse_unknown_family(config, family.as_deref(), found)?;
+    let is_unknown = found == 0 && app.is_some_and(|app| !config.producers.has_name(app));
     Ok(Purged {
         purged: purged.ids.len(),
         remaining: purged.remaining,
         passed_over: purged.passed_over,
-        warning: (purged.passed_over > 0).then_some(GOES_ON),
+        warning: (purged.passed_over > 0)
+            .then_some(GOES_ON)
+            .or(is_unknown.then_some(NO_SUCH_APP)),
         items: purged.kinds.iter().map(kind).collect(),
         mark: mark(purged.ids),
     })

@@ -166,6 +166,7 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
         (Status::Retry, "paused") => "It waited, because sending was paused.",
         (Status::Retry, "provider_down") => "It waited, because its provider was paused.",
         (Status::Retry, "fallback_refused") => "The fallback refused it, so it waited for its own provider.",
+        (Status::Retry, "app_limit") => "It waited, because its app had reached its daily limit.",
         (Status::Retry, "paced") => "It waited for its turn under the rate limit.",
         (Status::Retry, "outside_hours") => "It waited for the end of the recipient's quiet hours.",
         (Status::Retry, "worker_busy") => "It waited, because other large files held the memory.",

@@ -103,7 +103,7 @@ fn body(url: &str, config: &Config, alarms: &[Raised]) -> Value {
 
 /// The alarms for a person, one a line. Every alarm is named, and explained while there is room.
 ///
-/// It has only our own words and links, numbers, and the names of families and the environment (letters, digits, `_` and `-`),
+/// It has only our own words and links, numbers, and the names of families, apps and the environment (letters, digits, `_` and `-`),
 /// so it can mention nobody.
 fn message(environment: &str, public_url: Option<&str>, tolerance: Option<Tolerance>, alarms: &[Raised]) -> String {
     let name = |alarm: &Raised| {
@@ -137,6 +137,7 @@ mod tests {
     fn all_alarms_at_once_fit_into_one_chat_message_that_mentions_nobody() {
         let alarms = Alarm::ALL.map(|code| Raised {
             code,
+            apps: None,
             figure: i64::MAX,
             since: 0,
             told_at: None,

@@ -97,6 +97,28 @@ suite('sealpost token', { concurrency: 2 }, () => {
     await says('npx sealpost token add desk --role support', 0, /can read and redirect: .*receipt.*emails\. Closed to it: welcome\./);
   });
 
+  test('tells of the mails that a leaked token leaves, keeps their limit, and prints the command that cancels them', async (context) => {
+    const project = await newProject(context, { released: 'released-12fdd94' });
+    const { says } = project;
+    const { url } = await project.edge('sealpost-staging');
+    const token = (words) => `npx sealpost token ${words} --env staging`;
+    await says('npx sealpost deploy staging', 0);
+    const shop = await add(project, token('add shop --app --rules per_day=0'));
+    const headers = { authorization: `Bearer ${shop}`, 'content-type': 'application/json' };
+    for (const time of [undefined, 'in 2 days']) {
+      const body = JSON.stringify({ from: MAIL_FROM, to: 'delivered@resend.dev', subject: 'Hello', text: 'Hello', scheduled_at: time });
+      const answer = await fetch(`${url}/emails`, { method: 'POST', headers, body });
+      assert.equal(answer.status, 200, await answer.text());
+    }
+    const said = await says(token('remove shop'), 0, /stay as shop\.removed/, /scheduled ones included: 2\. Its per_day holds them back/);
+    await says(`${printed(said, 'purge')} --yes --json`, 0, /"purged": ?2/, /"remaining": ?0/);
+    await add(project, token('add shop --app'));
+    await says(token('list'), 0, /app +shop +per_day=0$/m);
+    await says(token('remove shop.removed'), 0, /No mail of shop waits/);
+    await add(project, 'npx sealpost token add blog --app');
+    await says('npx sealpost token remove blog', 0, /may still wait: the Worker did not say how many.*purge --app=blog/s);
+  });
+
   test('keeps the other tokens of a list, and an emptied list', async (context) => {
     const project = await newProject(context, { init: INIT });
     const [a, b, c] = [...'abc'].map((digit) => digit.repeat(64));

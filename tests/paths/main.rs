@@ -23,6 +23,7 @@ mod causes;
 mod claim;
 mod cloudflare;
 mod copies;
+mod daily_limit;
 mod dashboard;
 mod days;
 mod dead_letters;

@@ -534,6 +534,10 @@ async fn no_statement_walks_a_table_that_grows() {
     tour.world.config = crate::pause_on_bounces::guarded();
     tour.tick_and_deliver().await;
     tour.events().await;
+    tour.world.config = crate::daily_limit::config("shop: per_day=1");
+    crate::daily_limit::submit(&tour.world, "shop", 0..2).await;
+    tour.world.clock.advance(sealpost_testkit::DAY);
+    tour.tick_and_deliver().await;
     tour.world.config = config_with(crate::deletion::SETTINGS);
     tour.tick_and_deliver().await;
     for (sql, variables) in &tour.seen {

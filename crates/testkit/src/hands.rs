@@ -17,6 +17,7 @@ impl TestWorld {
         let now = self.clock.now();
         let request = ClaimRequest {
             room_by: None,
+            daily_limits: &self.config.daily_limits,
             ids,
             token,
             now,

@@ -78,7 +78,7 @@ function freedApps(before: Parsed, after: Parsed, { secretNames, listing }: Toke
     const isUnread = own.length === 0 && hasOwnSecret(secretNames, 'app', name);
     const ofToken = entry ? [...new Set(own.flatMap((rules) => droppedRules(rules, entry)))] : [];
     const ofEntry = droppedRules(former ?? '', entry ?? own.find(Boolean) ?? '').filter((rule) => !ofToken.includes(rule));
-    const unread = `the rules of the token of ${name} could not be read, and its entry in PRODUCER_RULES replaces them: any mails=, families= or senders= that "${entry}" lacks is dropped. \`npx sealpost token list\` with --env names each`;
+    const unread = `the rules of the token of ${name} could not be read, and its entry in PRODUCER_RULES replaces them: any mails=, families=, senders= or per_day= that "${entry}" lacks is dropped. \`npx sealpost token list\` with --env names each`;
     return [
       ofToken.length > 0 && droppedFromToken(name, ofToken),
       ofEntry.length > 0 &&

@@ -27,6 +27,7 @@ import {
   sha256,
   type Token,
 } from './token.ts';
+import { aboutWaitingMails } from './waiting.ts';
 
 type Options = Record<string, string>;
 
@@ -143,6 +144,9 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
     const answer = await askAsAdmin<Listing>(`${url}/v1/tokens`, place.admins);
     return { answer, hasFollowed: isOfWorker(answer) ? !answer.body.items?.some(({ hash }) => hash === token.hash) : undefined };
   });
+  // Last, when the token records no more mails.
+  const areHeld = isReal(token) && token.rules.includes('per_day=') && !twinsOf(token, left).some(isReal) && kept.length > 0;
+  if (token.kind === 'app') tell(await aboutWaitingMails(place, token.name, areHeld));
 }
 
 /** What follows from removing a placeholder whose rules still hold, and how to get them back. */
@@ -166,12 +170,12 @@ function findToken(place: Place, items: Token[], wanted: string): Token {
 
 const twinsOf = ({ kind, name }: Token, tokens: Token[]): Token[] => tokens.filter((other) => other.kind === kind && other.name === name);
 
-/** Whether others depend on a token's entry: a rule without a token locks some out, and an app's rules also bind its twins and keep its mails apart. */
+/** Whether others depend on a token's entry: a rule without a token locks some out, and an app's rules also bind its twins and its mails. */
 function isNeeded(token: Token, left: Token[]): boolean {
   const twins = twinsOf(token, left);
   const own = token.kind === 'app' ? (ownRulesOf(token) ?? '') : '';
   const dropped = droppedRules(own, twins.map(ownRulesOf).find(Boolean) ?? '');
-  return twins.length > 0 ? dropped.length > 0 : token.namedIn.length > 0 || dropped.includes('mails=own');
+  return twins.length > 0 ? dropped.length > 0 : token.namedIn.length > 0 || dropped.some((rule) => /^(mails|per_day)=/.test(rule));
 }
 
 /** Fails unless the Worker and its admins can do with the tokens that are `left`. */

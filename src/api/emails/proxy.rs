@@ -87,6 +87,10 @@ fn allowed<'a>(
         let detail = "This Sealpost has ALLOWED_RECIPIENTS, so it passes on nothing that can make Resend send mail.";
         return Err(Response::problem(RefusalCode::ResendWouldSend, detail));
     }
+    if config.caller.as_ref().is_some_and(|app| app.per_day.is_some()) && open.may_send(request.method) {
+        let detail = "This app has per_day, and Sealpost cannot count what Resend sends by itself. Use another app's token for that.";
+        return Err(Response::problem(RefusalCode::ResendWouldSend, detail));
+    }
     Ok((account, open.path))
 }
 

@@ -9,8 +9,8 @@ import { Room } from './room.ts';
 const SENDING_MAX = 3;
 /** How long a mail counts at most, in ms. That is longer than its claim, and work on a broken Wasm instance never ends. */
 const SENDING_MS_MAX = 30_000;
-/** In the answer of an intake whose mail `max_per_recipient` has stopped. A flood of those must not take the places of other mails. */
-const LIMITED = '"recipient_limit"';
+/** In the answer of an intake whose mail a limit has stopped. A flood of those must not take the places of other mails. */
+const LIMITED = /"(recipient|app)_limit"/;
 
 export class SealpostDatabase extends DurableObject implements Database {
   readonly #engine = new Engine(this.ctx.storage);
@@ -22,7 +22,7 @@ export class SealpostDatabase extends DurableObject implements Database {
     if (wasRefused) this.#room.hitPlanLimit();
     const fits = offer && offer.stamp === (await stampOf(this.env));
     const [text, isCommitted] = (await this.transact(typeof body === 'string' ? body : new TextDecoder().decode(body), version)) ?? [];
-    const hasTaken = Boolean(fits && isCommitted && !text?.includes(LIMITED) && this.#take(offer));
+    const hasTaken = Boolean(fits && isCommitted && !LIMITED.test(text ?? '') && this.#take(offer));
     return { body: text === undefined ? undefined : new TextEncoder().encode(text), ...this.#room.report(), hasTaken };
   }
 

@@ -63,6 +63,7 @@ pub const TABLES: &[Table] = &[
     table("outbox_deletion", "id"),
     table("outbox_links", "outbox_id"),
     table("outbox_recipient_counts", "outbox_id,recipient_hash"),
+    table("outbox_daily_counts", "kind,day,name"),
 ];
 
 const fn table(name: &'static str, key: &'static str) -> Table {

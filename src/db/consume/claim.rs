@@ -4,10 +4,12 @@
 use std::collections::BTreeMap;
 
 use super::standing::{self, MailState};
+use crate::db::daily::{self, Allowance};
 use crate::db::facts::Facts;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
+use crate::mail::daily::DailyLimit;
 use crate::mail::facts::{Mail, Program, Surroundings};
 use crate::mail::findings::Streak;
 use crate::mail::order::{Gather, Order};
@@ -49,6 +51,8 @@ pub struct ClaimRequest<'a> {
     pub batch_families: &'a str,
     /// If set, nothing is claimed unless the pace has a slot by then and few other mails are claimed.
     pub room_by: Option<Millis>,
+    /// The apps that have `per_day`.
+    pub daily_limits: &'a [DailyLimit],
 }
 
 /// The stored letter of a claimed mail.
@@ -108,6 +112,8 @@ pub struct Claimed<'a> {
     pub requests: Vec<FrozenRequest>,
     /// From when on each bucket of the pace has room (Unix ms).
     pub free_at: BTreeMap<String, i64>,
+    /// One for each mail whose app has `per_day`.
+    pub allowances: Vec<Allowance>,
     /// The state of every requested mail that exists.
     pub standings: Vec<MailState>,
 }
@@ -164,6 +170,7 @@ pub async fn claim<'a>(
     let buckets = transaction.fetch::<Bucket>(query!("consume/pace", lanes = json(&lanes), token = token));
     let standings = transaction.fetch(standing::of(request.ids, token, request.now));
     let streaks = transaction.fetch(query!("consume/streaks"));
+    let allowances = daily::allowances(&mut transaction, request.daily_limits, token, request.now);
     let facts = Facts::fetch(&mut transaction, &[], Some(token));
     let results = transaction.run(database).await?;
     let (mails, mut surroundings) = facts.read(&results, program)?;
@@ -176,6 +183,7 @@ pub async fn claim<'a>(
         letters: with_attachments(results.all(&letters)?, results.all(&files)?),
         requests: results.all(&requests)?,
         free_at: buckets.into_iter().map(|one| (one.name, one.next_free_at)).gather(),
+        allowances: allowances.map_or(Ok(Vec::new()), |read| results.all(&read))?,
         standings: results.all(&standings)?,
     })
 }

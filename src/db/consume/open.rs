@@ -7,10 +7,12 @@ use serde::Serialize;
 use super::change::Change;
 use super::settle::{Settled, Written};
 use super::standing::{self, MailState};
+use crate::db::daily;
 use crate::db::lists::lists;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
+use crate::mail::daily::{DailyLimit, Place};
 use crate::mail::findings::Findings;
 use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
@@ -56,6 +58,12 @@ pub struct OpeningMail<'a> {
     /// The positions of the recipients that a new request leaves out.
     #[serde(skip_serializing_if = "<[usize]>::is_empty")]
     pub left_out: &'a [usize],
+    /// Its place in its app's `per_day`, if it needs one.
+    #[serde(skip)]
+    pub place: Option<Place>,
+    /// What it counts for there.
+    #[serde(skip)]
+    pub recipients: i64,
 }
 
 /// What a call takes from one bucket of the pace.
@@ -86,6 +94,8 @@ pub struct OpenRequest<'a> {
     pub findings: &'a Findings,
     /// Requests to open attempts for.
     pub openings: &'a [Opening<'a>],
+    /// The apps that have `per_day`.
+    pub daily_limits: &'a [DailyLimit],
     /// The scopes of the expired pauses that they probe.
     pub probed_pauses: &'a [String],
     /// No call is planned later than this.
@@ -241,6 +251,11 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     if request.openings.iter().any(|opening| !opening.takes.is_empty()) {
         transaction.add(query!("consume/take_slots", takes = takes));
     }
+    daily::count(
+        &mut transaction,
+        request.daily_limits,
+        request.mails().map(|(_, _, mail)| mail),
+    );
     let attempts = transaction.fetch(query!("consume/opened", mails = mails, token = token));
     let standings = transaction.fetch(standing::of(&opened, token, now));
     written.wake(&mut transaction, now);

@@ -11,10 +11,12 @@ use super::identities::identities;
 use super::limit::{self, Limit};
 use super::revisions::{self, RevisionKey};
 use super::send_secrets;
+use crate::db::daily;
 use crate::db::lists::lists;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Results, TransactionBuilder};
+use crate::mail::daily::DailyLimit;
 use crate::mail::facts::Recipient;
 use crate::mail::message::attachment::Bytes;
 use crate::mail::status::Status;
@@ -52,6 +54,9 @@ pub struct NewIntent {
     /// Its family's `max_per_recipient`, if that applies to it.
     #[serde(skip)]
     pub limit: Option<Limit>,
+    /// Its app's `per_day`.
+    #[serde(skip)]
+    pub daily_limit: Option<DailyLimit>,
     /// The app that records it.
     pub app: Option<String>,
     /// Where that app has a name: the beginnings of its tokens' hashes.
@@ -154,7 +159,7 @@ pub struct RecordedIntent {
     pub seq: i64,
     /// Its state now.
     pub status: Status,
-    /// Only if `max_per_recipient` has stopped it: that cause. The Durable Object looks for the word, too.
+    /// Only if `max_per_recipient` has stopped it, or `per_day` holds it: that cause. The Durable Object looks for the word, too.
     pub cause: Option<String>,
     /// True if it was found by its key. Otherwise only the name of its send matched, and the fact has no mail of its
     /// own.
@@ -282,6 +287,7 @@ impl<'a> Recording<'a> {
         if let Some(statement) = limit::statement(intents, self.options.revisions, now) {
             transaction.add(statement);
         }
+        daily::hold_new(transaction, intents, now);
         // Revisions come before secrets: a correction need not repeat the link of a mail that never goes out.
         transaction.add_all(revisions::statements(self.options.revisions, intents, now));
         transaction.add_all(send_secrets::statements(intents, &self.identities));

@@ -32,6 +32,8 @@ pub struct Purge<'a> {
     pub scope: Scope,
     /// Of this family alone.
     pub family: Option<&'a str>,
+    /// Of the app with these names alone.
+    pub app: Option<&'a [String]>,
     /// Of the dead letters those of this class alone.
     pub class: Option<DeadClass>,
     /// Recorded at or after this time alone.
@@ -83,12 +85,14 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     let dead = matches!(purge.scope, Scope::Dead | Scope::All);
     let from = purge.recorded_from.map_or(i64::MIN, Millis::get);
     let until = purge.recorded_until.map_or(i64::MAX, Millis::get);
+    let app = purge.app.map_or(libsql::Value::Null, |names| json(&names));
     let mut transaction = TransactionBuilder::read();
     let found = transaction.fetch::<Found>(query!(
         "operate/purge_chosen",
         waiting = waiting,
         dead = dead,
         family = purge.family,
+        app = &app,
         recorded_until = until,
         rows_max = purge.rows_max,
         class = purge.class.map(DeadClass::as_str),
@@ -99,6 +103,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
         "operate/purge_passed_over",
         waiting = waiting,
         family = purge.family,
+        app = &app,
         recorded_until = until,
         counted_max = COUNT_MAX,
         recorded_from = from

@@ -11,6 +11,7 @@ use crate::db::transaction::TransactionBuilder;
 use crate::db::watch::alarms::{AlarmCheck, Raised, Watch};
 use crate::db::watch::{rates, samples};
 use crate::mail::alarm::Alarm;
+use crate::mail::daily::DailyLimit;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -35,6 +36,8 @@ pub struct TickRecord<'a> {
     pub guarded_families: &'a [&'a str],
     /// What alarms need to know.
     pub watch: Watch,
+    /// The apps that have `per_day`.
+    pub daily_limits: &'a [DailyLimit],
     /// Whether the app has an endpoint for events.
     pub has_webhook: bool,
 }
@@ -109,7 +112,7 @@ pub async fn record_tick(
     transaction.add(kept_back::released(&tick.sender, now));
     let day_due = transaction.fetch(reconciliations::due(now));
     samples::take(&mut transaction, now);
-    let alarms = AlarmCheck::add(&mut transaction, now, tick.watch);
+    let alarms = AlarmCheck::add(&mut transaction, now, tick.watch, tick.daily_limits);
     let unlinked = transaction.fetch(operator_log::unlinked());
     let abandoned = transaction.fetch(backup::read::abandoned(now));
     let results = transaction.run(database).await?;

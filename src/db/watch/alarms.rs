@@ -6,6 +6,7 @@ use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_all};
 use crate::mail::alarm::{Alarm, LATE_MAX, mail_page};
 use crate::mail::app_event::FAILING_FOR;
+use crate::mail::daily::{DailyLimit, day_of};
 use crate::mail::rates::{PAUSED_FOR_RATE, Tolerance, alarm_rules};
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::BrokerError;
@@ -46,6 +47,8 @@ pub struct Raised {
     pub outbox_id: Option<String>,
     /// Of `sending_paused`: the families that `pause_on_bounces` has paused, each with its reason. `reason` leaves them out.
     pub paused_families: Option<String>,
+    /// Of the alarms about `per_day`: the names of the apps.
+    pub apps: Option<String>,
 }
 
 /// In the column `unheard`: its post was refused, or had no answer.
@@ -77,6 +80,7 @@ impl Raised {
             .as_ref()
             .map(|families| format!(" Paused by pause_on_bounces: {families}. {PAUSED_FOR_RATE}"));
         let reason = self.reason.as_ref().map(|reason| format!(" The reason is {reason}."));
+        let apps = self.apps.as_ref().map(|apps| format!(" This concerns: {apps}."));
         let answer = self.outbox_id.as_ref().map(|id| match public_url {
             Some(_) => format!(" For the provider's answer, see {}", mail_page(public_url, id)),
             None => format!(" For the provider's answer, run sealpost message {id}"),
@@ -84,6 +88,7 @@ impl Raised {
         [
             self.code.text(),
             &limit.unwrap_or_default(),
+            &apps.unwrap_or_default(),
             &reason.unwrap_or_default(),
             &families.unwrap_or_default(),
             &answer.unwrap_or_default(),
@@ -129,7 +134,12 @@ impl AlarmCheck {
     /// no mail has had an answer for a minute. With several providers the second condition is dropped, because the last answer may
     /// be another provider's. An alarm is reported again a day later, or when its figure has doubled. The latter does not apply to
     /// lateness, which grows by itself.
-    pub(in crate::db) fn add(transaction: &mut TransactionBuilder, now: Millis, watch: Watch) -> Self {
+    pub(in crate::db) fn add(
+        transaction: &mut TransactionBuilder,
+        now: Millis,
+        watch: Watch,
+        limits: &[DailyLimit],
+    ) -> Self {
         let late = whole_ms(LATE_MAX);
         transaction.add(query!(
             "watch/raise_alarms",
@@ -140,6 +150,8 @@ impl AlarmCheck {
             failing_since = now.minus(FAILING_FOR),
             parked_alarm_at = watch.parked_alarm_at,
             stuck = watch.stuck,
+            limits = json(&limits),
+            day = day_of(now),
             large_mb = watch.large_mb,
             is_full = watch.is_full,
             rate_rules = json(&alarm_rules(now)),
@@ -149,6 +161,9 @@ impl AlarmCheck {
             told_since = now.get().saturating_sub(AGAIN_MS),
             provider_errors = json(&OUTAGE_CODES)
         ));
+        if !limits.is_empty() {
+            transaction.add(query!("daily/name_near", limits = json(&limits), day = day_of(now)));
+        }
         Self {
             over: transaction.fetch(query!("watch/end_alarms", now = now)),
             raised: transaction.fetch(all(Some(now))),

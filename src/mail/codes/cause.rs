@@ -24,7 +24,7 @@ codes! {
             Accepted = "accepted";
         /// [Sending is paused](runbook.md#pauses); `lastError` may say why.
         CauseGroup::General => Paused = "paused";
-        /// The mail is due again: its pause was lifted or has run out, an operator ran `try-now`, or its family is live or its provider account configured again.
+        /// The mail is due again: its pause was lifted or has run out, an operator ran `try-now`, its app has room, or its family is live or its provider account configured again.
         CauseGroup::General =>
             PauseLifted = "pause_lifted",
             PauseRanOut = "pause_ran_out",
@@ -38,6 +38,8 @@ codes! {
         CauseGroup::General => SecondCopy = "second_copy";
         /// Its family is on hold or in shadow mode, or the deployed version does not have that family.
         CauseGroup::General => Held = "held";
+        /// It waits because its app has used up its [`per_day`](team.md#a-daily-limit-for-an-app). This uses up no try.
+        CauseGroup::General => AppLimit = "app_limit";
         /// It waits because the [rate limit](families.md#pace-and-bulk-mails) had no free slot in time.
         CauseGroup::General => Paced = "paced";
         /// It waits because a recipient is in the family's quiet hours. This uses up no try.

@@ -73,7 +73,14 @@ impl Explanation<'_> {
 }
 
 /// Causes of a wait that follows no failure. Trying such a mail at once would change nothing.
-pub const KEPT_BACK: [&str; 5] = ["paused", "held", "outside_hours", "provider_scope_changed", "paced"];
+pub const KEPT_BACK: [&str; 6] = [
+    "app_limit",
+    "paused",
+    "held",
+    "outside_hours",
+    "provider_scope_changed",
+    "paced",
+];
 
 /// Causes of a dead letter whose producer sent invalid data. A retry cannot help.
 pub const INVALID_DATA_CAUSES: [&str; 7] = [
@@ -151,6 +158,7 @@ fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanati
                     pause = Some(by);
                     Why::Paused
                 }
+                Reason::AppLimit => Why::AppLimit,
                 Reason::OnHold => Why::OnHold,
                 Reason::OtherAccount => Why::OtherAccount,
                 Reason::Admission => Why::WaitsForPace,

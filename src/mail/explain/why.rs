@@ -23,6 +23,8 @@ pub enum Why {
     Paused,
     /// Its family is not live.
     OnHold,
+    /// Its app has used up its `per_day`.
+    AppLimit,
     /// It was frozen for another account.
     OtherAccount,
     /// It waits for the pace to admit it.
@@ -69,7 +71,7 @@ pub enum Why {
 
 impl Why {
     /// Every reason.
-    pub const ALL: [Self; 29] = [
+    pub const ALL: [Self; 30] = [
         Self::BeingSent,
         Self::ClaimLost,
         Self::Stopped,
@@ -78,6 +80,7 @@ impl Why {
         Self::WillExpire,
         Self::Paused,
         Self::OnHold,
+        Self::AppLimit,
         Self::OtherAccount,
         Self::WaitsForPace,
         Self::ToBePublished,
@@ -122,6 +125,7 @@ impl Why {
                 "It may have gone out. Further tries wait until PROVIDER_SCOPE names its account again."
             }
             Self::BeingSent
+            | Self::AppLimit
             | Self::Taken
             | Self::TakenWithoutReports
             | Self::Delivered
@@ -176,6 +180,9 @@ impl Why {
             }
             Self::Paused => {
                 "Sending is paused, of everything or of its family. It goes on when the pause is over or lifted."
+            }
+            Self::AppLimit => {
+                "Its app has reached its daily limit (per_day). It goes out in its turn after 00:00 UTC, or when an admin raises the limit, unless it expires first. If the app's token was removed, it waits until the app has a token and a limit again."
             }
             Self::OnHold => {
                 "Its family is not live in this version. It goes out when a version runs in which the family is live."

@@ -49,6 +49,8 @@ pub enum Reason<'a> {
     Paused(&'a Pause),
     /// Its family is not live in this version, or not known.
     OnHold,
+    /// Its app had no room under `per_day`, and the relay has not released it yet.
+    AppLimit,
     /// Its frozen request is for another account, which may have accepted it.
     OtherAccount,
     /// It is a bulk mail that the relay has not admitted yet.
@@ -126,6 +128,9 @@ pub fn next_step<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> 
             cause.state()
         };
         return NextStep::Stop(state, cause);
+    }
+    if mail.cause == Cause::AppLimit.as_str() {
+        return NextStep::Wait(Reason::AppLimit, None);
     }
     if let Some(due) = later(mail.due_at(), now) {
         let reason = if mail.not_before >= mail.next_attempt_at {

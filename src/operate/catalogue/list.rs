@@ -92,6 +92,7 @@ operations! {
             QUEUE,
             choice("scope", &["pending", "dead", "all"], "What waits, dead letters, or both"),
             FAMILY, DEAD_CLASS,
+            optional("app", ArgumentType::Text, "Of the app with this name alone, even if its token is removed"),
             optional("recordedFrom", ArgumentType::Time, "Recorded at or after this time alone"),
             optional("recordedUntil", ArgumentType::Time, "Recorded at or before this time alone"),
             optional("limit", ArgumentType::Number(1, 1_000), "Mails at most, the oldest first; 1000 where it is left out"),

@@ -75,6 +75,7 @@ pub(super) fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
             "Its mode is hold or shadow, or this version does not know it. The mails go out when a version runs in which the family is live.",
             &[],
         ),
+        "limited" => means(Class::OnPurpose, "Mails wait for their app's daily limit", "They go out in their turn after 00:00 UTC, or when per_day is raised. The alarm app_limit names the app, and purge cancels its mails.", &[]),
         "unknown" => means(
             Class::Unknown,
             "Nobody knows whether these mails went out",

@@ -15,7 +15,7 @@
 //!    the claim finds settled mails and acknowledges them.
 //! 5. *Acknowledge or retry* each message; the caller does that. If it is lost, it is as after 4.
 //!
-//! Between 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`), chooses their providers (`route/`), renders them,
+//! Between 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`, `daily_limit.rs`), chooses their providers (`route/`), renders them,
 //! merges them into batch requests, reads their stored files (`files.rs`) and plans their slots.
 //! `decide/` says what an answer means for its mail and for the circuit breaker (`breaker/`).
 //!
@@ -32,6 +32,7 @@ mod at_once;
 mod batch_requests;
 mod breaker;
 mod calls;
+mod daily_limit;
 mod decide;
 mod files;
 mod handover;

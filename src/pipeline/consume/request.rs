@@ -9,6 +9,7 @@ use crate::config::Config;
 use crate::db::consume::claim::{Claimed, FrozenRequest, StoredLetter};
 use crate::db::consume::open::{Opening, OpeningMail, Take};
 use crate::mail::codes::Cause;
+use crate::mail::daily::Place;
 use crate::mail::facts::Mail;
 use crate::mail::family::Family;
 use crate::mail::id::attempt_id;
@@ -79,6 +80,8 @@ pub(super) struct ClaimedMail {
     pub(super) template_version: Option<&'static str>,
     /// Whether its request may have an unsubscribe link that names only the mail.
     pub(super) link_needs_row: bool,
+    /// Its place in its app's `per_day`, if it needs one.
+    pub(super) place: Option<Place>,
 }
 
 /// Groups the claimed mails by their frozen requests, the most urgent first. A mail without one gets a request of its
@@ -105,6 +108,7 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
             left_out: mail.left_out.clone(),
             template_version: None,
             link_needs_row: true,
+            place: None,
             mail,
         };
         if let Some(known) = requests.iter_mut().find(|request| request.id == id) {
@@ -241,6 +245,8 @@ impl ProviderRequest {
                     template_version: claimed.template_version,
                     link_needs_row: claimed.link_needs_row,
                     left_out: &claimed.left_out,
+                    place: claimed.place,
+                    recipients: claimed.recipients(),
                 })
                 .collect(),
         })
@@ -248,6 +254,11 @@ impl ProviderRequest {
 }
 
 impl ClaimedMail {
+    /// How many people its request names.
+    pub(super) fn recipients(&self) -> i64 {
+        az::saturating_cast(self.mail.recipients.len().saturating_sub(self.left_out.len()).max(1))
+    }
+
     /// Whether its family allows no try after this one.
     pub(super) fn is_last_try(&self) -> bool {
         self.mail.attempt_count.saturating_add(1)

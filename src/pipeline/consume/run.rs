@@ -150,6 +150,7 @@ impl<'a, W: World> Run<'a, W> {
             bytes_max: CLAIM_BYTES_MAX,
             alone: kind == ClaimKind::Isolated,
             room_by,
+            daily_limits: &self.config.daily_limits,
             batch_families: &self.config.batch_families(),
         };
         self.subrequests.take(REQUEST);

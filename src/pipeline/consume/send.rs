@@ -5,6 +5,7 @@ use core::time::Duration;
 use super::batch_requests::merge_into_batches;
 use super::breaker::Breaker;
 use super::calls::call_all;
+use super::daily_limit::Room;
 use super::decide::SHORT_WAIT;
 use super::files::load_files;
 use super::next_state::{NotCalled, release};
@@ -12,7 +13,7 @@ use super::render::route_and_render;
 use super::request::{ClaimedMail, ProviderRequest, group_by_request};
 use super::rounds::{self, RoundPlan};
 use super::run::{Claim, ClaimKind, Run};
-use super::send_or_wait::withheld;
+use super::send_or_wait::{release_each, withheld};
 use super::slots::{Pace, PlannedCall};
 use crate::db::consume::change::Change;
 use crate::db::consume::claim::Claimed;
@@ -35,14 +36,18 @@ impl<W: World> Run<'_, W> {
         let requests = group_by_request(&mut claimed, world, config);
         let surroundings = &claimed.surroundings;
         let mut breaker = Breaker::new(config, &surroundings.pauses, claimed.streaks);
+        let mut room = Room::new(claimed.allowances);
         let (mut ready, mut changes) = (Vec::new(), Vec::new());
         for mut request in requests {
             if let Some(next) = withheld(&request, surroundings, world, config) {
                 changes.extend(next);
+            } else if let Some(reasons) = room.place(&mut request) {
+                changes.extend(release_each(&request, reasons, world, config));
             } else if let Err(reason) = route_and_render(&mut request, &breaker, surroundings, config, now) {
                 changes.extend(release(&request, reason, &request.history(world), config));
             } else if let Some(claimed) = request.mails.first() {
                 breaker.admit(&claimed.mail, request.provider);
+                room.take(&request);
                 ready.push(request);
             }
         }
@@ -182,6 +187,7 @@ impl<W: World> Dispatch<'_, '_, W> {
             changes: &self.changes,
             findings: &self.breaker.findings,
             openings: &openings,
+            daily_limits: &config.daily_limits,
             probed_pauses,
             latest: self.latest_slot(now),
         };

@@ -1,12 +1,14 @@
 //! Decides for each request of a claim whether it goes out now, waits or ends: before it is rendered, and again before its call.
 
 use super::breaker::PROBE_POLL;
+use super::decide::{History, SHORT_WAIT};
 use super::next_state::{NotCalled, not_called, release};
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
 use crate::config::Config;
 use crate::db::consume::change::Change;
 use crate::mail::attempt::GivesUp;
 use crate::mail::codes::Cause;
+use crate::mail::daily::day_of;
 use crate::mail::facts::Surroundings;
 use crate::mail::next_step::{NextStep, Payload, Reason, next_step};
 use crate::mail::status::Status;
@@ -33,16 +35,32 @@ pub(super) fn withheld(
     world: &impl World,
     config: &Config,
 ) -> Option<Vec<Change>> {
-    let reasons = match why_not_called(request, surroundings, world, config)? {
-        Withheld::All(reason) => return Some(release(request, reason, &request.history(world), config)),
-        Withheld::Each(reasons) => reasons,
-    };
+    Some(match why_not_called(request, surroundings, world, config)? {
+        Withheld::All(reason) => release(request, reason, &request.history(world), config),
+        Withheld::Each(reasons) => release_each(request, reasons, world, config),
+    })
+}
+
+/// The next states of mails that each have a reason of their own.
+pub(super) fn release_each(
+    request: &ProviderRequest,
+    reasons: Vec<NotCalled>,
+    world: &impl World,
+    config: &Config,
+) -> Vec<Change> {
     let history = request.history(world);
-    let change = |(claimed, reason)| Change {
-        gives_up: (history.is_a_batch && !history.is_in_doubt).then_some(GivesUp::Outdated),
-        ..not_called(claimed, reason, &history, &config.timing_of(request.provider))
+    let change = |(claimed, reason): (&ClaimedMail, _)| {
+        // It no longer shares the deadlines of the others.
+        let history = History {
+            not_after: claimed.mail.not_after.map(Millis::new),
+            ..history
+        };
+        Change {
+            gives_up: (history.is_a_batch && !history.is_in_doubt).then_some(GivesUp::Outdated),
+            ..not_called(claimed, reason, &history, &config.timing_of(request.provider))
+        }
     };
-    Some(request.mails.iter().zip(reasons).map(change).collect())
+    request.mails.iter().zip(reasons).map(change).collect()
 }
 
 /// Why a request does not go out now; `None` if it does.
@@ -77,6 +95,10 @@ fn why_not_called(
     });
     if let Some((cause, until)) = waits.max_by_key(|(_, until)| *until) {
         return Some(Withheld::All(NotCalled::Waits(cause, until)));
+    }
+    let mut places = request.mails.iter().filter_map(|claimed| claimed.place);
+    if places.any(|place| place.day != day_of(now)) {
+        return Some(Withheld::All(NotCalled::Waits(Cause::Paced, now.plus(SHORT_WAIT))));
     }
     let is_forbidden = request.is_frozen() && names_somebody_not_allowed(request, config);
     let is_outdated = is_forbidden || (request.is_frozen() && steps.contains(&NextStep::Send(Payload::New)));
@@ -114,6 +136,7 @@ const fn cause_of(reason: &Reason<'_>) -> Cause {
     match reason {
         Reason::Paused(_) => Cause::Paused,
         Reason::OnHold => Cause::Held,
+        Reason::AppLimit => Cause::AppLimit,
         Reason::OtherAccount => Cause::ProviderScopeChanged,
         Reason::OutsideHours => Cause::OutsideHours,
         // These cannot occur: a claim only takes mails that are due and that nobody else has.

@@ -57,6 +57,7 @@ pub struct AcceptedIntent {
     /// Its state.
     pub status: Status,
     /// `recipient_limit` if it is `suppressed` by its family's `max_per_recipient`. Nothing is wrong with the address then.
+    /// `app_limit` if it waits in `retry`, because the app has used up its `per_day`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cause: Option<String>,
     /// Where the mail's secret (codes and links) is from: `stored` for this request, `reused` for an earlier one.
@@ -242,7 +243,7 @@ pub(crate) fn build_answer(
             secret: secret_origin(row),
         });
         let due_at = intent.not_before.unwrap_or(0);
-        let is_reserved = !duplicate && intent.publish_count == 1 && row.status != Status::Suppressed;
+        let is_reserved = !duplicate && intent.publish_count == 1 && row.cause.is_none();
         if is_reserved && Millis::new(due_at) < now.plus(config.timing.tick) {
             to_publish.push(Reservation {
                 id: row.id.clone(),

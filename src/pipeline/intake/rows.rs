@@ -275,6 +275,11 @@ fn new_intent(
         },
         requested: family.is_some_and(|family| family.requested),
         limit: family.and_then(|family| Limit::of(family, times.due)),
+        daily_limit: config
+            .daily_limits
+            .iter()
+            .find(|limit| limit.names.first() == app.as_ref())
+            .cloned(),
         app,
         app_tokens: config.caller_tokens(),
         via_emails,

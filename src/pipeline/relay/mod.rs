@@ -6,7 +6,7 @@
 //! 0. *Adopt* the letters in the letterbox, if a page saw some (see [`crate::pipeline::letterbox`]).
 //! 1. *Page* (one transaction): retry the dead letters that this version can read, and reserve the next mails. After a
 //!    crash the reservations run out, and the next tick finds the mails again. `admission.rs` adds bulk mails. Whether
-//!    a mail may still be sent is up to the consumer.
+//!    a mail may still be sent is up to the consumer. The first page also releases mails that wait for `per_day`.
 //! 2. *Send*, and 3. *mark*, as in [`crate::pipeline::publish`].
 //! 4. *Record the tick* (one transaction): write the health record, prune, wake mails and raise alarms. After a crash
 //!    before this, `/health` shows the previous tick, and the next tick prunes. Then the alarms are *posted* (see
@@ -136,7 +136,7 @@ async fn publish_pages<W: World>(
     let (mut adopts, mut letters_left) = (true, false);
     // This reason stands unless the loop ends for another one.
     tick.stopped_by = Some("pages_used_up");
-    for _ in 0..PAGES_MAX {
+    for number in 0..PAGES_MAX {
         if !subrequests.has(PAGE) {
             break;
         }
@@ -148,7 +148,8 @@ async fn publish_pages<W: World>(
         subrequests.take(PAGE);
         // Each further hundred mails of the page need one more request to the queue.
         let mails_max = BULK_ROWS_MAX.min(BATCH_MAX.saturating_mul(subrequests.left.saturating_add(1)));
-        let (page, waits_for_room) = match reserve_page(world.database(), &page_request(config, now, mails_max)).await {
+        let request = page_request(config, now, mails_max, number == 0);
+        let (page, waits_for_room) = match reserve_page(world.database(), &request).await {
             Ok(mut page) => {
                 let room = mails_max.saturating_sub(page.reserved.len());
                 let admitted = admit(&page, config, now, room);
@@ -256,6 +257,7 @@ async fn finish_tick<W: World>(
             large_mb: large_mb.map_or(0, az::saturating_cast),
             is_full: room.is_some_and(|room| room.is_full),
         },
+        daily_limits: &config.daily_limits,
         has_webhook: !config.app_endpoints.is_empty(),
     };
     let seen = match record_tick(world.database(), now, &record).await {
@@ -315,7 +317,7 @@ fn log_tick<W: World>(world: &W, tick: &Tick) {
     );
 }
 
-fn page_request<'a>(config: &'a Config, now: Millis, bulk_max: usize) -> PageRequest<'a> {
+fn page_request<'a>(config: &'a Config, now: Millis, bulk_max: usize, is_first: bool) -> PageRequest<'a> {
     let timing = &config.timing;
     PageRequest {
         now,
@@ -325,5 +327,6 @@ fn page_request<'a>(config: &'a Config, now: Millis, bulk_max: usize) -> PageReq
         republish_base_ms: REPUBLISH_BASE_MS.min(whole_ms(timing.pending_grace)),
         republish_cap_ms: REPUBLISH_CAP_MS.min(whole_ms(timing.enqueued_patience)),
         known_templates: config.policy.known_templates(),
+        releases: is_first.then(|| (config.daily_limits.as_slice(), config.producers.real_names())),
     }
 }

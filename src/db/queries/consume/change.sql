@@ -8,7 +8,7 @@ UPDATE outbox SET
   settled_at = iif(change.status IN ('failed', 'suppressed', 'expired', 'canceled'), :now, NULL),
   next_attempt_at = change.next_attempt_at, relay_at = change.relay_at,
   attempt_count = attempt_count + change.counts_as_try,
-  claims_before = claims_before + (change.cause IN ('paused', 'provider_down', 'worker_busy')),
+  claims_before = claims_before + (change.cause IN ('paused', 'provider_down', 'worker_busy', 'app_limit')),
   refusals = coalesce(change.refusals, outbox.refusals),
   template_version = coalesce(outbox.template_version, change.template_version),
   suspect = iif(change.was_opened OR change.status <> 'retry', 0, lone_claim), lone_claim = 0,

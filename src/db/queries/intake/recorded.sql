@@ -1,6 +1,6 @@
 -- The mail of each intent: found by key, or else by the name of the send among open mails and those of this request.
 SELECT j.key AS position, o.id, o.seq, (SELECT status FROM outbox WHERE seq = {in_its_place}) AS status,
-  {known_mail} IS NOT NULL AS by_key, iif(o.cause = 'recipient_limit', o.cause, NULL) AS cause,
+  {known_mail} IS NOT NULL AS by_key, iif(o.cause IN ('recipient_limit', 'app_limit'), o.cause, NULL) AS cause,
   :replay IS NOT NULL AND {other_meaning} AS changed,
   CASE
     WHEN EXISTS (SELECT 1 FROM json_each(j.value, '$.facts') h JOIN letter_secrets kept ON kept.fact = h.value

@@ -1,7 +1,8 @@
 -- One mail, without personal data.
 SELECT id, seq, family, revision, status, cause, dead_class, delivery, delivery_at, delivery_detail, resend,
   coalesce(resend_of, copy_of) AS resend_of, replay_batch, resolved_at, attempt_count, publish_count,
-  iif(request_id <> idempotency_key, request_id, NULL) AS batch_id, claim_count, next_attempt_at, not_before,
+  iif(request_id <> idempotency_key, request_id, NULL) AS batch_id, claim_count,
+  iif(cause = 'app_limit', NULL, next_attempt_at) AS next_attempt_at, not_before,
   not_after, provider, provider_message_id, last_error, created_at, updated_at, settled_at, app, app_tokens,
   max(1, (SELECT count(*) FROM outbox_recipients r WHERE r.outbox_id = o.id)) AS recipients,
   coalesce(json_array_length(left_out), 0) AS recipients_left_out, pruned_at,

@@ -5,6 +5,7 @@ WITH matching AS MATERIALIZED (SELECT *
     WHERE :waiting AND :family IS NULL AND relay_at IS NOT NULL
       AND status IN ('pending', 'enqueued', 'retry', 'dead_letter') AND doubts = 0
       AND coalesce(request_id = idempotency_key, 1) AND created_at <= :recorded_until AND created_at >= :recorded_from
+      AND {is_of_app}
     ORDER BY relay_at, seq LIMIT :counted_max)
   UNION ALL SELECT *
   FROM (SELECT id, seq, relay_at FROM outbox INDEXED BY outbox_due_single
@@ -12,11 +13,13 @@ WITH matching AS MATERIALIZED (SELECT *
       AND :family IS NOT NULL AND family = :family AND status IN ('pending', 'enqueued', 'retry', 'dead_letter')
       AND doubts = 0 AND coalesce(request_id = idempotency_key, 1) AND created_at <= :recorded_until
       AND created_at >= :recorded_from
+      AND {is_of_app}
     ORDER BY relay_at, seq LIMIT :counted_max)
   UNION ALL SELECT *
   FROM (SELECT id, seq, relay_at FROM bulk_waiting
     WHERE :waiting AND family = :family AND status IN ('pending', 'enqueued', 'retry', 'dead_letter') AND doubts = 0
       AND coalesce(request_id = idempotency_key, 1) AND created_at <= :recorded_until AND created_at >= :recorded_from
+      AND {is_of_app}
     ORDER BY relay_at, seq LIMIT :counted_max)
   UNION ALL SELECT *
   FROM (SELECT id, seq, relay_at FROM outbox
@@ -24,6 +27,7 @@ WITH matching AS MATERIALIZED (SELECT *
       AND (:class IS NULL OR dead_class = :class) AND status IN ('pending', 'enqueued', 'retry', 'dead_letter')
       AND doubts = 0 AND coalesce(request_id = idempotency_key, 1) AND created_at <= :recorded_until
       AND created_at >= :recorded_from
+      AND {is_of_app}
     ORDER BY relay_at, seq LIMIT :counted_max))
 SELECT id, (SELECT count(*) FROM matching) AS matching
 FROM matching

@@ -7,10 +7,10 @@ FROM (SELECT *
     WHERE relay_at IS NOT NULL AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing')) AND :waiting
       AND (:family IS NULL OR family = :family) AND created_at BETWEEN :recorded_from AND :recorded_until
       AND NOT (status IN ('pending', 'enqueued', 'retry', 'dead_letter') AND doubts = 0
-          AND coalesce(request_id = idempotency_key, 1))
+          AND coalesce(request_id = idempotency_key, 1)) AND {is_of_app}
     LIMIT :counted_max)
   UNION ALL SELECT 1
   FROM (SELECT request_id, idempotency_key, created_at FROM bulk_waiting
-    WHERE :waiting AND family >= coalesce(:family, '')
+    WHERE :waiting AND family >= coalesce(:family, '') AND {is_of_app}
       AND family <= coalesce(:family, char(1114111)) LIMIT :counted_max)
   WHERE request_id <> idempotency_key AND created_at BETWEEN :recorded_from AND :recorded_until LIMIT :counted_max)

@@ -19,6 +19,8 @@ WITH kept (standing, cause, scope, reason, until, family, id, since, failed_at) 
   FROM (SELECT * FROM outbox WHERE status = 'dead_letter' AND seq > 0 ORDER BY seq LIMIT :rows_max)
   UNION ALL SELECT * FROM (SELECT 'unknown', cause, NULL, NULL, NULL, family, id, updated_at, NULL
   FROM (SELECT * FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 ORDER BY seq LIMIT :rows_max)
+  UNION ALL SELECT 'limited', 'app_limit', NULL, NULL, NULL, family, id, created_at, NULL
+  FROM (SELECT * FROM outbox_over_limit WHERE owner > '' LIMIT :rows_max)
   UNION ALL SELECT 'webhook', 'webhook_fails', NULL, NULL, NULL, NULL, e.outbox_id, min(failing.since), NULL
   FROM ({failing_deliveries} LIMIT :rows_max) AS failing CROSS JOIN events e ON e.seq = failing.event_seq
   GROUP BY e.outbox_id))

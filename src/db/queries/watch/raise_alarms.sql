@@ -4,8 +4,8 @@ WITH found (code, figure) AS MATERIALIZED (
   SELECT 'rows_late', :now - (SELECT owed_since FROM owed_mails WHERE owed_since <= :late_since
     ORDER BY owed_since LIMIT 1)
   UNION ALL SELECT 'letters_late', (SELECT :now - created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0
-    ORDER BY seq LIMIT 1) UNION ALL SELECT 'queue_stuck', :stuck UNION ALL {high_rates}
-  UNION ALL SELECT * FROM (SELECT 'database_large', :large_mb UNION ALL SELECT 'queue_refuses',
+    ORDER BY seq LIMIT 1) UNION ALL SELECT * FROM (SELECT 'queue_stuck', :stuck UNION ALL {app_alarms})
+  UNION ALL {high_rates} UNION ALL SELECT * FROM (SELECT 'database_large', :large_mb UNION ALL SELECT 'queue_refuses',
     (SELECT 1 FROM relay_health WHERE broker_error IS NOT NULL AND EXISTS (
     SELECT 1 FROM (SELECT status, cause, due_since FROM open_mails ORDER BY relay_at, seq LIMIT 1000) AS open
     WHERE status IN ('pending', 'retry') AND cause <> 'held' AND due_since <= :now))

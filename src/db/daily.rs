@@ -1,0 +1,117 @@
+//! The statements of `per_day`. They join the transactions of the intake, the consumer and the relay.
+
+use serde::Serialize;
+
+use super::consume::open::OpeningMail;
+use super::intake::record::NewIntent;
+use super::operate::pauses::WAKE_ROWS_MAX;
+use super::query::json;
+use super::row::{derive_with, row};
+use super::transaction::{Handle, TransactionBuilder};
+use crate::mail::daily::{DailyLimit, NEVER, Place, day_of};
+use crate::mail::time::Millis;
+
+/// The most old counts that one tick removes.
+const PRUNED_ROWS_MAX: i64 = 5_000;
+
+/// Where a claimed mail stands with its app's limit.
+#[derive(Clone, Debug)]
+#[derive_with(row)]
+pub struct Allowance {
+    /// The mail.
+    pub id: String,
+    /// The position of its app among the limits.
+    pub app: usize,
+    /// The day of the claim.
+    pub day: i64,
+    /// The limit.
+    pub per_day: i64,
+    /// How much of it is counted, or may be by other claims.
+    pub used: i64,
+    /// If the mail is counted already: how much was used before it.
+    pub place: Option<i64>,
+}
+
+/// Holds the new mails of an app that has no room. A list has the mails of one app. Repeatable: they are no longer `pending`.
+pub(super) fn hold_new(transaction: &mut TransactionBuilder, intents: &[NewIntent], now: Millis) {
+    if let Some(limit) = intents.first().and_then(|intent| intent.daily_limit.as_ref()) {
+        let ids = json(&Vec::from_iter(intents.iter().map(|intent| &intent.id)));
+        transaction.add(query!(
+            "daily/hold_new",
+            ids = ids,
+            limits = json(&[limit]),
+            day = day_of(now),
+            never = NEVER,
+            now = now
+        ));
+    }
+}
+
+/// Reads the allowances of a claim's mails.
+pub(super) fn allowances(
+    transaction: &mut TransactionBuilder,
+    limits: &[DailyLimit],
+    token: &str,
+    now: Millis,
+) -> Option<Handle<Allowance>> {
+    let statement = || {
+        query!(
+            "daily/standing",
+            limits = json(&limits),
+            day = day_of(now),
+            token = token
+        )
+    };
+    (!limits.is_empty()).then(|| transaction.fetch(statement()))
+}
+
+/// Counts those of a claim's mails whose attempts have just been opened. Repeatable: each is counted once a day.
+pub(super) fn count<'a>(
+    transaction: &mut TransactionBuilder,
+    limits: &[DailyLimit],
+    mails: impl Iterator<Item = &'a OpeningMail<'a>>,
+) {
+    #[derive(Serialize)]
+    struct Counted<'a> {
+        attempt: &'a str,
+        recipients: i64,
+        #[serde(flatten)]
+        place: Place,
+    }
+    let counted = Vec::from_iter(mails.filter_map(|mail| {
+        Some(Counted {
+            attempt: mail.attempt,
+            recipients: mail.recipients,
+            place: mail.place?,
+        })
+    }));
+    if let Some(day) = counted.first().map(|first| first.place.day) {
+        let mails = json(&counted);
+        transaction.add(query!(
+            "daily/count_apps",
+            mails = &mails,
+            limits = json(&limits),
+            day = day
+        ));
+        transaction.add(query!("daily/count_mails", mails = mails, day = day));
+    }
+}
+
+/// Makes held mails due, as far as their apps have room. `tokens` has the names and ids of the apps' tokens.
+pub(super) fn release(transaction: &mut TransactionBuilder, limits: &[DailyLimit], tokens: &[String], now: Millis) {
+    let (has_limits, limits, day) = (!limits.is_empty(), json(&limits), day_of(now));
+    if has_limits {
+        transaction.add(query!("daily/prune", day = day, rows_max = PRUNED_ROWS_MAX));
+    }
+    transaction.add(query!(
+        "daily/release",
+        limits = &limits,
+        tokens = json(&tokens),
+        day = day,
+        now = now,
+        rows_max = WAKE_ROWS_MAX
+    ));
+    if has_limits {
+        transaction.add(query!("daily/note_released", limits = limits, now = now));
+    }
+}

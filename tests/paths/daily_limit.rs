@@ -1,0 +1,248 @@
+//! `per_day`, and the mails that a leaked token leaves. The simulation has the limit amid crashes and other faults.
+
+use std::ops::Range;
+use std::time::Duration;
+
+use sealpost::config::Config;
+use sealpost_testkit::{
+    DAY, HOUR, MINUTE, SECOND, TestWorld, Wire, config_with, items, look, notice_to, notice_with_key, ok, order,
+    policy_with, refusal, state, tokens_of,
+};
+use serde_json::{Value as Json, json};
+
+pub fn config(rules: &str) -> Config {
+    with_tokens(&tokens_of(&["shop", "blog"]), rules)
+}
+
+fn with_tokens(tokens: &str, rules: &str) -> Config {
+    config_with(&[("PRODUCER_TOKENS", tokens), ("PRODUCER_RULES", rules)])
+}
+
+async fn record(world: &TestWorld, app: &str, intents: &[Json]) -> Vec<String> {
+    let answer = world.submit(&format!("Bearer {app}"), intents).await.body;
+    let receipts = answer["intents"].as_array().unwrap_or_else(|| panic!("{answer}"));
+    Vec::from_iter(receipts.iter().map(|one| one["id"].as_str().unwrap().to_owned()))
+}
+
+pub async fn submit(world: &TestWorld, app: &str, keys: Range<u32>) -> Vec<String> {
+    record(
+        world,
+        app,
+        &Vec::from_iter(keys.map(|key| notice_with_key(&format!("{app}{key}")))),
+    )
+    .await
+}
+
+/// Records a mail of the shop with `notBefore` or `notAfter`.
+async fn timed(world: &TestWorld, field: &str, time: Duration) -> String {
+    let mut mail = notice_with_key(field);
+    mail[field] = json!(world.clock.now().plus(time).to_string());
+    record(world, "shop", &[mail]).await.remove(0)
+}
+
+/// Runs one tick after this time. Returns how many mails the provider has by then.
+async fn sent_after(world: &TestWorld, time: Duration) -> usize {
+    world.run_queue_for(time, time).await;
+    world.mailer.accepted()
+}
+
+#[tokio::test]
+async fn excess_mails_wait_outside_the_queue_and_everybody_is_told() {
+    let mut world = TestWorld::with(config("shop: per_day=5")).await;
+    submit(&world, "shop", 0..4).await;
+    world.transport.next_with("INSERT INTO attempts", Wire::LoseAnswer);
+    world.run_queue_for(2 * MINUTE, MINUTE).await;
+    assert_eq!(world.notes.alarms(), ["app_limit_near"]);
+    let ids = submit(&world, "shop", 4..15).await;
+    submit(&world, "blog", 0..1).await;
+    assert_eq!(sent_after(&world, MINUTE).await, 6);
+
+    let receipt = &world.submit("Bearer shop", &[notice_with_key("late")]).await.body["intents"][0];
+    assert_eq!([&receipt["status"], &receipt["cause"]], ["retry", "app_limit"]);
+    let expiring = timed(&world, "notAfter", HOUR).await;
+    let explained = ok(look(&world, &format!("/v1/explain/{}", ids[1])).await);
+    assert_eq!(
+        json!([explained["why"], explained["may"]]),
+        json!(["app_limit", ["cancel"]])
+    );
+    assert_eq!(
+        ok(order(&world, "/v1/queues/main/try-now", &json!({})).await)["woken"],
+        0
+    );
+    world.post("/v1/wake", "Bearer shop", &json!({ "ids": ids })).await;
+    world.pause("*", HOUR).await;
+    world.lift("*").await;
+    assert_eq!((world.tick().await.published, world.broker.len()), (0, 0));
+    assert_eq!(sent_after(&world, 2 * HOUR).await, 6);
+    assert_eq!(world.status(&expiring).await, "expired");
+    assert_eq!(world.notes.alarms(), ["app_limit_near", "app_limit"]);
+    for alarm in items(&world, "/v1/alarms").await {
+        assert!(alarm["text"].as_str().unwrap().ends_with(": shop."), "{alarm}");
+    }
+    assert_eq!(items(&world, "/v1/causes").await[0]["mails"], 11);
+
+    world.config = config("shop: per_day=7");
+    world.run_queue_for(2 * MINUTE, MINUTE).await;
+    assert_eq!(world.statuses(&ids[..4]).await, ["sent", "sent", "sent", "retry"]);
+    assert_eq!(sent_after(&world, DAY).await, 15);
+    world.config = config("");
+    assert_eq!(sent_after(&world, MINUTE).await, 17);
+    assert!(!world.notes.alarms().contains(&"rows_late"));
+}
+
+#[tokio::test]
+async fn room_that_another_claim_or_a_released_mail_may_use_is_not_given_twice() {
+    let mut world = TestWorld::with(config("shop: per_day=2")).await;
+    let ids = submit(&world, "shop", 0..9).await;
+    world.claim(&[&ids[8]], "another").await;
+    assert_eq!(sent_after(&world, SECOND).await, 1);
+    assert_eq!(sent_after(&world, HOUR).await, 2);
+    world.config.policy = policy_with(|family| family.priority = 0);
+    let first = submit(&world, "shop", 9..10).await.remove(0);
+    for (time, published) in [(DAY, 2), (MINUTE, 0)] {
+        world.clock.advance(time);
+        assert_eq!(world.tick().await.published, published);
+    }
+    assert_eq!(world.status(&first).await, "enqueued");
+}
+
+#[tokio::test]
+async fn each_recipient_counts_on_the_day_of_sending_and_a_suppressed_one_never() {
+    let world = TestWorld::with(config("shop: per_day=3")).await;
+    let scheduled = timed(&world, "notBefore", DAY + HOUR).await;
+    world.clock.advance(DAY);
+    world.suppress("x@example.com").await;
+    let mails = [
+        notice_to("none", "x@example.com"),
+        notice_to("two", json!(["a@example.com", "b@example.com", "x@example.com"])),
+        notice_to("last", json!(["a@example.com", "b@example.com"])),
+        notice_to("over", "a@example.com"),
+    ];
+    let ids = record(&world, "shop", &mails).await;
+    world.run_queue_for(2 * HOUR, 30 * MINUTE).await;
+    assert_eq!(world.statuses(&ids).await, ["suppressed", "sent", "sent", "retry"]);
+    assert_eq!(world.state(&scheduled).await, state("retry", "app_limit"));
+}
+
+#[tokio::test]
+async fn a_retry_counts_once_and_a_new_limit_splits_a_shared_call_unless_that_is_in_doubt() {
+    for (fault, before, after, sent) in [
+        ("rate_limit", "shop: per_day=3", "shop: per_day=3", 4),
+        ("rate_limit", "shop: per_day=3", "shop: per_day=1", 2),
+        ("rate_limit", "", "shop: per_day=2", 3),
+        ("accept_then_drop", "shop: per_day=3", "shop: per_day=0", 4),
+    ] {
+        let policy = policy_with(|family| family.batch = true);
+        let mut world = TestWorld::with(Config {
+            policy,
+            ..config(before)
+        })
+        .await;
+        submit(&world, "shop", 0..3).await;
+        let other = submit(&world, "blog", 0..1).await.remove(0);
+        world.mailer.fault(fault, 1);
+        world.deliver_due().await;
+        assert_eq!((world.mailer.calls(), world.count("retry").await), (1, 4));
+        world.config = Config {
+            policy,
+            ..config(after)
+        };
+        world.run_queue_for(10 * MINUTE, MINUTE).await;
+        assert_eq!(world.count("sent").await, sent, "{fault}, {before}, {after}");
+        assert_eq!(world.status(&other).await, "sent");
+    }
+}
+
+#[tokio::test]
+async fn a_call_that_slips_past_midnight_needs_room_on_the_new_day() {
+    let mut world = TestWorld::with(config("shop: per_day=2")).await;
+    world.config.timing.pace_per_second = 1;
+    world.config.policy = policy_with(|family| family.batch = false);
+    world.clock.advance(DAY - SECOND / 2);
+    for key in 0..5 {
+        submit(&world, "shop", key..key + 1).await;
+    }
+    world.deliver_due().await;
+    assert_eq!(world.mailer.accepted(), 1);
+    world.run_queue_for(5 * MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted(), 3);
+}
+
+#[tokio::test]
+async fn the_count_and_the_held_mails_follow_a_new_name_and_a_new_token() {
+    let renamed = tokens_of(&["shop"]).replace("shop:", "store:");
+    let rotated = tokens_of(&["next"]).replace("next:", "shop:");
+    for (tokens, app) in [(renamed, "store"), (rotated, "shop")] {
+        let mut world = TestWorld::with(config("shop: per_day=2")).await;
+        submit(&world, "shop", 0..5).await;
+        assert_eq!(sent_after(&world, MINUTE).await, 2);
+        world.config = with_tokens(&tokens, &format!("{app}: per_day=3"));
+        assert_eq!(sent_after(&world, MINUTE).await, 3);
+        assert_eq!(purge(&world, app).await["purged"], 2);
+    }
+}
+
+async fn purge(world: &TestWorld, app: &str) -> Json {
+    order(world, "/v1/queues/main/purge", &json!({ "app": app, "note": "a leak" }))
+        .await
+        .body
+}
+
+#[tokio::test]
+async fn the_mails_of_a_removed_token_stay_until_they_are_purged() {
+    let mut world = TestWorld::with(config("shop: per_day=1")).await;
+    submit(&world, "shop", 0..3).await;
+    timed(&world, "notBefore", DAY).await;
+    assert_eq!(sent_after(&world, MINUTE).await, 1);
+    let blog = tokens_of(&["blog"]);
+    let placeholder = format!("{}{}{}", &tokens_of(&["shop"])[..13], "0".repeat(32), "a".repeat(24));
+    let next = tokens_of(&["next"]).replace("next:", "shop:");
+    for (tokens, rules) in [
+        (&placeholder, "shop: per_day=1"),
+        (&placeholder, ""),
+        (&next, ""),
+        (&blog, ""),
+    ] {
+        world.config = with_tokens(tokens, rules);
+        assert_eq!(sent_after(&world, DAY).await, 1, "{tokens} {rules}");
+    }
+    submit(&world, "blog", 0..1).await;
+    assert_eq!(purge(&world, "").await["code"], "selection_invalid");
+    assert!(purge(&world, "shp").await["warning"].is_string());
+    assert_eq!(purge(&world, "shop").await["purged"], 3);
+    assert_eq!(sent_after(&world, MINUTE).await, 2);
+    assert!(items(&world, "/v1/alarms").await.is_empty());
+}
+
+#[tokio::test]
+async fn nothing_is_passed_on_that_would_send_past_the_limit() {
+    let rules = [("PRODUCER_RULES", "shop: per_day=9 resend=broadcasts")];
+    let world = TestWorld::with(crate::passed_on::config(&rules)).await;
+    let answer = world.post("/broadcasts", "Bearer shop", &json!({})).await;
+    assert_eq!(refusal(&answer).1, "resend_would_send");
+}
+
+#[tokio::test]
+async fn held_mails_make_nothing_dearer() {
+    let mut costs = Vec::new();
+    for held in [2_000, 20_000] {
+        let mut world = TestWorld::with(config("shop: per_day=1")).await;
+        submit(&world, "shop", 0..2).await;
+        world.deliver().await;
+        let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
+          INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
+            idempotency_key, status, cause, letter_bytes, next_attempt_at, relay_at, created_at, updated_at, app, app_tokens, published_at)
+          SELECT 'ntc_held' || i, family, 'f', 1, 'k1', 'r', 'key' || i, status, cause, 1, relay_at, relay_at, 1, 1, app, app_tokens, 0
+          FROM n, outbox WHERE cause = 'app_limit'";
+        world.sql(many, vec![held.into()]).await;
+        world.tick().await;
+        let before = world.transport.rows_read();
+        submit(&world, "shop", 2..3).await;
+        submit(&world, "blog", 0..1).await;
+        assert_eq!(sent_after(&world, MINUTE).await, 2);
+        world.config = config("shop: per_day=2");
+        assert_eq!(sent_after(&world, MINUTE).await, 3);
+        costs.push(world.transport.rows_read() - before);
+    }
+    assert!(costs[1] * 10 <= costs[0] * 11, "{costs:?}");
+}
