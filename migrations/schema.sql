@@ -131,6 +131,9 @@ CREATE TABLE outbox (
 CREATE INDEX outbox_admitted ON outbox (family, domain_hash, goes_alone)
   WHERE bulk = 1 AND status IN ('enqueued', 'processing');
 
+CREATE INDEX outbox_app_limit ON outbox (app || coalesce(app_tokens, ''), priority, seq)
+  WHERE status = 'retry' AND cause = 'app_limit';
+
 CREATE INDEX outbox_batch_of ON outbox (batch_of) WHERE batch_of IS NOT NULL AND relay_at IS NOT NULL;
 
 CREATE INDEX outbox_claimed ON outbox (claim_token) WHERE claim_token IS NOT NULL;
@@ -201,12 +204,12 @@ CREATE INDEX outbox_other_account ON outbox (provider, provider_scope, seq)
   WHERE status = 'retry' AND cause = 'provider_scope_changed';
 
 CREATE INDEX outbox_owed ON outbox (max(created_at, kept_until, coalesce(not_before, 0)))
-  WHERE relay_at IS NOT NULL AND claim_token IS NULL AND cause NOT IN ('held', 'paused', 'outside_hours')
+  WHERE relay_at IS NOT NULL AND claim_token IS NULL AND cause NOT IN ('held', 'paused', 'outside_hours', 'app_limit')
     AND (bulk = 0 OR doubts > 0 OR status = 'enqueued');
 
 CREATE TRIGGER outbox_owed_again AFTER UPDATE OF cause ON outbox
-WHEN NEW.relay_at IS NOT NULL AND (OLD.relay_at IS NULL
-  OR (OLD.cause IN ('held', 'paused', 'outside_hours') AND NEW.cause NOT IN ('held', 'paused', 'outside_hours')))
+WHEN NEW.relay_at IS NOT NULL AND (OLD.relay_at IS NULL OR (OLD.cause IN ('held', 'paused', 'outside_hours', 'app_limit')
+  AND NEW.cause NOT IN ('held', 'paused', 'outside_hours', 'app_limit')))
 BEGIN
   UPDATE outbox SET kept_until = NEW.updated_at WHERE seq = NEW.seq;
 END;
@@ -766,7 +769,7 @@ CREATE TABLE alarms (
   told_figure INTEGER NOT NULL,
   -- 1 where the other system did not take it, then the time of the tick that brings it there once more.
   unheard INTEGER NOT NULL DEFAULT 0
-) STRICT;
+, apps TEXT) STRICT;
 
 CREATE TABLE reconciliations (
   day INTEGER NOT NULL PRIMARY KEY,
@@ -950,7 +953,7 @@ CREATE TABLE outbox_changes (
 
 CREATE VIEW owed_mails AS SELECT id, family, cause, last_error, window_anchor_at, updated_at,
     max(created_at, kept_until, coalesce(not_before, 0)) AS owed_since FROM outbox
-  WHERE relay_at IS NOT NULL AND claim_token IS NULL AND cause NOT IN ('held', 'paused', 'outside_hours')
+  WHERE relay_at IS NOT NULL AND claim_token IS NULL AND cause NOT IN ('held', 'paused', 'outside_hours', 'app_limit')
     AND (bulk = 0 OR doubts > 0 OR status = 'enqueued')
   UNION ALL SELECT id, family, cause, last_error, window_anchor_at, updated_at,
     max(created_at, kept_until, coalesce(not_before, 0)) FROM outbox
@@ -1041,3 +1044,18 @@ END;
 
 CREATE VIEW outbox_limit_checks (id, family, hashes, replaces, due_at, mails, window_ms, now) AS
   SELECT NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL WHERE false;
+
+CREATE TABLE outbox_daily_counts (
+  -- app: how much an app has `used`. It has a row under its name and one under each token, so either may change.
+  -- mail: a mail that is counted, and how much was `used` before it.
+  -- released: a mail that the relay has released, and that is not counted yet. Its day is 0.
+  kind TEXT NOT NULL CHECK (kind IN ('app', 'mail', 'released')),
+  -- Days since 1970, in UTC.
+  day INTEGER NOT NULL,
+  name TEXT NOT NULL,
+  used INTEGER NOT NULL,
+  PRIMARY KEY (kind, day, name)
+) STRICT, WITHOUT ROWID;
+
+CREATE VIEW outbox_over_limit AS SELECT app || coalesce(app_tokens, '') AS owner, priority, seq, id, family, created_at
+  FROM outbox WHERE status = 'retry' AND cause = 'app_limit';

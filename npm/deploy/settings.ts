@@ -99,7 +99,8 @@ export function senderFault(from: string): string | undefined {
 export function rulesFault(rules: string): string | undefined {
   const { apps, faults } = parseSettings({ PRODUCER_RULES: `app: ${rules}` });
   // In PRODUCER_RULES these would begin the rules of another app.
-  if (/[;\n]/.test(rules)) return "must be like 'mails=own families=a,b senders=shop.example per_day=5000 resend=contacts', on one line and without a semicolon";
+  if (/[;\n]/.test(rules))
+    return "must be like 'mails=own families=a,b senders=shop.example per_day=5000 resend=contacts', on one line and without a semicolon";
   const known = compileProject().families.map(({ name }: { name: string }) => name);
   const unknown = apps[0]?.families?.find((name) => !known.includes(name));
   return unknown === undefined ? (faults[0]?.rule ?? undefined) : `names a family that families.toml does not have: "${unknown}"`;

@@ -71,7 +71,8 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     causes.retain(|cause| cause.cause != UNHEARD);
     // The relay raises the alarms, so only `/health` can tell that it has stopped.
     let mut codes: Vec<&str> = health.troubles.iter().map(|trouble| trouble.as_str()).collect();
-    let raised = alarms.iter().flat_map(|all| &all.items).map(|raised| raised.alarm);
+    let alarms = alarms.map(|all| all.items).unwrap_or_default();
+    let raised = alarms.iter().map(|raised| raised.alarm);
     // Parked input is shown even below the alarm's threshold.
     let is_parked = stats.as_ref().is_some_and(|stats| stats.parked > 0);
     for code in raised.chain(is_parked.then_some(Alarm::InputParked)).map(Alarm::as_str) {
@@ -96,7 +97,7 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
         }
         @if has_stopped { (relay(silence.map(whole_ms), stats.as_ref())) }
         @for group in &wrong { (cause(visit, group)) }
-        @for code in &codes { (other(visit, code)) }
+        @for code in &codes { (other(visit, code, &alarms)) }
         @if is_read && !has_stopped && wrong.is_empty() && codes.is_empty() {
             p.note.good { "Mail is going out, and no alarm is raised." }
         }
@@ -228,7 +229,7 @@ fn relay(silent_ms: Option<i64>, stats: Option<&QueueStats>) -> Markup {
 }
 
 /// Shows any other trouble of `/health`, or an alarm.
-fn other(visit: &Visit<'_>, code: &str) -> Markup {
+fn other(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) -> Markup {
     let alarm = Alarm::of(code);
     let (title, page) = alarm.map_or(("", ""), about);
     let (title, advice) = match code {
@@ -244,6 +245,11 @@ fn other(visit: &Visit<'_>, code: &str) -> Markup {
             "Bounces and complaints are not reported",
             "WEBHOOK_SECRETS is not a list of signing secrets. Copy the secret from the provider again.",
         ),
+        // Their texts name the apps.
+        "app_limit" | "app_limit_near" => {
+            let own = raised.iter().find(|one| Some(one.alarm) == alarm);
+            (title, own.map_or("", |own| own.text.as_str()))
+        }
         UNHEARD => ("Alarms reach nobody", UNHEARD_TEXT),
         "schema_mismatch" => (
             "The database does not fit this version",

@@ -52,7 +52,7 @@ async fn excess_mails_wait_outside_the_queue_and_everybody_is_told() {
     submit(&world, "shop", 0..4).await;
     world.transport.next_with("INSERT INTO attempts", Wire::LoseAnswer);
     world.run_queue_for(2 * MINUTE, MINUTE).await;
-    assert_eq!(world.notes.alarms(), ["app_limit_near"]);
+    assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "app_limit_near");
     let ids = submit(&world, "shop", 4..15).await;
     submit(&world, "blog", 0..1).await;
     assert_eq!(sent_after(&world, MINUTE).await, 6);
@@ -75,7 +75,8 @@ async fn excess_mails_wait_outside_the_queue_and_everybody_is_told() {
     assert_eq!((world.tick().await.published, world.broker.len()), (0, 0));
     assert_eq!(sent_after(&world, 2 * HOUR).await, 6);
     assert_eq!(world.status(&expiring).await, "expired");
-    assert_eq!(world.notes.alarms(), ["app_limit_near", "app_limit"]);
+    assert_eq!(items(&world, "/v1/alarms").await[1]["alarm"], "app_limit");
+    assert_eq!(world.notes.alarms().len(), 2);
     for alarm in items(&world, "/v1/alarms").await {
         assert!(alarm["text"].as_str().unwrap().ends_with(": shop."), "{alarm}");
     }
@@ -87,7 +88,7 @@ async fn excess_mails_wait_outside_the_queue_and_everybody_is_told() {
     assert_eq!(sent_after(&world, DAY).await, 15);
     world.config = config("");
     assert_eq!(sent_after(&world, MINUTE).await, 17);
-    assert!(!world.notes.alarms().contains(&"rows_late"));
+    assert!(!world.notes.text().contains("rows_late"));
 }
 
 #[tokio::test]

@@ -175,7 +175,7 @@ fn token() -> Command {
                 .long("rules")
                 .value_name("RULES")
                 .conflicts_with("role")
-                .help("What the app is limited to, such as 'mails=own families=receipt'"),
+                .help("What the app is limited to, such as 'mails=own families=receipt per_day=5000'"),
         )
         .arg(wait.clone());
     let list = Command::new("list").about("Lists the tokens with their ids and rules; needs the role admin");

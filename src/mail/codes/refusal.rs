@@ -29,7 +29,7 @@ codes! {
         403 => FileWithheld = "file_withheld";
         /// To have [contacts, domains and the like](from-resend.md#contacts-domains-and-the-rest) passed on to Resend, give the app the rule `resend=` in `PRODUCER_RULES`, and set `RESEND_ACCOUNT_KEY`. In Resend's shape the status is 401.
         403 => ResendRuleMissing = "resend_rule_missing", ResendKeyMissing = "resend_key_missing";
-        /// Use a client with Resend's own key. Keys, webhooks, logs and bodies over 8 MiB are never passed on, nor anything that can send while `ALLOWED_RECIPIENTS` is set. In Resend's shape the status is 401.
+        /// Use a client with Resend's own key. Keys, webhooks, logs and bodies over 8 MiB are never passed on, nor anything that can send while `ALLOWED_RECIPIENTS` is set or the app has `per_day`. In Resend's shape the status is 401.
         403 => ResendClosed = "resend_closed", ResendWouldSend = "resend_would_send";
         /// Add the origin of the form's page to `FORM_ORIGINS`.
         403 => OriginNotAllowed = "origin_not_allowed";
