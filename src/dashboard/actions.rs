@@ -133,7 +133,7 @@ const fn action(
 }
 
 #[rustfmt::skip]
-const ACTIONS: [Action; 28] = [
+const ACTIONS: [Action; 29] = [
     action(("send_again", Some(("elsewhere", "*"))), "/mails", "Send the mail to another address",
         "Sealpost records a new mail with the same content. It goes to this address only.",
         &[MAIL, required("to", "Corrected email address", Input::Typed("text"))]),
@@ -169,6 +169,9 @@ const ACTIONS: [Action; 28] = [
         &[FAMILY, SUPPRESSION_REASON, SUPPRESSION_END]),
     action(("suppress", None), "/suppressions", "Suppress the address", SUPPRESS,
         &[ADDRESS, FAMILY, SUPPRESSION_REASON, SUPPRESSION_END]),
+    action(("import_suppressions", None), "/suppressions", "Import suppressions",
+        "Paste a few addresses from a former provider's list. For a whole export, use the command sealpost suppress --file.",
+        &[required("addresses", "Email addresses, separated by commas or spaces", Input::Typed("text")), SUPPRESSION_REASON]),
     action(("lift_suppression", Some(("recipientHash", "*"))), "/suppressions", "Lift the suppression", LIFT, &[]),
     action(("lift_suppression", None), "/suppressions", "Lift the suppression", LIFT, &[ADDRESS, FAMILY]),
     action(("forget", Some(("recipientHash", "*"))), "/mails", "Erase the person's data", FORGET, &[CANCEL_WAITING, ERASE_ELSEWHERE]),

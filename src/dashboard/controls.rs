@@ -74,6 +74,7 @@ pub(super) fn suppressions(listed: &Listed<'_>, items: &[Suppression]) -> Markup
             (switch("suppressions", &visit.given, "all", &[("", "In force"), ("true", "Also those that have ended")]))
             (buttons(&[
                 visit.button("/dashboard/suppress", "Suppress an address"),
+                visit.button("/dashboard/import_suppressions", "Import a list"),
                 visit.button("/dashboard/forget?cancelWaiting=true", "Erase a person's data"),
             ]))
         }

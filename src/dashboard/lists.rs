@@ -204,6 +204,6 @@ fn render<'a>(listed: &Listed<'_>, answer: Option<&'a Answer>) -> (Markup, &'a O
              | Answer::Resolve(_) | Answer::LookUp(_) | Answer::Suppress(_) | Answer::LiftSuppression(_)
              | Answer::Recipient(_) | Answer::Forget(_) | Answer::ReplayParked(_) | Answer::DiscardParked(_)
              | Answer::DiscardMany(_) | Answer::Pause(_) | Answer::LiftPause(_) | Answer::RetryEvents(_)
-             | Answer::AcceptMissing(_) | Answer::Find(_) | Answer::File(_)) => (html! {}, &None),
+             | Answer::AcceptMissing(_) | Answer::Find(_) | Answer::File(_) | Answer::ImportSuppressions(_)) => (html! {}, &None),
     }
 }

@@ -61,6 +61,7 @@ fn deed(entry: &LogEntry) -> (String, Markup) {
         "unknown_resolve" if result == "not_sent" => ("Marked an unknown mail as not sent", mail()),
         "unknown_resolve" => ("Sent an unknown mail again", mail()),
         "recipient_suppressed" => ("Suppressed a recipient", suppression()),
+        "suppressions_imported" => ("Imported suppressions", plain(&format!("{result} {subject}"))),
         "suppression_lifted" => ("Lifted a suppression", suppression()),
         "person_forgotten" => ("Erased a person's data", recipient()),
         "pause_set" => ("Paused sending", plain(scope(subject))),

@@ -24,6 +24,7 @@ pub(super) fn has_effect(answer: &Answer) -> bool {
     let is_idle = matches!(answer, Answer::Purge(done) if done.purged == 0)
         || matches!(answer, Answer::TryNow(done) if done.woken == 0)
         || matches!(answer, Answer::DiscardMany(done) if done.discarded == 0)
+        || matches!(answer, Answer::ImportSuppressions(done) if done.suppressed == 0)
         || matches!(answer, Answer::RetryEvents(done) if done.retried == 0)
         || matches!(answer, Answer::RetryDead(done) if matches!(retried(done), [0, 0, _]))
         || matches!(answer, Answer::Resolve(done) if is_duplicate(done));
@@ -161,6 +162,12 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
             Answer::Suppress(entry) => {
                 (recipient(&entry.recipient_hash)) " " (be) " suppressed for " (covered(&entry.family))
                 (entry.until.map(until).unwrap_or_default()) "."
+            }
+            Answer::ImportSuppressions(done) => {
+                (some(done.suppressed, "new recipient", "suppressed"))
+                " This applies to " (done.families.iter().map(|name| covered(name)).collect::<Vec<_>>().join(", ")) "."
+                @for place in &done.invalid { " Entry " (place.saturating_add(1)) " is not an address." }
+                @for place in &done.lifted { " The suppression of entry " (place.saturating_add(1)) " stays lifted." }
             }
             Answer::LiftSuppression(entry) => {
                 (recipient(&entry.recipient_hash)) ": the suppression for " (covered(&entry.family))

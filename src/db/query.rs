@@ -49,6 +49,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "held_owners",
     "high_rates",
     "holds_data",
+    "imported",
     "in_its_place",
     "is_beside_live_copy",
     "is_callers",

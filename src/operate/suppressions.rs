@@ -7,7 +7,7 @@ use super::handler::{Context, Failure};
 use super::story::time;
 use crate::config::Config;
 use crate::db::operate::mails::Latest;
-use crate::db::operate::suppressions::{self, Change, Entry, Lifted, Subject};
+use crate::db::operate::suppressions::{self, Change, Entry, Lifted, List, Subject};
 use crate::http::answers::{Paged, Time, answers};
 use crate::http::lists::{Page, is_sha256, note, query_invalid};
 use crate::http::message::Response;
@@ -21,6 +21,8 @@ use crate::ports::{Clock as _, World};
 
 /// Every family.
 const ALL_FAMILIES: &str = "*";
+/// The most addresses of one request.
+pub(crate) const ADDRESSES_MAX: usize = 1_000;
 
 pub(crate) async fn list<W: World>(
     Context { world, request, .. }: Context<'_, W>,
@@ -75,6 +77,15 @@ struct LiftArguments {
     note: Option<String>,
 }
 
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ImportArguments {
+    addresses: Vec<String>,
+    reason: Reason,
+    family: Option<String>,
+    note: Option<String>,
+}
+
 /// Why somebody is suppressed; the words are those of the database column.
 #[derive(Clone, Copy, Default, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -115,6 +126,17 @@ fn recipient_hash_of(config: &Config, address: Option<&str>, hash: Option<&str>)
     }
 }
 
+fn known_family<'a>(config: &Config, family: Option<&'a str>) -> Result<&'a str, Response> {
+    let family = family.unwrap_or(ALL_FAMILIES);
+    if family != ALL_FAMILIES && config.policy.family(family).is_none() {
+        return Err(Response::problem(
+            RefusalCode::FamilyUnknown,
+            "Send a family of this version, or * for all.",
+        ));
+    }
+    Ok(family)
+}
+
 pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppression, Failure> {
     let Context { world, config, .. } = context;
     let now = world.clock().now();
@@ -124,13 +146,7 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppre
         arguments.address.as_deref(),
         arguments.recipient_hash.as_deref(),
     )?;
-    let family = arguments.family.as_deref().unwrap_or(ALL_FAMILIES);
-    if family != ALL_FAMILIES && config.policy.family(family).is_none() {
-        return Err(Failure::refused(
-            RefusalCode::FamilyUnknown,
-            "Send a family of this version, or * for all.",
-        ));
-    }
+    let family = known_family(config, arguments.family.as_deref())?;
     let until = arguments.until.as_deref().map(Millis::parse_rfc3339).transpose();
     let Some(until) = until.ok().filter(|until| until.is_none_or(|at| at > now)) else {
         return Err(Failure::refused(
@@ -153,6 +169,59 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppre
     )
     .await?;
     Ok(shown(&entry, now))
+}
+
+/// Each reason stops what it would stop if Sealpost had seen the bounce, the complaint or the unsubscription itself.
+pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<ImportedSuppressions, Failure> {
+    let Context { world, config, .. } = context;
+    let arguments: ImportArguments = context.request.json_body()?;
+    if !(1..=ADDRESSES_MAX).contains(&arguments.addresses.len()) {
+        return Err(Failure::refused(
+            RefusalCode::RecipientRequired,
+            "Send 1 to 1000 addresses.",
+        ));
+    }
+    let families: Vec<&str> = match (arguments.reason, arguments.family.as_deref()) {
+        (Reason::Unsubscribed, None) => {
+            let with_link = config.policy.families().filter(|family| family.unsubscribe);
+            with_link.map(|family| family.name).collect()
+        }
+        (_, family) => vec![known_family(config, family)?],
+    };
+    if families.is_empty() {
+        return Err(Failure::refused(
+            RefusalCode::FamilyUnknown,
+            "No family has unsubscribe = true. Name the family that these people have left.",
+        ));
+    }
+    let note = note(arguments.note)?;
+    let hash = |text: &String| Some(recipient_hash(&config.recipient_secret, &address::parse(text).ok()?));
+    let hashes: Vec<Option<String>> = arguments.addresses.iter().map(hash).collect();
+    let valid: Vec<&str> = hashes.iter().filter_map(Option::as_deref).collect();
+    let list = List {
+        hashes: &valid,
+        families: &families,
+        reason: arguments.reason.as_str(),
+        spares_requested: matches!(arguments.reason, Reason::Complained) && families == [ALL_FAMILIES],
+    };
+    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
+    let counts = suppressions::import(world.database(), list, &attribution).await?;
+    let lifted_hashes: Vec<&str> = counts.lifted.split(',').collect();
+    let (mut invalid, mut lifted) = (Vec::new(), Vec::new());
+    for (position, hash) in (0..).zip(&hashes) {
+        match hash.as_deref() {
+            None => invalid.push(position),
+            Some(hash) if lifted_hashes.contains(&hash) => lifted.push(position),
+            Some(_) => {}
+        }
+    }
+    Ok(ImportedSuppressions {
+        families: families.into_iter().map(str::to_owned).collect(),
+        suppressed: counts.suppressed,
+        unchanged: counts.unchanged,
+        lifted,
+        invalid,
+    })
 }
 
 pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppression, Failure> {
@@ -263,6 +332,15 @@ answers! {
         lifted_at: Option<Time>,
         created_at: Time,
         outbox_id: Option<String>,
+    }
+
+    /// What became of a list. `lifted` and `invalid` are positions in `addresses`, from 0.
+    struct ImportedSuppressions {
+        families: Vec<String>,
+        suppressed: i64,
+        unchanged: i64,
+        lifted: Vec<i64>,
+        invalid: Vec<i64>,
     }
 
     /// One change of a suppression.

@@ -68,6 +68,10 @@ async fn an_operation_that_is_only_tried_leaves_nothing() {
         ),
         (format!("/v1/parking/row-{dead}/replay"), json!({})),
         (format!("/v1/parking/{parked}/discard"), json!({})),
+        (
+            "/v1/suppressions/import".to_owned(),
+            json!({ "addresses": ["old@example.com"], "reason": "bounced" }),
+        ),
         ("/v1/parking/discard".to_owned(), json!({ "source": "queue" })),
         (
             "/v1/pauses".to_owned(),

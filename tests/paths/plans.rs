@@ -358,6 +358,8 @@ impl Tour {
         for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
             self.order(path, who.clone()).await;
         }
+        let list = json!({ "addresses": ["ada@example.com"], "reason": "bounced" });
+        self.order("/v1/suppressions/import", list).await;
         let until = self.world.clock.now().plus(Duration::from_secs(60)).to_string();
         let pause = json!({ "scope": "announcement", "until": until, "reason": "manual" });
         self.order("/v1/pauses", pause).await;

@@ -68,6 +68,15 @@ impl Person {
         assert!(order(&self.world, "/v1/suppressions", &body).await.status < 300);
     }
 
+    /// Imports the person twice, and returns how many the first import suppressed.
+    async fn import(&self, reason: &str) -> Json {
+        let body = json!({ "addresses": ["Ada@example.com"], "reason": reason });
+        let first = order(&self.world, "/v1/suppressions/import", &body).await.body;
+        let second = order(&self.world, "/v1/suppressions/import", &body).await.body;
+        assert_eq!([&second["suppressed"], &second["unchanged"]], [0, 1]);
+        first["suppressed"].clone()
+    }
+
     /// Takes the suppression back to how schema 7 had it, and migrates it again.
     async fn migrate(&self) {
         self.world
@@ -133,4 +142,61 @@ async fn an_operator_stops_all_for_as_long_as_they_say_before_and_after_a_compla
             "{is_first}"
         );
     }
+}
+
+#[tokio::test]
+async fn an_imported_complaint_spares_requested_families_and_weakens_nothing() {
+    let person = Person::new().await;
+    person.operator(Some(HOUR)).await;
+    assert_eq!(person.import("complained").await, 1);
+    assert_eq!(person.gets().await, [false; 3]);
+    person.world.clock.advance(HOUR);
+    assert_eq!(person.gets().await, [false, true, true]);
+    person.event("email.complained", 1).await;
+    assert_eq!(person.import("complained").await, 0);
+    assert_eq!(person.gets().await, [false, false, true]);
+    assert_eq!(person.import("bounced").await, 1);
+    assert_eq!(person.import("complained").await, 0);
+    assert_eq!(person.gets().await, [false; 3]);
+}
+
+#[tokio::test]
+async fn an_import_leaves_a_lift_alone_and_logs_one_line_if_it_changes_something() {
+    let person = Person::new().await;
+    let world = &person.world;
+    assert_eq!(person.import("complained").await, 1);
+    assert_eq!(person.gets().await, [false, true, true]);
+    order(world, "/v1/suppressions/lift", &json!({ "address": "ada@example.com" })).await;
+    let addresses = [
+        "bo@example.com",
+        "nobody",
+        "ada@example.com",
+        "BO@example.com",
+        "cy@example.com",
+    ];
+    let list = json!({ "addresses": addresses, "reason": "bounced" });
+    assert_eq!(
+        order(world, "/v1/suppressions/import", &list).await.body,
+        json!({ "families": ["*"], "suppressed": 2, "unchanged": 0, "lifted": [2], "invalid": [1] })
+    );
+    assert_eq!(person.gets().await, [true; 3]);
+    let lines = "SELECT 1 FROM operator_log WHERE action = 'suppressions_imported'";
+    assert_eq!(world.sql(lines, vec![]).await.len(), 2);
+    person.operator(None).await;
+    assert_eq!(person.gets().await, [false; 3]);
+}
+
+#[tokio::test]
+async fn an_imported_unsubscription_stops_only_families_with_a_link() {
+    let mut person = Person::new().await;
+    person.world.config.policy = policy_with(|family| family.unsubscribe = false);
+    let list = json!({ "addresses": ["ada@example.com"], "reason": "unsubscribed" });
+    let refusal = order(&person.world, "/v1/suppressions/import", &list).await;
+    assert_eq!(refusal.body["code"], "family_unknown");
+    person.world.config.policy = policy_with(|family| {
+        family.unsubscribe = family.name == "notice";
+        family.priority = 5;
+    });
+    assert_eq!(person.import("unsubscribed").await, 1);
+    assert_eq!(person.gets().await, [false, true, true]);
 }

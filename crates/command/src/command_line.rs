@@ -22,8 +22,11 @@ const WATCH: &str = "watch";
 const AUDIT: &str = "audit";
 const VERIFY: &str = "verify";
 const SINCE: &str = "since";
-/// The operation that the help leaves out, because `token list` shows its answer.
-const TOKENS: &str = "tokens";
+/// The operations that the help leaves out, because `token list` and `suppress --file` run them.
+const HIDDEN: [&str; 2] = ["tokens", "import_suppressions"];
+/// The operation that also takes a file, and the argument for that.
+pub(super) const SUPPRESS: &str = "suppress";
+const LIST: &str = "file";
 /// The text of a search.
 const SOUGHT: &str = "q";
 
@@ -50,7 +53,7 @@ pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
 fn verb(operation: &'static Operation) -> Command {
     let mut command = Command::new(kebab_case(operation.name))
         .about(operation.about.trim_end_matches('.'))
-        .hide(operation.name == TOKENS)
+        .hide(HIDDEN.contains(&operation.name))
         .after_help(format!(
             "Lowest role that may do this: {}\n\n{EXIT_CODES}",
             operation.role.as_str()
@@ -70,6 +73,15 @@ fn verb(operation: &'static Operation) -> Command {
             ArgGroup::new("person")
                 .args(["address", "recipientHash"])
                 .required(true),
+        );
+    }
+    if operation.name == SUPPRESS {
+        command = command.arg(
+            Arg::new(LIST)
+                .long(LIST)
+                .value_name("FILE")
+                .conflicts_with_all(["address", "recipientHash", "until"])
+                .help("Import a provider's export or a list of up to 1,000,000 addresses; --reason is for lines that give none"),
         );
     }
     if operation.name == restored::RESOLVE {
@@ -193,6 +205,11 @@ pub(super) fn arguments(
         }
     }
     Ok(arguments)
+}
+
+/// Whether a file of suppressions is given, which the host reads.
+pub(super) fn imports(operation: &Operation, matches: &ArgMatches) -> bool {
+    operation.name == SUPPRESS && matches.contains_id(LIST)
 }
 
 /// Whether the log shall be verified.

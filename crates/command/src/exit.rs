@@ -20,4 +20,5 @@ pub(super) const EXIT_CODES: &str = "Exit codes:
   3  the Worker refused, and nothing was changed
   4  nobody said yes, and nothing was changed
   5  the operator log is not as it was written
-  6  the Worker did as it was told, and none of the mails that were named is as you want it";
+  6  the Worker did as it was told, and none of the mails that were named is as you want it
+  7  some lines of the file were left out, and each is named";

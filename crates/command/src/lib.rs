@@ -46,7 +46,9 @@ async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) ->
     let Some((verb, given)) = given.subcommand() else {
         return Ok(DONE);
     };
-    if let Some(operation) = command_line::operation(verb) {
+    if let Some(operation) = command_line::operation(verb)
+        && !command_line::imports(operation, given)
+    {
         return operate::run(host, operation, given).await;
     }
     match verb {
@@ -70,7 +72,7 @@ async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) ->
                 Some((id.to_string(), value.into()))
             };
             let mut options: Map<_, _> = given.ids().filter_map(typed).collect();
-            if let tools::BACKUP | tools::RESTORE = verb {
+            if let tools::BACKUP | tools::RESTORE | command_line::SUPPRESS = verb {
                 let worker = settings::read(host, given).await?;
                 if deployment::Kept::of_stack(host).worker_url.as_ref() != Some(&worker.url) {
                     options.insert("secrets".to_owned(), deployment::secrets(host).to_string().into());

@@ -2,6 +2,7 @@
 
 use super::mails::Latest;
 use super::operator_log::Attribution;
+use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::facts::Suppression;
@@ -135,22 +136,98 @@ pub async fn suppress(
         note = by.note,
         until = until
     ));
-    transaction.add(query!(
-        "operate/suppress",
-        recipient_hash = subject.recipient_hash,
-        family = subject.family,
-        reason = reason,
-        until = until,
-        now = by.now
-    ));
-    transaction.add(query!(
-        "operate/stop_requested",
-        recipient_hash = subject.recipient_hash,
-        family = subject.family,
-        until = until
-    ));
+    let list = List {
+        hashes: &[subject.recipient_hash],
+        families: &[subject.family],
+        reason,
+        spares_requested: false,
+    };
+    transaction.add_all(list.statements(until, Lifts::Undone, by.now));
     let entry = transaction.fetch(entry_of(subject));
     transaction.run(database).await?.one(&entry)
+}
+
+/// Recipients who are suppressed for one reason.
+#[derive(Clone, Copy, Debug)]
+pub struct List<'a> {
+    /// Their hashes.
+    pub hashes: &'a [&'a str],
+    /// The families; `*` for all.
+    pub families: &'a [&'a str],
+    /// The word of the column.
+    pub reason: &'static str,
+    /// Whether families with `requested = true` still reach them.
+    pub spares_requested: bool,
+}
+
+/// What becomes of the lifts of earlier suppressions.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Lifts {
+    Undone,
+    Kept,
+}
+
+impl List<'_> {
+    fn statements(&self, until: Option<Millis>, lifts: Lifts, now: Millis) -> Vec<Statement> {
+        let (hashes, families) = (json(&self.hashes), json(&self.families));
+        vec![
+            query!(
+                "operate/suppress",
+                hashes = &hashes,
+                families = &families,
+                reason = self.reason,
+                until = until,
+                spares = self.spares_requested,
+                undoes_lift = lifts == Lifts::Undone,
+                now = now
+            ),
+            query!(
+                "operate/stop_requested",
+                hashes = &hashes,
+                families = &families,
+                until = until,
+                spares = self.spares_requested
+            ),
+        ]
+    }
+}
+
+/// What an import did.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the fields are the columns of import_counts.sql")]
+#[derive_with(row)]
+pub struct ImportCounts {
+    pub suppressed: i64,
+    pub unchanged: i64,
+    pub lifted: String,
+}
+
+/// Suppresses a list for good. A lift stays, because the list may be older; so a repetition changes nothing.
+pub async fn import(
+    database: &impl Database,
+    list: List<'_>,
+    by: &Attribution<'_>,
+) -> Result<ImportCounts, DatabaseError> {
+    let (hashes, families) = (json(&list.hashes), json(&list.families));
+    let mut transaction = TransactionBuilder::write();
+    let counts = transaction.fetch(query!(
+        "operate/import_counts",
+        hashes = &hashes,
+        families = &families,
+        spares = list.spares_requested
+    ));
+    transaction.add(query!(
+        "operate/import_line",
+        hashes = &hashes,
+        families = &families,
+        spares = list.spares_requested,
+        reason = list.reason,
+        now = by.now,
+        operator = by.operator,
+        note = by.note
+    ));
+    transaction.add_all(list.statements(None, Lifts::Kept, by.now));
+    transaction.run(database).await?.one(&counts)
 }
 
 fn entry_of(subject: Subject<'_>) -> Statement {

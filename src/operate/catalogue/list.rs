@@ -155,6 +155,15 @@ operations! {
             optional("until", ArgumentType::Time, "When it ends by itself"),
             NOTE,
         ]),
+    changes(Admin, "import_suppressions", "/v1/suppressions/import", suppressions::import => ImportSuppressions(suppressions::ImportedSuppressions),
+        "Takes over a former provider's suppressions, except those that were lifted here.",
+        [
+            required("addresses", ArgumentType::Texts(suppressions::ADDRESSES_MAX), "The recipients' addresses"),
+            required("reason", ArgumentType::Word(&["bounced", "complained", "unsubscribed", "manual"]),
+                "A complaint spares requested families, and an unsubscription stops only families with an unsubscribe link"),
+            optional("family", ArgumentType::Text, "For this family alone"),
+            NOTE,
+        ]),
     changes(Support, "lift_suppression", "/v1/suppressions/lift", suppressions::lift => LiftSuppression(suppressions::Suppression),
         "Lets mails to a recipient go out again.",
         [
