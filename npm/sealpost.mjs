@@ -24,6 +24,7 @@ const verbs = {
   'token remove': verbOf('deploy', 'removeToken'),
   backup: verbOf('backup', 'backup'),
   restore: verbOf('backup', 'restore'),
+  suppress: verbOf('suppress', 'suppress'),
   database: verbOf('local', 'runDatabase'),
   provider: verbOf('local', 'runProvider'),
 };

@@ -33,6 +33,7 @@ async function makePackage() {
 
   // Of the packages in these bundles and in the Worker, these ask for their notice; the others are under MIT-0.
   cpSync(nodeModule('punycode.js', 'LICENSE-MIT.txt'), join(dist, 'LICENSE-punycode.txt'));
+  cpSync(nodeModule('csv-parse', 'LICENSE'), join(dist, 'LICENSE-csv-parse.txt'));
   cpSync(nodeModule('fflate', 'LICENSE'), join(dist, 'LICENSE-fflate.txt'));
 
   // From this one file alone, whose exports spell their types out.

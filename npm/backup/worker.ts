@@ -1,4 +1,4 @@
-// The steps of src/api/backup/, asked over HTTP. Each may be repeated.
+// The steps of src/api/backup/ and of an import of suppressions, asked over HTTP. Each may be repeated.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { exchange } from '../lib/http.mjs';
 import { Failure, Refusal, sayPart } from '../lib/say.mjs';
@@ -19,7 +19,7 @@ const PROGRESS_MS = 2_000;
 /** What trying again does not change. */
 function lasting(code: string, { deploy }: Commands): string | undefined {
   const deployFirst = `Run ${deploy()} first, with the present database in wrangler.toml: after a rollback, the one of the newest version.`;
-  if (code === 'no_such_door') return `The Worker is of a release without backups. ${deployFirst}`;
+  if (code === 'no_such_door') return `The Worker is of an earlier release, which cannot do this. ${deployFirst}`;
   if (code === 'schema_mismatch') return `The schema of the database does not fit the Worker. ${deployFirst}`;
   return code === 'token_required' ? 'The Worker refuses the operator token.' : undefined;
 }
@@ -70,11 +70,14 @@ export class Worker {
   readonly url: string;
   readonly commands: Commands;
   readonly #token: string;
+  readonly #tell: (part: string, text: string) => void;
+  #hasAnswered = false;
   #toldAt = Date.now();
   #patience = 1;
   #answers = 0;
 
-  constructor(options: Record<string, string>) {
+  constructor(options: Record<string, string>, tell: (part: string, text: string) => void = sayPart) {
+    this.#tell = tell;
     this.url = options.url ?? '';
     this.commands = commandsFor(options);
     this.#token = options.token ?? '';
@@ -82,13 +85,22 @@ export class Worker {
 
   /** `given` is asked anew for each try, so that it can follow `rowsMax`. */
   async step<Result>(name: string, given: () => object = () => ({})): Promise<Result> {
-    const body = (): string => JSON.stringify({ backup: this.backup, limit: this.rowsMax, ...given() });
-    return JSON.parse((await this.#ask('POST', name, body, [200])).text);
+    return this.post(`backup/${name}`, () => ({ backup: this.backup, limit: this.rowsMax, ...given() }));
+  }
+
+  /** The same for any path below /v1. The `cause` of a failure is the Worker's code. */
+  async post<Result>(path: string, body: () => object): Promise<Result> {
+    return JSON.parse((await this.#ask('POST', path, () => JSON.stringify(body()), [200])).text);
   }
 
   /** Reads a file of the store, asks for it, or writes it. Nothing if it is not there. */
   async file(method: 'GET' | 'HEAD' | 'PUT', key: string, bytes?: Buffer): Promise<Buffer | undefined> {
-    const answer = await this.#ask(method, `file?${new URLSearchParams({ backup: this.backup, key })}`, () => bytes, method === 'PUT' ? [200] : [200, 404]);
+    const answer = await this.#ask(
+      method,
+      `backup/file?${new URLSearchParams({ backup: this.backup, key })}`,
+      () => bytes,
+      method === 'PUT' ? [200] : [200, 404],
+    );
     return answer.status === 200 ? answer.bytes : undefined;
   }
 
@@ -96,7 +108,7 @@ export class Worker {
   progress(part: string, text: string): void {
     if (Date.now() - this.#toldAt < PROGRESS_MS) return;
     this.#toldAt = Date.now();
-    sayPart(part, text);
+    this.#tell(part, text);
   }
 
   #grow(): void {
@@ -107,11 +119,12 @@ export class Worker {
   async #ask(method: string, path: string, body: () => string | Buffer | undefined, wanted: number[]): Promise<Answer> {
     for (let tries = 1; ; tries += 1) {
       const request = { method, headers: { authorization: `Bearer ${this.#token}`, 'content-type': 'application/json' }, body: body(), timeoutMs: ANSWER_MS };
-      const answer = await (exchange(`${this.url}/v1/backup/${path}`, request) as Promise<Answer>).catch(({ code }) => ({
+      const answer = await (exchange(`${this.url}/v1/${path}`, request) as Promise<Answer>).catch(({ code }) => ({
         status: 0,
         text: JSON.stringify({ code }),
       }));
       if (wanted.includes(answer.status)) {
+        this.#hasAnswered = true;
         this.#grow();
         return answer as Answer;
       }
@@ -119,9 +132,10 @@ export class Worker {
       const mayPass = answer.status === 0 || answer.status === 429 || answer.status >= 500;
       const reason = lasting(code, this.commands);
       // Before its first answer, the address is more likely wrong than the Worker busy.
-      if (reason || !mayPass || tries === TRIES_MAX || (answer.status === 0 && path === 'state'))
+      if (reason || !mayPass || tries === TRIES_MAX || (answer.status === 0 && !this.#hasAnswered))
         throw new (mayPass || answer.status < 400 ? Failure : Refusal)(
           reason ?? `The Worker at ${this.url} ${mayPass ? 'fails' : 'refuses'} (${code}). ${detail}`.trimEnd(),
+          { cause: code },
         );
       if (tries > 1) this.rowsMax = Math.max(ROWS.least, Math.floor(this.rowsMax / 2));
       if (tries === 2) [this.#answers, this.#patience] = [0, Math.min(PATIENCE_ANSWERS_MAX, this.#patience * 2)];

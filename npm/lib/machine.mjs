@@ -6,6 +6,14 @@ import { createInterface } from 'node:readline';
 import { exchange } from './http.mjs';
 import { programDir } from './paths.mjs';
 
+/** The line that a person answers; nothing without a terminal. @param {string} question */
+export async function ask(question) {
+  if (!process.stdin.isTTY) return undefined;
+  process.stderr.write(question);
+  for await (const line of createInterface({ input: process.stdin })) return line;
+  return '';
+}
+
 /** This process: its environment, its terminal, its network. */
 export class Machine {
   /** @param {(verb: string, options: Record<string, string>) => Promise<number>} run carries out a verb that is not the program's own */
@@ -47,11 +55,8 @@ export class Machine {
   }
 
   /** @param {string} question */
-  async ask(question) {
-    if (!process.stdin.isTTY) return undefined;
-    process.stderr.write(question);
-    for await (const line of createInterface({ input: process.stdin })) return line;
-    return '';
+  ask(question) {
+    return ask(question);
   }
 
   /** @param {string} request @returns {Promise<[number, Uint8Array]>} */

@@ -30,7 +30,7 @@ export const dist = join(root, 'dist');
 export const programDir = installed ? join(dist, 'wasm') : join(root, 'npm', 'wasm');
 
 /** The parts of the command that are written in TypeScript, with their sources. Node strips no types below node_modules. */
-export const BUNDLES = { backup: 'backup/index.ts', deploy: 'deploy/index.ts', init: 'init/index.ts', local: 'local/main.ts', mime: 'local/mime/index.ts' };
+export const BUNDLES = { backup: 'backup/index.ts', deploy: 'deploy/index.ts', init: 'init/index.ts', local: 'local/main.ts', mime: 'local/mime/index.ts', suppress: 'suppress/index.ts' };
 
 /** The first module of one of them. */
 export function bundle(name) {

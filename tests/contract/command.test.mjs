@@ -183,6 +183,22 @@ describe('the command', () => {
     });
   }
 
+  test('suppress --file tries, imports and repeats a list of several requests, and names what it leaves out', async () => {
+    const file = join(stack.home, 'list.csv');
+    const rows = Array.from({ length: 600 }, (_, number) => `listed-${number}-${'x'.repeat(50)}@${'y'.repeat(50)}.example.org,bounce`);
+    writeFileSync(file, ['email,reason', ...rows, 'two..dots@example.org,bounce', 'listed@example.org,complaint', 'nobody,bounce'].join('\n'));
+    const run = (flags) => asProcess(`suppress --file ${file} ${flags}`);
+    assert.equal((await run('--json')).code, 4);
+    assert.equal((await run('--family none --yes')).code, 3);
+    assert.match((await run('--dry-run')).out, /^line 602 is left out.*^line 604 is left out.*^bounced: 600 would be suppressed/ms);
+    assert.match((await run('--yes')).out, /^complained: 1 suppressed.*^bounced: 600 suppressed/ms);
+    assert.equal((await sealpost('lift-suppression --address listed@example.org --yes')).code, 0);
+    const { code, out } = await run('--yes --json');
+    const { reasons, lifted } = JSON.parse(out);
+    assert.deepEqual([code, reasons.bounced, lifted], [7, { families: ['*'], suppressed: 0, unchanged: 600 }, [603]]);
+    await stack.sql("DELETE FROM suppressions WHERE reason = 'bounced' AND outbox_id IS NULL");
+  });
+
   test('a role that is too low ends with 3, and names the role that may do it', async (context) => {
     const roles = ['viewer', 'support'];
     const OPERATOR_TOKENS = roles.map((role) => `${role}:${createHash('sha256').update(role).digest('hex')}`).join(',');

@@ -1,0 +1,140 @@
+// Decides whom a file suppresses, and why. A wrong suppression loses mail, so a row in doubt is left out and named.
+import { WrongArguments } from '../lib/say.mjs';
+import { type LeftOut, type Row, rowsOf } from './rows.ts';
+import { COLUMNS, FILES, folded, REASON_WORDS, REASONS, REPLIES, type Reason, WORDS } from './words.ts';
+
+export const ADDRESSES_MAX = 1_000_000;
+
+const NO_REASON = 'it gives no reason that Sealpost knows: say which with --reason';
+const NOT_SUPPRESSED = 'it does not say that the address is suppressed';
+const REACTIVATED = 'the file says that the address was reactivated';
+
+/** `Name <a@b>` or `a@b`, up to the next one. The Worker checks the address itself. */
+const EMAIL = String.raw`(?:mailto:)?([^\s<>@,;:"]{1,254}@[^\s<>@,;"'’”]{1,254})`;
+const MAILBOX = new RegExp(String.raw`(?:(?:"[^"]*" *|(?!\d{3})[^<>@:;"]{0,256})<${EMAIL}>|["'‘“]?${EMAIL}["'’”]?)(?:[\s,;]+|$)`, 'giy');
+
+export interface Entry {
+  at: number;
+  address: string;
+  reason: Reason;
+}
+
+export interface List {
+  unit: string;
+  entries: Entry[];
+  /** How many addresses came again with the same reason. */
+  repeated: number;
+  leftOut: LeftOut[];
+}
+
+/** `given` is the reason of rows that have none. */
+export function readList(bytes: Buffer, fileName: string, given?: Reason): List {
+  const { unit, rows } = rowsOf(bytes);
+  const list: List = { unit, entries: [], repeated: 0, leftOut: [] };
+  const found: Entry[] = [];
+  const reactivated = new Set<string>();
+  let layout = layoutOf([], fileName);
+  for (const row of rows) {
+    if ('why' in row) {
+      list.leftOut.push(row);
+      continue;
+    }
+    if (String(row.names) !== String(layout.names)) layout = layoutOf(row.names, fileName);
+    const addresses = addressesOf(row, layout);
+    if (typeof addresses === 'string') {
+      list.leftOut.push({ at: row.at, why: addresses });
+      continue;
+    }
+    const reason = reasonOf(row, layout, given);
+    if (typeof reason !== 'string') list.leftOut.push({ at: row.at, ...reason });
+    for (const address of addresses) {
+      if (typeof reason === 'string') found.push({ at: row.at, address, reason });
+      else if (reason.why === REACTIVATED) reactivated.add(address);
+    }
+    if (found.length > ADDRESSES_MAX) throw new WrongArguments(`The file has more than ${ADDRESSES_MAX.toLocaleString('en')} addresses. Split it.`);
+  }
+  if (found.length === 0 && list.leftOut.some(({ why }) => why === NO_REASON))
+    throw new WrongArguments(
+      `The file does not say why its addresses are suppressed; blocks, soft bounces and contacts should not be.\nIf you are sure of them, add --reason with one of: ${REASONS.join(', ')}.`,
+    );
+  const seen = new Set<string>();
+  for (const entry of found) {
+    const key = `${entry.reason} ${entry.address}`;
+    if (reactivated.has(entry.address)) list.leftOut.push({ at: entry.at, why: REACTIVATED });
+    else if (seen.has(key)) list.repeated += 1;
+    else list.entries.push(entry);
+    seen.add(key);
+  }
+  return list;
+}
+
+/** What the header and the file's name say. */
+interface Layout {
+  names: string[];
+  roles: (string | undefined)[];
+  reason?: Reason;
+  /** Whether nothing suggests an export, whose rows must show their reason. */
+  isPlain: boolean;
+}
+
+function layoutOf(names: string[], fileName: string): Layout {
+  const roles = names.map((name) => Object.entries(COLUMNS).find(([, column]) => column.test(name))?.[0]);
+  const [sorted, title] = [names.filter(Boolean).sort().join(' '), fileName.toLowerCase().replace(/[_\d]/g, ' ')];
+  const kinds = FILES.filter(({ name, columns }) => name.test(title) || columns?.test(sorted)).map(({ kind }) => kind);
+  if (kinds.includes('allowlist')) throw new WrongArguments('By its name or its columns, this is an allowlist: its addresses must not be suppressed.');
+  const isPlain = kinds.length === 0 && roles.every((role, column) => !names[column] || role === 'address' || role === 'remark');
+  return { names, roles, isPlain, reason: REASONS.find((reason) => kinds.length === 1 && kinds[0] === reason) };
+}
+
+/** The row's recipients, or why it has none. */
+function addressesOf({ cells }: Row, { roles }: Layout): string[] | string {
+  const hasHeader = roles.length > 0;
+  if (hasHeader && !roles.includes('address')) return 'no column is known as that of the recipients: name it "email"';
+  if (hasHeader && cells.slice(roles.length).some(Boolean)) return 'it has more fields than the header';
+  const candidates = cells.filter((cell, column) => cell && (!hasHeader || roles[column] === 'address'));
+  const lists = candidates.map(mailboxes).filter((list) => list.length > 0);
+  if (lists.length === 0) return 'it has no address that can be read';
+  const isOnlyAddresses = !hasHeader && lists.length === candidates.length;
+  if (!isOnlyAddresses && new Set(lists.map(String)).size > 1) return 'it has several addresses among other fields, and one may not be a recipient';
+  if (!hasHeader && candidates.some((cell) => /^\S*@\S*$/.test(cell) && mailboxes(cell).length === 0)) return 'one of its addresses cannot be read';
+  return lists.flat();
+}
+
+/** The addresses of a cell that holds nothing else. An address within a sentence is nobody's entry. */
+function mailboxes(cell: string): string[] {
+  const text = cell.replace(/[\u200b\u200e\u200f\u202a-\u202e\ufeff]|\s#[^@]*$/g, '').trim();
+  const matches = [...text.matchAll(MAILBOX)];
+  if (matches.map(([whole]) => whole).join('') !== text || REPLIES.noSuchAddress.test(text)) return [];
+  return matches.map(([, named, bare]) => (named ?? bare ?? '').replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase()));
+}
+
+const reasonNamed = (word: string): Reason | undefined => REASONS.find((reason) => REASON_WORDS[reason].test(word));
+
+function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { why: string } {
+  const fields = layout.names.length
+    ? layout.names.map((name, column) => ({ name, role: layout.roles[column], text: cells[column] ?? '' }))
+    : cells.filter((text) => text && mailboxes(text).length === 0).map((text) => ({ name: '', role: 'reason', text }));
+  const of = (role: keyof typeof COLUMNS) => fields.filter((field) => field.role === role).map(({ name, text }) => ({ name, text, word: folded(text) }));
+  const isYes = ({ word }: { word: string }): boolean => WORDS.yes.test(word);
+  const mayBeYes = ({ word }: { word: string }): boolean => word !== '' && !WORDS.no.test(word);
+  const told = [...of('state'), ...of('reason')];
+
+  const isSwitchedOff = of('inForce').some((field) => field.name === 'suppresssending' && !isYes(field));
+  if (isSwitchedOff || of('ended').some(mayBeYes) || told.some(({ word }) => WORDS.ended.test(word))) return { why: REACTIVATED };
+  if (told.some(({ text }) => REPLIES.passing.test(text))) return { why: 'it is a soft bounce or a block, so the address may be good' };
+  const harmless = told.find(({ word }) => WORDS.harmless.test(word));
+  if (harmless) return { why: `"${harmless.word}" is no reason to suppress an address` };
+  const unknown = of('state').find(({ word }) => word && !reasonNamed(word) && !WORDS.neutral.test(word));
+  if (unknown) return { why: `its column "${unknown.name}" names no hard bounce, complaint or unsubscription` };
+  if (!of('inForce').every(isYes) || of('reachable').some(mayBeYes)) return { why: NOT_SUPPRESSED };
+
+  const named = REASONS.find((reason) => told.some(({ word }) => REASON_WORDS[reason].test(word)));
+  // This is how Postmark writes an unsubscription.
+  if (named === 'manual' && told.some(({ word }) => word === 'recipient')) return 'unsubscribed';
+  if (named) return named;
+  const flags = of('happened');
+  const flagged = flags.filter(isYes).map(({ name }) => reasonNamed(name.replace(/^(is|has)|(at|on)$/g, '')));
+  if (flags.length > 0) return REASONS.findLast((reason) => flagged.includes(reason)) ?? { why: NOT_SUPPRESSED };
+  if (told.some(({ text }) => REPLIES.noSuchAddress.test(text))) return 'bounced';
+  return given ?? layout.reason ?? (layout.isPlain && told.length === 0 ? 'manual' : { why: NO_REASON });
+}

@@ -1,0 +1,141 @@
+// Turns the bytes of a CSV, JSON or text file into rows, each with its place in the file.
+import { isUtf8 } from 'node:buffer';
+import { type CsvError, parse } from 'csv-parse/sync';
+import { WrongArguments } from '../lib/say.mjs';
+import { COLUMNS, folded } from './words.ts';
+
+const DELIMITERS = [',', ';', '\t', '|'];
+/** How many lines one quoted field may span. */
+const RECORD_LINES_MAX = 100;
+
+export interface Row {
+  at: number;
+  /** Folded; none without a header. */
+  names: string[];
+  cells: string[];
+}
+
+export interface LeftOut {
+  at: number;
+  why: string;
+}
+
+/** `unit` is what `at` counts, from 1. */
+export function rowsOf(bytes: Buffer): { unit: 'line' | 'entry'; rows: Iterable<Row | LeftOut> } {
+  const text = decoded(bytes);
+  if (/^\s*(\{|\[\s*[[\]{"])/.test(text)) return { unit: 'entry', rows: jsonRows(text) };
+  return { unit: 'line', rows: textRows(text.split(/\r{0,2}\n|\r/)) };
+}
+
+function decoded(bytes: Buffer): string {
+  const [first, second] = bytes;
+  let encoding = isUtf8(bytes) || first === 0xef ? 'utf-8' : 'windows-1252';
+  if (first === 0xff || second === 0) encoding = 'utf-16le';
+  if (first === 0xfe || first === 0) encoding = 'utf-16be';
+  const text = new TextDecoder(encoding).decode(bytes);
+  if (text.includes('\0') || /^(PK[^\P{Cc}\s]|%PDF|\{\\rtf|<(\?xml|!doctype|html>))/iu.test(text))
+    throw new WrongArguments(
+      'The file is not plain text, or has NUL bytes. Unpack it if it is an archive, or save it as CSV if it is a spreadsheet or a document.',
+    );
+  if (text.trim() === '') throw new WrongArguments('The file is empty. Its export may have failed.');
+  return text;
+}
+
+function* jsonRows(text: string): Iterable<Row | LeftOut> {
+  // The pages of an API may follow each other in one file.
+  const pages = parsedJson(`[${text}]`) ?? parsedJson(`[${text.replace(/([\]}])\s*(?=[[{])/g, '$1,')}]`);
+  if (!pages) throw new WrongArguments('The file begins as JSON, but is not valid JSON. It may be cut off: export it again.');
+  let at = 0;
+  for (const entry of pages.flatMap(entriesOf)) {
+    const isObject = typeof entry === 'object' && entry !== null;
+    const names = isObject && !Array.isArray(entry) ? Object.keys(entry).map(folded) : [];
+    const cells = (isObject ? Object.values(entry) : [entry]).map((value) => (typeof value === 'string' ? value.trim() : JSON.stringify(value)));
+    at += 1;
+    yield { at, names, cells };
+  }
+  const last = Object(pages.at(-1));
+  if (last.has_more || last.NextToken || last.TotalCount > at) yield { at: at + 1, why: 'the export goes on in another page: fetch and import that too' };
+}
+
+function parsedJson(text: string): unknown[] | undefined {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** A page is a list, an object around one list, or a single entry. */
+function entriesOf(page: unknown): unknown[] {
+  if (Array.isArray(page)) return page;
+  const members = Object.entries(Object(page));
+  const lists = members.map(([, value]) => value).filter(Array.isArray);
+  const isEntry = members.some(([name, value]) => COLUMNS.address.test(folded(name)) && typeof value === 'string');
+  return isEntry || lists.length !== 1 ? [page] : lists.flat();
+}
+
+function* textRows(lines: string[]): Iterable<Row | LeftOut> {
+  const declared = lines[0]?.match(/^"?sep=([^"])/i)?.[1];
+  const any = declared ? [declared] : DELIMITERS;
+  const start = lines.findIndex((line) => headerOf(line, any));
+  let [names, delimiters, hasRows] = [[] as string[], any, false];
+  for (let index = declared ? 1 : 0; index < lines.length; index += 1) {
+    const [line = '', at] = [lines[index], index + 1];
+    if (!/[\p{L}\d@]/u.test(line)) continue;
+    const header = headerOf(line, any);
+    // Exports may follow each other in one file, but a broken row with the word "Recipient" begins none.
+    if (header && (!hasRows || header.isCertain || String(header.names) === String(names))) {
+      [names, delimiters] = header.names.length === 1 && COLUMNS.address.test(String(header.names)) ? [[], any] : [header.names, [header.delimiter]];
+    } else if (index < start || /^\s*(#|\/\/)/.test(line)) {
+      if (line.includes('@')) yield { at, why: 'it is a comment, or stands above the header' };
+    } else {
+      hasRows = true;
+      const { cells, further } = recordAt(lines, index, delimiters);
+      yield cells ? { at, names, cells } : { at, why: 'a quotation mark is not closed' };
+      // Two stray quotation marks make valid CSV of all that is between them.
+      for (const inner of further) {
+        index += 1;
+        const own = cellsOf(inner.replaceAll('"', ''), delimiters) ?? [];
+        if (own.length > 1 && own.some((cell) => /^[^\s<]+@\S+$/.test(cell) && !cells?.includes(cell)))
+          yield { at: index + 1, why: `it is inside a quotation that begins in line ${at}` };
+      }
+    }
+  }
+}
+
+function headerOf(line: string, delimiters: string[]): { names: string[]; delimiter: string; isCertain: boolean } | undefined {
+  if (line.includes('@')) return undefined;
+  const readings = delimiters.map((delimiter) => ({ delimiter, names: (cellsOf(line, [delimiter]) ?? []).map(folded) }));
+  const { names, delimiter } = readings.reduce((best, one) => (one.names.length > best.names.length ? one : best));
+  const known = names.filter((name) => Object.values(COLUMNS).some((column) => column.test(name)));
+  const has = (column: RegExp): boolean => names.some((name) => column.test(name));
+  const isHeader = has(COLUMNS.address) || has(COLUMNS.sender) || (names.length > 1 && [COLUMNS.state, COLUMNS.reason].some(has));
+  return isHeader ? { names, delimiter, isCertain: known.length > Math.max(1, names.length / 2) } : undefined;
+}
+
+/** Each line is parsed alone, so that a fault stays in its line. Only flawless CSV may go on in `further` lines. */
+function recordAt(lines: string[], index: number, delimiter: string[]): { cells?: string[]; further: string[] } {
+  const cells = cellsOf(lines[index] ?? '', delimiter);
+  for (let last = index + 1; !cells && last < index + RECORD_LINES_MAX; last += 1) {
+    if (!lines[last]?.includes('"')) continue;
+    try {
+      const [record] = parse(lines.slice(index, last + 1).join('\n'), { delimiter, trim: true });
+      return { cells: record, further: lines.slice(index + 1, last + 1) };
+    } catch (error) {
+      if ((error as CsvError).code !== 'CSV_QUOTE_NOT_CLOSED') break;
+    }
+  }
+  return { cells, further: [] };
+}
+
+function cellsOf(line: string, delimiter: string[]): string[] | undefined {
+  try {
+    // Starting the parser takes most of its time, and a line without quotation marks needs none.
+    const [cells] = line.includes('"')
+      ? parse(line, { delimiter, relax_quotes: true, ltrim: true })
+      : [delimiter.reduce((parts, one) => parts.flatMap((part) => part.split(one)), [line])];
+    return cells?.map((cell) => cell.trim());
+  } catch {
+    return undefined;
+  }
+}
