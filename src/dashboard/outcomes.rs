@@ -166,6 +166,7 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
             Answer::ImportSuppressions(done) => {
                 (some(done.suppressed, "new recipient", "suppressed"))
                 " This applies to " (done.families.iter().map(|name| covered(name)).collect::<Vec<_>>().join(", ")) "."
+                @if given.get("reason") == "complained" && done.families == ["*"] { " Requested families are exempt." }
                 @for place in &done.invalid { " Entry " (place.saturating_add(1)) " is not an address." }
                 @for place in &done.lifted { " The suppression of entry " (place.saturating_add(1)) " stays lifted." }
             }
