@@ -1,7 +1,7 @@
 // Decides whom a file suppresses, and why. A wrong suppression loses mail, so a row in doubt is left out and named.
 import { WrongArguments } from '../lib/say.mjs';
-import { type LeftOut, type Row, rowsOf } from './rows.ts';
-import { COLUMNS, FILES, folded, REASON_WORDS, REASONS, REPLIES, type Reason, WORDS } from './words.ts';
+import { decoded, type LeftOut, type Row, rowsOf } from './rows.ts';
+import { COLUMNS, FILES, folded, MENTIONED_REASON, REASON_WORDS, REASONS, REPLIES, type Reason, WORDS } from './words.ts';
 
 export const ADDRESSES_MAX = 1_000_000;
 
@@ -29,17 +29,19 @@ export interface List {
 
 /** `given` is the reason of rows that have none. */
 export function readList(bytes: Buffer, fileName: string, given?: Reason): List {
-  const { unit, rows } = rowsOf(bytes);
+  const text = decoded(bytes);
+  const { unit, rows } = rowsOf(text);
+  const mentionsReason = MENTIONED_REASON.test(text);
   const list: List = { unit, entries: [], repeated: 0, leftOut: [] };
   const found: Entry[] = [];
   const reactivated = new Set<string>();
-  let layout = layoutOf([], fileName);
+  let layout = layoutOf([], fileName, mentionsReason);
   for (const row of rows) {
     if ('why' in row) {
       list.leftOut.push(row);
       continue;
     }
-    if (String(row.names) !== String(layout.names)) layout = layoutOf(row.names, fileName);
+    if (String(row.names) !== String(layout.names)) layout = layoutOf(row.names, fileName, mentionsReason);
     const addresses = addressesOf(row, layout);
     if (typeof addresses === 'string') {
       list.leftOut.push({ at: row.at, why: addresses });
@@ -73,16 +75,16 @@ interface Layout {
   names: string[];
   roles: (string | undefined)[];
   reason?: Reason;
-  /** Whether nothing suggests an export, whose rows must show their reason. */
+  /** Whether no name, column, heading or note suggests another reason than `manual`. */
   isPlain: boolean;
 }
 
-function layoutOf(names: string[], fileName: string): Layout {
+function layoutOf(names: string[], fileName: string, mentionsReason: boolean): Layout {
   const roles = names.map((name) => Object.entries(COLUMNS).find(([, column]) => column.test(name))?.[0]);
   const [sorted, title] = [names.filter(Boolean).sort().join(' '), fileName.toLowerCase().replace(/[_\d]/g, ' ')];
   const kinds = FILES.filter(({ name, columns }) => name.test(title) || columns?.test(sorted)).map(({ kind }) => kind);
   if (kinds.includes('allowlist')) throw new WrongArguments('By its name or its columns, this is an allowlist: its addresses must not be suppressed.');
-  const isPlain = kinds.length === 0 && roles.every((role, column) => !names[column] || role === 'address' || role === 'remark');
+  const isPlain = !mentionsReason && kinds.length === 0 && roles.every((role, column) => !names[column] || role === 'address' || role === 'remark');
   return { names, roles, isPlain, reason: REASONS.find((reason) => kinds.length === 1 && kinds[0] === reason) };
 }
 
@@ -102,7 +104,7 @@ function addressesOf({ cells }: Row, { roles }: Layout): string[] | string {
 
 /** The addresses of a cell that holds nothing else. An address within a sentence is nobody's entry. */
 function mailboxes(cell: string): string[] {
-  const text = cell.replace(/[\u200b\u200e\u200f\u202a-\u202e\ufeff]|\s#[^@]*$/g, '').trim();
+  const text = cell.replace(/[\u200b\u200e\u200f\u202a-\u202e\ufeff]|^([-*•]|\d+[.)]) |\s#[^@]*$/g, '').trim();
   const matches = [...text.matchAll(MAILBOX)];
   if (matches.map(([whole]) => whole).join('') !== text || REPLIES.noSuchAddress.test(text)) return [];
   return matches.map(([, named, bare]) => (named ?? bare ?? '').replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase()));
@@ -129,8 +131,8 @@ function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { wh
   if (!of('inForce').every(isYes) || of('reachable').some(mayBeYes)) return { why: NOT_SUPPRESSED };
 
   const named = REASONS.find((reason) => told.some(({ word }) => REASON_WORDS[reason].test(word)));
-  // This is how Postmark writes an unsubscription.
-  if (named === 'manual' && told.some(({ word }) => word === 'recipient')) return 'unsubscribed';
+  // An unsubscription may be entered by hand, and Postmark writes each as a manual suppression by the recipient.
+  if (named === 'manual' && ((given ?? layout.reason) === 'unsubscribed' || told.some(({ word }) => word === 'recipient'))) return 'unsubscribed';
   if (named) return named;
   const flags = of('happened');
   const flagged = flags.filter(isYes).map(({ name }) => reasonNamed(name.replace(/^(is|has)|(at|on)$/g, '')));

@@ -21,13 +21,12 @@ export interface LeftOut {
 }
 
 /** `unit` is what `at` counts, from 1. */
-export function rowsOf(bytes: Buffer): { unit: 'line' | 'entry'; rows: Iterable<Row | LeftOut> } {
-  const text = decoded(bytes);
+export function rowsOf(text: string): { unit: 'line' | 'entry'; rows: Iterable<Row | LeftOut> } {
   if (/^\s*(\{|\[\s*[[\]{"])/.test(text)) return { unit: 'entry', rows: jsonRows(text) };
   return { unit: 'line', rows: textRows(text.split(/\r{0,2}\n|\r/)) };
 }
 
-function decoded(bytes: Buffer): string {
+export function decoded(bytes: Buffer): string {
   const [first, second] = bytes;
   let encoding = isUtf8(bytes) || first === 0xef ? 'utf-8' : 'windows-1252';
   if (first === 0xff || second === 0) encoding = 'utf-16le';

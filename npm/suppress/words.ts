@@ -33,6 +33,9 @@ export const REASON_WORDS: Record<Reason, RegExp> = {
   manual: oneOf('manual(suppression|lydeactivated)?'),
 };
 
+/** A reason anywhere in a text, except within an address. */
+export const MENTIONED_REASON = /(unsub|opt(ed)?.?out|complain|spam|bounce)(?![\w.+=-]{0,64}@)(?<!@[\w.-]{0,254})/i;
+
 export const WORDS = {
   no: oneOf('false no n f 0 null none'),
   yes: oneOf('true yes y t x 1 .*\\d{4}.*'),
@@ -46,7 +49,8 @@ export const WORDS = {
 
 /** Replies of mail servers (RFC 3463): a passing failure, a full mailbox or a refusal of the sender; an address that does not exist. */
 export const REPLIES = {
-  passing: /^(smtp; *)?(4\d\d\b|(5\d\d[ -]+#?)?(4\.\d\.\d{1,3}|5\.7\.\d{1,3}|5\.2\.[23]|5\.1\.[78])\b)|mailbox (is )?full|over quota/i,
+  passing:
+    /^(smtp; *)?(4\d\d\b|(5\d\d[ -]+#?)?(4\.\d\.\d{1,3}|5\.7\.\d{1,3}|5\.2\.[23]|5\.1\.[78])\b)|mailbox (is )?full|over quota|\bsender (address|verif|rejected|domain)|mail from/i,
   noSuchAddress:
     /^(smtp; *)?(5\d\d[ -]+#?)?5\.(1\.([1236]|10)|2\.1)\b|user unknown|unknown user|no such (user|mailbox)|(mailbox|user) (not found|does not exist)/i,
 };

@@ -37,6 +37,9 @@ const READ = [
   ["Mailgun's complaints", `address,created_at\n${A},"Fri, 21 Oct 2026"`, 'a:complained', 'complaints.csv'],
   ['contacts', `email,first_name,unsubscribed\n${A},Hard,false\n${B},Bo,true`, 'b:unsubscribed 2', 'list.csv', 'bounced'],
   ['activity', `from,to,last_event\n${D},${A},delivered\n${D},${B},bounced\n${D},${C},unheard_of`, 'b:bounced 2 4', 'list.csv', 'manual'],
+  ['a reply about the sender', `reason,email\n550 5.1.0 Sender address rejected: User unknown,${A}`, '2'],
+  ['an unsubscription that was entered by hand', `email,source\n${A},manual`, 'a:unsubscribed', 'unsubscribes.csv'],
+  ['bullets, and a reason within an address', `- spam.${A}\n2. b@bounce.example`, 'spam.a:manual b@bounce.example:manual'],
   ['a reactivation', `${A},bounce\n${B},bounce\n${A},reactivated`, 'b:bounced 3 1'],
   ['senders only', `from,subject\n${A},Hello`, '2', 'bounces.csv'],
   ['a sender without a header', `${D},${A},bounce\n${B},550 5.1.1 <${C}>`, 'b:bounced 1'],
@@ -56,6 +59,8 @@ const REFUSED = [
   ['an allowlist as JSON', JSON.stringify({ items: [{ value: A, reason: '', type: 'address', createdAt: '' }] }), /allowlist/],
   ['a spreadsheet', 'PK\x03\x04\x14\0', /save it as CSV/],
   ['an empty file', '\n', /is empty/],
+  ['a reason in a heading', `# Unsubscribed\n${A}`, /--reason/],
+  ['a reason in a note', `email,notes\n${A},unsubscribed by phone`, /--reason/],
   ['half of a JSON file', `[{"email": "${A}"`, /cut off/],
   ['too many addresses', `${'a@b '.repeat(1_000)}\n`.repeat(ADDRESSES_MAX / 1_000 + 1), /more than 1,000,000/],
 ];
