@@ -14,6 +14,8 @@ export interface Build {
   config: string;
   consumer: Consumer;
   hasObject: boolean;
+  /** Whether it knows `max_per_recipient`. */
+  hasLimits: boolean;
   /** Builds the Worker for the project in a folder, and returns its first module. */
   forProject(folder: string): string;
   migrate(databaseUrl: string): Promise<unknown>;
@@ -55,6 +57,7 @@ export async function loadBuild(checkout: string, home: string): Promise<Build> 
     config,
     consumer: readRawConfig({ config }).rawConfig.queues?.consumers?.[0] as Consumer,
     hasObject: readFileSync(join(folder, 'index.js'), 'utf8').includes('SealpostDatabase'),
+    hasLimits: [...names.values()].includes('intake/limit_recipients'),
     forProject: (project) => {
       for (const file of WORKER_FILES) cpSync(join(folder, file), join(project, 'build', file));
       writeProject(compileProject(project), join(project, 'build'));

@@ -9,6 +9,7 @@ import { loadBuild } from './build.ts';
 import { databaseEnd, rows } from './database.ts';
 import { first, start } from './invocations.ts';
 import { codeBesideEvents, load } from './load.ts';
+import { loop } from './loop.ts';
 import { ABOUT_SECONDS, type MeasureName, readOptions } from './options.ts';
 import { search } from './search.ts';
 import { size } from './size.ts';
@@ -24,6 +25,7 @@ const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
   backlog: (stack) => backlog(stack, 'single', 'with a call each'),
   'backlog-shared': (stack) => backlog(stack, 'ordinary', 'that share calls'),
   burst,
+  loop,
   death,
   answers,
   sending,

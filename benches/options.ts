@@ -10,6 +10,7 @@ export const ABOUT_SECONDS = {
   backlog: 90,
   'backlog-shared': 90,
   burst: 10,
+  loop: 45,
   death: 10,
   answers: 30,
   sending: 60,

@@ -27,7 +27,7 @@ const LARGE_REQUESTS = 100;
 const LARGE_REQUEST_MAILS = 20;
 
 /** Sends a few mails, so that no figure has the isolate's start in it. */
-async function warmUp(provider: Provider, outboxes: Outbox[]): Promise<void> {
+export async function warmUp(provider: Provider, outboxes: Outbox[]): Promise<void> {
   for (const outbox of outboxes) {
     for (const family of ['sign_in', 'ordinary', 'ordinary'] as const) await outbox.post(provider.mails(1, family));
     await outbox.untilIdle();

@@ -20,6 +20,10 @@ export const buildUsual = () => build(FAMILIES, []);
 /** Returns the folder of a build in which `/emails` has this `max_per_recipient`. */
 export const buildLimited = (limit) => build(`${FAMILIES}\n[family.emails]\nurgent = true\nmax_per_recipient = "${limit}"\n`, []);
 
+/** Returns the folder of a build that also has `guarded`, a family with both limits. */
+export const buildGuarded = () =>
+  build(`${FAMILIES}\n[family.guarded]\nprefix = "grd"\nkey = ["reference"]\nbatch = true\nmax_per_recipient = "1/hour"\npause_on_bounces = true\n`, []);
+
 /** Returns the folder of a build that also has the families and templates of the corpus, and with them other layouts. */
 export function buildOther() {
   const families = Object.entries(MODES).reduce((all, [family, mode]) => all.replace(`[family.${family}]\n`, `$&mode = "${mode}"\n`), FAMILIES);

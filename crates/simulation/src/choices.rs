@@ -53,6 +53,8 @@ pub enum Subject {
     Routes,
     /// Shared transactions, and many requests at once.
     Rush,
+    /// Limits for recipients and apps, and the mails that meet them.
+    Limits,
 }
 
 /// All subjects, in the order of their tapes, by their names.
@@ -78,10 +80,11 @@ pub const NAMES: [&str; SUBJECTS] = [
     "fallback",
     "routes",
     "rush",
+    "limits",
 ];
 
 /// How many subjects there are.
-pub const SUBJECTS: usize = 21;
+pub const SUBJECTS: usize = 22;
 
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; SUBJECTS];

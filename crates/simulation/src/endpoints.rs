@@ -145,6 +145,6 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
     if answer.sweeps {
         // It does the relay's work, and is held to the relay's promises.
         let relay = Worker::new(&worker.sim, Role::Relay, instance);
-        sweep(&relay, &relay.broker(), &config).await;
+        sweep(&relay, &relay.broker(), &relay.config()).await;
     }
 }

@@ -25,6 +25,7 @@ mod kernel;
 mod lane;
 mod ledger;
 mod letters;
+mod limits;
 mod oracle;
 mod outage;
 mod paced;

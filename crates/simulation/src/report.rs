@@ -69,9 +69,19 @@ pub enum Invariant {
     A3,
     /// A caller who shares a transaction gets its own answer, and soon, whichever other conflicts or dies.
     G1,
+    /// Nobody gets more mails than `max_per_recipient` allows.
+    L1,
+    /// A mail is kept only from a person whose limit is used up, and its app is told.
+    L2,
+    /// No app sends more on a day than `per_day` allows.
+    L3,
+    /// Only an app's own limit holds its mails, and each tick releases as many as it has room for.
+    L4,
+    /// A family is paused exactly when enough of its own mails bounce, and not again for the same ones.
+    L5,
 }
 
-pub const INVARIANTS: [Invariant; 32] = [
+pub const INVARIANTS: [Invariant; 37] = [
     Invariant::I1,
     Invariant::I2,
     Invariant::I3,
@@ -104,6 +114,11 @@ pub const INVARIANTS: [Invariant; 32] = [
     Invariant::A2,
     Invariant::A3,
     Invariant::G1,
+    Invariant::L1,
+    Invariant::L2,
+    Invariant::L3,
+    Invariant::L4,
+    Invariant::L5,
 ];
 
 impl Invariant {
@@ -141,6 +156,11 @@ impl Invariant {
             Self::A2 => "doubt begins with the handover",
             Self::A3 => "a mail goes out while a provider would take it",
             Self::G1 => "no caller of a group harms another",
+            Self::L1 => "nobody gets more than their limit",
+            Self::L2 => "nobody is stopped below their limit",
+            Self::L3 => "no app sends more than its daily limit",
+            Self::L4 => "no mail waits while its app has room",
+            Self::L5 => "its own bounces pause a family, once",
         }
     }
 }
@@ -206,6 +226,21 @@ pub const BOUND: &[&str] = &[
     "group: of other events",
     "group: a call ran alone",
     "group: a caller outlived its leader",
+    "max_per_recipient: a copy went past it",
+    "max_per_recipient: one was left out",
+    "max_per_recipient: out at the fallback",
+    "max_per_recipient: out of a shared call",
+    "max_per_recipient: stopped in a group",
+    "per_day: a copy was held",
+    "per_day: a frozen mail was held",
+    "per_day: counted, then at the fallback",
+    "per_day: held by a consumer",
+    "per_day: held by the intake",
+    "per_day: released into a shared call",
+    "per_day: released on a later day",
+    "per_day: released on the same day",
+    "per_day: repeated in doubt",
+    "bounces: a family was paused",
 ];
 
 /// Counts of one run or of many.
@@ -273,6 +308,7 @@ impl Report {
         let bound = BOUND
             .iter()
             .chain(ways)
+            .chain(super::limits::CHANGES.as_flattened())
             .filter(|event| !self.events.contains_key(**event));
         zeros.extend(bound.map(|event| format!("event {event}")));
         zeros.extend(self.unchecked());

@@ -11,7 +11,8 @@ use super::choices::{Choices, Tapes};
 use super::deploys;
 use super::ledger;
 use super::letters;
-use super::oracle::Violation;
+use super::limits;
+use super::oracle::{DAY_MS, Violation};
 use super::outage;
 use super::paced;
 use super::pausing;
@@ -71,6 +72,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     apps::start(&sim);
     deploys::start(&sim);
     rush::start(&sim);
+    limits::start(&sim);
     let end = sim.now() + sim.setting.active_ms;
     run_until(&sim, end);
     settle(&sim);
@@ -84,6 +86,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     if !is_caught(&sim) {
         scenes::play(&sim);
         rush::play(&sim);
+        limits::bounces::play(&sim);
     }
     if sim.setting.after_life {
         after_life(&sim);
@@ -206,6 +209,8 @@ fn waits_until(sim: &Rc<Sim>, row: &OutboxRow) -> Option<i64> {
     let relay_at = row.relay_at?;
     Some(if waits_for_a_pause(sim, row) {
         relay_at.max(paused_until(sim, row))
+    } else if row.is_over_limit() {
+        relay_at.min((sim.now() / DAY_MS + 1) * DAY_MS + schedule::TICK_MS)
     } else {
         relay_at
     })

@@ -24,8 +24,9 @@ use super::sim::{Instance, Sim};
 use super::{recovery, scenes, webhooks};
 
 const ABOUT: Subject = Subject::Rush;
-/// How many of a thousand runs share transactions.
+/// How many of a thousand runs share transactions, and how many of those with limits.
 const RUNS_PERMILLE: u32 = 200;
+const LIMITED_RUNS_PERMILLE: u32 = 500;
 /// The facts of a rush, and the keys of those that come through Resend's API.
 const FACTS: u32 = 7;
 const KEYS: [[&str; 2]; 2] = [["rush 1", "rush 2"], ["rush 3", "rush 4"]];
@@ -44,8 +45,13 @@ const EVENTS_AFTER_MS: [i64; 3] = [20_000, 1_200, 300];
 pub struct Sharing(Option<RefCell<BTreeMap<u64, Groups>>>);
 
 impl Sharing {
-    pub fn draw(choices: &Choices) -> Self {
-        Self(choices.chance(ABOUT, RUNS_PERMILLE).then(RefCell::default))
+    pub fn draw(choices: &Choices, has_limits: bool) -> Self {
+        let permille = if has_limits {
+            LIMITED_RUNS_PERMILLE
+        } else {
+            RUNS_PERMILLE
+        };
+        Self(choices.chance(ABOUT, permille).then(RefCell::default))
     }
 }
 
@@ -153,26 +159,33 @@ async fn rush(sim: Rc<Sim>, is_quiet: bool) {
         facts.push(fact);
     }
     sim.kernel.sleep(choices.one(ABOUT, &EVENTS_AFTER_MS)).await;
-    facts.iter().for_each(|fact| tell_of(&sim, fact));
+    let news = || {
+        [
+            "delivered",
+            choices.one(ABOUT, &["delivery_delayed", "bounced", "complained"]),
+        ]
+    };
+    facts.iter().for_each(|fact| tell_of(&sim, fact, news));
 }
 
-/// The provider sends two events about the mail, if it has it and tells of its mails.
-fn tell_of(sim: &Rc<Sim>, fact: &Fact) {
+/// Whether the mail went only to providers that tell of their mails.
+pub fn is_told_of(sim: &Sim, fact: &Fact) -> bool {
     let calls = sim.oracle.calls_for(&fact.name);
-    let is_told = calls
+    calls
         .iter()
-        .all(|call| ["resend", "cloudflare"].contains(&call.provider));
-    let row = sim.oracle.row_of(&fact.name).filter(|_| is_told);
+        .all(|call| ["resend", "cloudflare"].contains(&call.provider))
+}
+
+/// The provider sends these events about the mail, if it has it and tells of its mails.
+pub fn tell_of<const N: usize>(sim: &Rc<Sim>, fact: &Fact, news: impl Fn() -> [&'static str; N]) {
+    let row = sim.oracle.row_of(&fact.name).filter(|_| is_told_of(sim, fact));
     let scopes = Vec::from_iter(sim.providers.borrow().keys().cloned());
     for id in row.iter().flat_map(|row| sim.oracle.mails_of(&row.id)) {
         for scope in scopes
             .iter()
             .filter(|scope| sim.with_provider(scope, |model| model.ledger().find(&id).is_some()))
         {
-            for news in [
-                "delivered",
-                sim.choices.one(ABOUT, &["delivery_delayed", "bounced", "complained"]),
-            ] {
+            for news in news() {
                 webhooks::tell(sim, scope, &id, &fact.to, news, true);
             }
         }

@@ -95,7 +95,9 @@ impl Sim {
         keep_trace: bool,
     ) -> Rc<Self> {
         let apps = Apps::draw(&choices);
-        let setting = setting.perhaps_deploying(&choices, apps.is_on);
+        let setting = setting
+            .perhaps_deploying(&choices, apps.is_on)
+            .perhaps_limited(&choices);
         let kernel = Kernel::starting_at(setting.start_ms);
         let config = &setting.version(Program::First).config;
         let timing = config.timing_of(config.providers.usual);
@@ -133,7 +135,7 @@ impl Sim {
             main: Queue::new("main", Role::Consumer, setting.max_retries),
             dead: Queue::new("dead letters", Role::DeadLetters, 100),
             kernel,
-            sharing: Sharing::draw(&choices),
+            sharing: Sharing::draw(&choices, !setting.stages.is_empty()),
             webhooks: Webhooks::draw(&choices),
             people: People::draw(&choices),
             apps,

@@ -31,7 +31,7 @@ const BINDINGS_EVENT: &str = "cf.email.sending.message.";
 
 /// How the provider's events behave in one run.
 pub struct Webhooks {
-    active: bool,
+    active: Cell<bool>,
     faults: [bool; WEBHOOKS.len()],
     ids: Cell<u64>,
 }
@@ -48,10 +48,15 @@ impl Webhooks {
     pub fn draw(choices: &Choices) -> Self {
         let active = choices.chance(Subject::EventKind, 600);
         Self {
-            active,
+            active: Cell::new(active),
             faults: std::array::from_fn(|_| active && choices.chance(Subject::EventKind, 400)),
             ids: Cell::new(0),
         }
+    }
+
+    /// From now on the provider reports on new mails only what a scene makes it report.
+    pub fn fall_silent(&self) {
+        self.active.set(false);
     }
 
     fn fresh_id(&self) -> String {
@@ -112,7 +117,7 @@ fn story(sim: &Sim) -> Vec<Item> {
 
 /// The provider has accepted a mail: from now on it talks about it.
 pub fn follow(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[String]) {
-    if !sim.webhooks.active {
+    if !sim.webhooks.active.get() {
         return;
     }
     // The story is about one of its recipients.

@@ -25,6 +25,7 @@ impl Oracle {
         state.paced(who, now, key, through.0);
         state.in_order(who, key, through.0);
         state.probes_once(who, key);
+        state.charged(who, now, key);
         if who.role == Role::Intake {
             state.report.event(match through.0 {
                 "cloudflare" => "at once: a call to Cloudflare",
@@ -83,6 +84,9 @@ impl Oracle {
             state.mail_of.insert(id.to_owned(), row.clone());
         }
         let row = row_id.as_ref().and_then(|id| state.rows.get(id)).cloned();
+        if let Some(row) = &row {
+            state.within_limits(call, row, to);
+        }
         let has_two = row_id
             .as_ref()
             .is_some_and(|id| state.answers.first_copies.contains_key(id));

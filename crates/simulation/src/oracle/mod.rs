@@ -10,6 +10,7 @@ mod calls;
 mod events;
 mod fallback;
 mod ledger;
+mod limits;
 mod messages;
 mod news;
 mod order;
@@ -177,6 +178,7 @@ struct State {
     removed: &'static [&'static str],
     answers: answers::Account,
     pace: pace::Account,
+    limits: limits::Account,
     order: order::Account,
     pauses: pauses::Account,
     events: events::Account,

@@ -43,6 +43,7 @@ impl Oracle {
         if !Rc::ptr_eq(&attempts_before, &state.attempts) {
             state.attempts_changed(who, &attempts_before);
         }
+        state.limits_applied(who, now, (&before, &after), &attempts_before, store);
         state.admitted(who, now, &before, &after);
         state.pauses_changed(who, now, (&before, &after), &attempts_before, store);
         let first = after.keys().filter(|_| is_written).flat_map(|id| {

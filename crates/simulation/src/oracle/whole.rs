@@ -66,8 +66,9 @@ impl State {
         stops.filter_map(|of| self.suppressed.get(&of).copied()).min()
     }
 
-    fn may_be_left_out(&self, one: &Recipient, family: &str) -> bool {
+    pub(super) fn may_be_left_out(&self, one: &Recipient, family: &str) -> bool {
         (self.is_restricted && !one.address.ends_with(ALLOWED))
+            || self.limits.stopped.contains(&one.address)
             || stopping(&one.hash, family).any(|of| self.ever_suppressed.contains(&of))
     }
 

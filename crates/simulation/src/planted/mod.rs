@@ -15,6 +15,7 @@ mod hunt;
 mod keys;
 mod ledger;
 mod letters;
+mod limits;
 mod news;
 mod pace;
 mod ports;
@@ -147,6 +148,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(&urgent::ALL);
     all.extend(&fallback::ALL);
     all.extend(&groups::ALL);
+    all.extend(&limits::ALL);
     all
 }
 

@@ -86,6 +86,9 @@ fn execute(sim: &Rc<Sim>, who: Who, transaction: &Transaction) -> Result<Vec<Row
     });
     if result.is_ok() && transaction.mode == Mode::Write {
         sim.oracle.committed(who, sim.now(), &sim.store);
+        if !sim.setting.stages.is_empty() && releases(transaction) {
+            sim.oracle.has_released(who, sim.now());
+        }
     }
     result
 }
@@ -134,6 +137,12 @@ fn freezes(transaction: &Transaction, poison: &Poison) -> bool {
 fn marks_as_published(transaction: &Transaction) -> bool {
     let mut statements = transaction.statements.iter();
     statements.any(|statement| statement.sql.contains("cause = 'published'"))
+}
+
+fn releases(transaction: &Transaction) -> bool {
+    let mut statements = transaction.statements.iter();
+    statements
+        .any(|statement| statement.sql.starts_with("WITH owners AS") && statement.sql.contains("cause = 'released'"))
 }
 
 fn hands_over(transaction: &Transaction) -> bool {

@@ -32,6 +32,7 @@ pub use file_store::take_memory;
 use mailer::SimMailer;
 
 use super::deploys::Deployment;
+use super::limits::Stage;
 use super::oracle::{Role, Who};
 use super::script::Io;
 use super::setting::Program;
@@ -46,6 +47,7 @@ pub struct Worker {
     /// The life of its instance.
     life: u64,
     deployed: Option<Deployment>,
+    stage: Option<Stage>,
     database: super::planted::Database<Repeating<SimDatabase, SimClock>>,
     mailer: SimMailer,
     file_store: Option<Files<SimFileStore>>,
@@ -71,6 +73,10 @@ impl Worker {
             sim.oracle.has_a_fallback(who);
         }
         let deployed = sim.setting.deployed_at(sim.now());
+        let stage = sim.setting.stage_at(sim.now());
+        if let Some(stage) = stage {
+            sim.oracle.has_limits(who, sim.now(), stage);
+        }
         let has_store = deployed.map_or(sim.setting.whole.has_store, |one| one.has_store);
         let exchange = SimDatabase {
             sim: Rc::clone(sim),
@@ -110,7 +116,9 @@ impl Worker {
             zones: SimZones(Rc::clone(sim), who),
             clock,
             program: instance.program,
-            life: instance.group,
+            // Two versions never share an isolate.
+            life: instance.group + stage.map_or(0, |stage| u64::from(stage.number) << 32),
+            stage: stage.cloned(),
             deployed: deployed.cloned(),
             sim: Rc::clone(sim),
             who,
@@ -118,7 +126,7 @@ impl Worker {
     }
 
     pub fn config(&self) -> Config {
-        told(&self.sim, self.program, self.deployed.as_ref())
+        told(&self.sim, self.program, self.deployed.as_ref(), self.stage.as_ref())
     }
 
     pub fn broker(&self) -> SimBroker {
@@ -130,7 +138,7 @@ impl Worker {
 }
 
 /// The configuration as the program has it, with what a planted bug does to it.
-fn told(sim: &Sim, program: Program, deployed: Option<&Deployment>) -> Config {
+fn told(sim: &Sim, program: Program, deployed: Option<&Deployment>, stage: Option<&Stage>) -> Config {
     static RESTRICTED: LazyLock<Config> = LazyLock::new(|| config_with(&[("ALLOWED_RECIPIENTS", ALLOWED)]));
     let mut config = sim.config(program).clone();
     if sim.setting.whole.restricts(program) {
@@ -139,6 +147,9 @@ fn told(sim: &Sim, program: Program, deployed: Option<&Deployment>) -> Config {
     sim.apps.configure(&mut config);
     if let Some(deployed) = deployed {
         deployed.configure(&mut config);
+    }
+    if let Some(stage) = stage {
+        stage.configure(&mut config);
     }
     (sim.planted.config)(&mut config);
     config

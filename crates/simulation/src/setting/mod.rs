@@ -14,6 +14,7 @@ use super::deploys::Deploys;
 use super::fallback::Fallback;
 use super::faults::Mix;
 use super::ledger::Ledger;
+use super::limits::Stage;
 use super::paced::Pace;
 use super::times::Start;
 use super::urgent::Urgency;
@@ -78,6 +79,8 @@ pub struct Setting {
     pub deploys: Deploys,
     /// The versions that have a fallback, and the outages of single providers.
     pub fallback: Fallback,
+    /// The limits of its versions, one after the other; none in most runs.
+    pub stages: Vec<Stage>,
 }
 
 /// A row that kills whoever touches it, for as long as there is one.
@@ -149,6 +152,7 @@ impl Setting {
             whole: Whole::default(),
             urgency: Urgency::default(),
             deploys: Deploys::default(),
+            stages: Vec::new(),
             fallback: Fallback::draw(choices, profile),
         }
         .perhaps_together(choices)

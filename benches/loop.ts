@@ -1,0 +1,66 @@
+// An app in a loop: codes with new keys to one address, under max_per_recipient, and other people's codes beside them.
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { bodyOf, serve } from '../npm/local/serve.ts';
+import { until } from './provider.ts';
+import { PROVIDER_LIMIT, type Stack } from './stack.ts';
+import { inTurns, type Line, median } from './table.ts';
+import { warmUp } from './waits.ts';
+
+/** The codes of the loop, and how many of its requests are open at a time. */
+const CODES = 1_000;
+const REQUESTS_AT_ONCE = 4;
+const VICTIM = 'victim@shop.example';
+/** The time between two codes for other people, and between two ticks, each of which could post an alarm (ms). */
+const OTHERS_INTERVAL_MS = 500;
+const TICK_INTERVAL_MS = 5_000;
+
+export async function loop(stack: Stack): Promise<Line[]> {
+  if (!stack.run.build.hasLimits) return [];
+  const project = mkdtempSync(join(stack.run.home, 'loop-'));
+  const families = readFileSync(join(import.meta.dirname, 'families.toml'), 'utf8');
+  writeFileSync(join(project, 'families.toml'), families.replace('[family.sign_in]\n', '$&max_per_recipient = "10/hour"\n'));
+  const main = stack.run.build.forProject(project);
+  const [turso, object] = (await inTurns(1, [false, true], (isObject) => flood(stack, main, isObject))).flat();
+  const lines = [
+    ['mails', 'A loop of 1,000 codes to one address: mails that go out', ''],
+    ['alarms', 'Alarms that the loop raises', ''],
+    ['medianMs', "Another person's code beside the loop, median", 'ms'],
+    ['slowestMs', "Another person's code beside the loop, slowest", 'ms'],
+  ] as const;
+  return lines.map(([name, what, unit]) => ({ what, unit, sealpost: turso?.[name] ?? Number.NaN, object: object?.[name] }));
+}
+
+async function flood(stack: Stack, main: string, isObject: boolean) {
+  let alarms = 0;
+  const listening = serve('127.0.0.1:0', async (call, answer) => {
+    const told = JSON.parse((await bodyOf(call)).toString());
+    alarms += told.alarms.length;
+    answer.end();
+  });
+  const chat = await stack.ending(listening.then(({ url, close }) => ({ url, stop: close })));
+  const provider = await stack.provider(PROVIDER_LIMIT);
+  const outbox = await stack.sealpost(provider, { main, isObject, variables: { ALARM_URL: chat.url } });
+  await warmUp(provider, [outbox]);
+  outbox.schedule(TICK_INTERVAL_MS);
+  const codes = provider.mails(CODES, 'sign_in').map((mail) => ({ ...mail, to: VICTIM }));
+  const requests = Array.from({ length: REQUESTS_AT_ONCE }, async () => {
+    while (codes.length > 0) await outbox.post(codes.splice(0, 1));
+  });
+  const [others, began] = [provider.mails(0, 'sign_in'), [] as number[]];
+  while (codes.length > 0) {
+    await sleep(OTHERS_INTERVAL_MS);
+    others.push(...provider.mails(1, 'sign_in'));
+    began.push(Date.now());
+    requests.push(outbox.post(others.slice(-1)));
+  }
+  await Promise.all(requests);
+  await until('no mail waits', async () => (await outbox.sql('SELECT 1 FROM outbox WHERE relay_at IS NOT NULL LIMIT 1')).length === 0);
+  await outbox.tick();
+  await outbox.untilFinished();
+  const times = (await provider.accepted(others)).map(({ at }, place) => at - (began[place] ?? 0));
+  const mails = ((await provider.control.accepted()) as { to: string[] }[]).filter(({ to }) => to.includes(VICTIM)).length;
+  await stack.stop();
+  return { mails, alarms, medianMs: median(times), slowestMs: Math.max(...times) };
+}

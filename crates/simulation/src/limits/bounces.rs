@@ -1,0 +1,92 @@
+//! A scene for `pause_on_bounces` (L5), with a few mails and events more or fewer than a pause takes.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use super::ABOUT;
+use crate::paced::Pace;
+use crate::report::Invariant::L5;
+use crate::run::settle;
+use crate::schedule::{self, TICK_MS};
+use crate::setting::{Fact, PLAIN_FAMILY};
+use crate::sim::Sim;
+use crate::{callers, pausing, recovery, rush, scenes, urgent};
+
+/// The family with that setting. Only this scene has mails of it.
+pub(super) const FAMILY: &str = "announcement";
+/// How many of a thousand runs with limits have the scene, where their pace and provider allow it.
+const RUNS_PERMILLE: u32 = 400;
+/// What a pause takes, as docs/families.md says. Among so few mails, these events are above both rates.
+const MAILS_MIN: u32 = 50;
+const EVENTS_MIN: [(&str, usize); 2] = [("bounced", 5), ("complained", 3)];
+
+pub fn play(sim: &Rc<Sim>) {
+    let (setting, choices) = (&sim.setting, &sim.choices);
+    let is_possible = !setting.stages.is_empty()
+        && ["resend", "cloudflare"].contains(&setting.profile.provider())
+        && ![Pace::Domain, Pace::Family, Pace::Each].contains(&setting.pace);
+    if !is_possible || recovery::is_hindered(sim) || !choices.chance(ABOUT, RUNS_PERMILLE) {
+        return;
+    }
+    sim.note(|| "mails that bounce".to_owned());
+    sim.webhooks.fall_silent();
+    let (news, events_min) = choices.one(ABOUT, &EVENTS_MIN);
+    let (own, others) = (
+        state(sim, 5_001..5_000 + MAILS_MIN),
+        urgent::facts(5_100..5_102, PLAIN_FAMILY),
+    );
+    callers::state_new(sim, &others);
+    // First a mail is missing, or an event. Another family's make up for neither, and a second event about a mail does not.
+    let lacks_a_mail = choices.chance(ABOUT, 500);
+    if !lacks_a_mail {
+        state(sim, 5_000..5_001);
+    }
+    settle(sim);
+    if !own.iter().all(|fact| rush::is_told_of(sim, fact)) {
+        return;
+    }
+    let (first, rest) = own.split_at(events_min - usize::from(!lacks_a_mail));
+    report(sim, &[first, &first[..1], &others].concat(), news, false);
+    state(sim, 5_000..5_001);
+    settle(sim);
+    report(sim, &rest[..1], news, true);
+    sim.oracle.report().event("bounces: a family was paused");
+    // P3 sees to it that these wait, and I1 that they leave in the end.
+    state(sim, 5_200..5_202);
+    report(sim, &[], news, true);
+    let world = Rc::clone(sim);
+    sim.kernel.spawn(0, async move { pausing::lift(&world, FAMILY).await });
+    scenes::wait(sim, TICK_MS);
+    report(sim, &rest[1..=events_min], news, false);
+    settle(sim);
+}
+
+fn state(sim: &Rc<Sim>, numbers: Range<u32>) -> Vec<Fact> {
+    let mut facts = urgent::facts(numbers, "notice");
+    for fact in &mut facts {
+        (fact.family, fact.intent["family"]) = (FAMILY, FAMILY.into());
+    }
+    callers::state_new(sim, &facts);
+    facts
+}
+
+/// The provider reports on these mails while a tick runs. After the next one, the family must be paused, or must not.
+fn report(sim: &Rc<Sim>, facts: &[Fact], news: &'static str, must_pause: bool) {
+    for fact in facts {
+        rush::tell_of(sim, fact, || [news]);
+    }
+    for _ in 0..2 {
+        schedule::fire(sim);
+        scenes::wait(sim, TICK_MS);
+    }
+    sim.oracle.report().checked(L5);
+    let pauses = sim.store.pauses();
+    if pauses.get(FAMILY).is_some_and(|pause| pause.until > sim.now()) != must_pause {
+        let what = if must_pause {
+            "goes on"
+        } else {
+            "is paused without need"
+        };
+        sim.oracle.violation(L5, format!("{FAMILY} {what} after mails {news}"));
+    }
+}

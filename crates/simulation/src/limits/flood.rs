@@ -1,0 +1,151 @@
+//! The requests that meet the limits. Each fact spells the people's addresses with other capitals, so that a mail tells its fact.
+
+use std::rc::Rc;
+
+use serde_json::{Value as Json, json};
+
+use super::{ABOUT, STAGE_MS};
+use crate::endpoints::{Ask, ask};
+use crate::oracle::Role;
+use crate::people;
+use crate::report::Invariant::{I1, L2};
+use crate::setting::{Fact, MARKER, Program, fact_of};
+use crate::sim::Sim;
+
+/// The number of the first fact.
+const FACTS_FROM: u32 = 4_000;
+const PEOPLE: u32 = 3;
+/// The requests under one version, the most mails in each, and the keys of all requests.
+const REQUESTS: u32 = 6;
+const MAILS_MAX: u32 = 3;
+const KEYS: [&str; 18] = [
+    "a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n", "o", "p", "q", "r",
+];
+/// How often an app repeats a request that was not answered well.
+const TRIES_MAX: u32 = 5;
+
+/// Starts the requests under one version. They come at once or nearly so, and some come twice.
+pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
+    let choices = &sim.choices;
+    let from = stage * STAGE_MS + choices.below(ABOUT, STAGE_MS);
+    let within = choices.one(ABOUT, &[5, 20, 5_000]);
+    for number in stage * REQUESTS..(stage + 1) * REQUESTS {
+        let (what, facts) = request(sim, number);
+        for after in choices.one(ABOUT, &[&[0][..], &[0], &[0, 0], &[0, STAGE_MS]]) {
+            let at = from + after + choices.below(ABOUT, within);
+            let (world, what, facts) = (Rc::clone(sim), what.clone(), facts.clone());
+            sim.kernel.spawn(0, async move {
+                world.kernel.sleep(at.into()).await;
+                call(&world, &what, &facts).await;
+                intervene(&world, &facts[0]).await;
+            });
+        }
+    }
+}
+
+fn request(sim: &Sim, number: u32) -> (Ask, Vec<Fact>) {
+    let (is_emails, is_metered) = (sim.choices.chance(ABOUT, 250), sim.choices.chance(ABOUT, 750));
+    let mails = 0..sim.choices.one(ABOUT, &[1, 1, 1, 1, MAILS_MAX]);
+    let facts = Vec::from_iter(mails.map(|at| fact(sim, number * MAILS_MAX + at, is_emails)));
+    for fact in &facts {
+        sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
+        sim.oracle.meets_limits(&fact.name, is_metered);
+    }
+    let list: Json = facts.iter().map(|fact| fact.intent.clone()).collect();
+    let (path, body) = match (is_emails, facts.len()) {
+        (true, 1) => ("/emails", list[0].clone()),
+        (true, _) => ("/emails/batch", list),
+        (false, _) => ("/v1/intents", json!({ "intents": list })),
+    };
+    let what = Ask {
+        method: "POST",
+        path: path.to_owned(),
+        body: body.to_string(),
+        authorization: Some(if is_metered {
+            "Bearer metered"
+        } else {
+            "Bearer producer"
+        }),
+        idempotency_key: is_emails.then_some(KEYS[number as usize]),
+        ..Ask::default()
+    };
+    (what, facts)
+}
+
+fn address(person: u32, fact: u32) -> String {
+    let spelt = |(at, letter): (usize, char)| match ((fact + 1) >> at) & 1 {
+        0 => letter,
+        _ => letter.to_ascii_uppercase(),
+    };
+    let word = String::from_iter("flooded".char_indices().map(spelt));
+    format!("{MARKER}.{word}.{}@example.org", person % PEOPLE)
+}
+
+fn fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
+    let choices = &sim.choices;
+    let some_time =
+        |from: i64| (!is_emails && choices.chance(ABOUT, 150)).then(|| from + i64::from(choices.below(ABOUT, 200_000)));
+    let window = (some_time(sim.now()), some_time(sim.now() + 600_000));
+    let mut fact = fact_of(FACTS_FROM + number, "notice", window, true);
+    if is_emails {
+        fact.intent = json!({ "from": "App <app@example.com>", "subject": fact.intent["content"]["subject"], "text": "Good news." });
+        fact.family = "emails";
+    }
+    let person = choices.one(ABOUT, &[0, 0, 1, 2]);
+    fact.to = address(person, number);
+    fact.intent["to"] = json!([fact.to]);
+    if choices.chance(ABOUT, 350) {
+        let other = address(person + 1 + choices.below(ABOUT, PEOPLE - 1), number);
+        match choices.one(ABOUT, &["to", "cc", "bcc"]) {
+            "to" => fact.intent["to"] = json!([fact.to, other]),
+            field => fact.intent[field] = json!([other]),
+        }
+    }
+    fact
+}
+
+async fn call(sim: &Rc<Sim>, what: &Ask, facts: &[Fact]) {
+    for attempt in 0..TRIES_MAX {
+        let asked_at = sim.now();
+        match ask(sim, Role::Intake, what).await {
+            Some((200 | 202, answer)) => {
+                for (at, fact) in facts.iter().enumerate() {
+                    let intent = answer["intents"].get(at);
+                    let id = intent.or(answer["data"].get(at)).unwrap_or(&answer)["id"].as_str();
+                    sim.oracle.told(&fact.name, id.unwrap_or_default(), asked_at, sim.now());
+                    let is_stopped = sim
+                        .oracle
+                        .row_of(&fact.name)
+                        .is_some_and(|row| row.cause == "recipient_limit");
+                    if intent.is_some_and(|intent| (intent["cause"] == "recipient_limit") != is_stopped) {
+                        sim.oracle
+                            .violation(L2, format!("the answer is wrong about the limit of {}", fact.name));
+                    }
+                }
+                return;
+            }
+            Some((status @ ..500, answer)) => {
+                let what = format!("a right request was refused with {status} {}", answer["code"]);
+                return sim.oracle.violation(I1, what);
+            }
+            _ => sim.kernel.sleep(1_000 << attempt).await,
+        }
+    }
+}
+
+/// Now and then a mail is canceled, or support sends it again.
+async fn intervene(sim: &Rc<Sim>, fact: &Fact) {
+    sim.kernel.sleep(sim.choices.below(ABOUT, 10_000).into()).await;
+    let Some(row) = sim.oracle.row_of(&fact.name).filter(|_| sim.choices.chance(ABOUT, 200)) else {
+        return;
+    };
+    if row.relay_at.is_some() {
+        people::cancel(sim, &row).await;
+    } else if ["sent", "suppressed"].contains(&row.status.as_str()) {
+        let (path, order) = (
+            format!("/v1/intents/{}/send-again", row.id),
+            json!({ "orderId": row.id }),
+        );
+        people::give(sim, "operator: sends again", path, &order, &[409]).await;
+    }
+}

@@ -1,0 +1,148 @@
+//! Runs with `max_per_recipient` and `per_day`, which deployments add, change and remove while two apps write to the same few
+//! people. All other faults go on.
+
+pub mod bounces;
+mod flood;
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use std::sync::Mutex;
+
+use sealpost::config::Config;
+use sealpost::config::policy::{FamilyVersion, Policy};
+use sealpost::mail::family::RecipientLimit;
+use sealpost_testkit::{config_with, mix};
+use sha2::{Digest, Sha256};
+
+use super::choices::{Choices, Subject};
+use super::oracle::DAY_MS;
+use super::setting::Setting;
+use super::sim::Sim;
+
+const ABOUT: Subject = Subject::Limits;
+/// Any number picks one run in five. With this one, the seeds of other bugs in `planted/seen.txt` are not among them.
+const SALT: u64 = 2_315_015;
+/// The families that get `max_per_recipient`.
+const FAMILIES: [&str; 2] = ["notice", "emails"];
+/// The versions of a run, and the time between two of them, in ms.
+const STAGES: u32 = 3;
+const STAGE_MS: u32 = 40_000;
+
+/// The names of a limit's changes, in the order of [`change`].
+pub const CHANGES: [[&str; 4]; 2] = [
+    [
+        "max_per_recipient: added",
+        "max_per_recipient: removed",
+        "max_per_recipient: raised",
+        "max_per_recipient: lowered",
+    ],
+    [
+        "per_day: added",
+        "per_day: removed",
+        "per_day: raised",
+        "per_day: lowered",
+    ],
+];
+
+/// The limits of one version.
+#[derive(Clone, Debug)]
+pub struct Stage {
+    pub number: u32,
+    /// So many mails in so many seconds.
+    pub per_recipient: Option<(u32, u32)>,
+    /// That of the app `metered`.
+    pub per_day: Option<u32>,
+    /// What the program reads of the tokens and rules.
+    read: Rc<Config>,
+}
+
+impl Setting {
+    /// Perhaps there are limits. Drawn from a tape of its own.
+    pub fn perhaps_limited(mut self, choices: &Choices) -> Self {
+        let has_theme = self.whole.is_on || self.crowd > 0 || self.deploys.any(|_| true);
+        if mix(u64::from(choices.below(ABOUT, 1_000_000)) * SALT) % 5 < 4 || has_theme {
+            return self;
+        }
+        self.stages = (0..STAGES).map(|number| Stage::draw(choices, number)).collect();
+        if self.start_ms % DAY_MS == 0 {
+            // The day ends amid the faults.
+            self.start_ms -= i64::from(choices.below(ABOUT, STAGES * STAGE_MS));
+        }
+        self
+    }
+
+    /// What an invocation that begins now runs with, to its end. The last version stays.
+    pub fn stage_at(&self, now: i64) -> Option<&Stage> {
+        let number = (now - self.start_ms) / i64::from(STAGE_MS);
+        self.stages.get(number as usize).or(self.stages.last())
+    }
+}
+
+impl Stage {
+    fn draw(choices: &Choices, number: u32) -> Self {
+        // Under the last limit, all mails leave within a few days.
+        let lowest = if number + 1 == STAGES { 5 } else { 0 };
+        let per_day = choices.chance(ABOUT, 750).then(|| lowest + choices.below(ABOUT, 5));
+        let tokens = ["producer", "shop", "metered"].map(|token| hex::encode(Sha256::digest(token)));
+        let tokens = format!("{},shop:{},metered:{}", tokens[0], tokens[1], tokens[2]);
+        let rules = per_day.map(|mails| format!("metered: per_day={mails}"));
+        let mut settings = vec![("PRODUCER_TOKENS", tokens.as_str())];
+        settings.extend(rules.as_deref().map(|rules| ("PRODUCER_RULES", rules)));
+        Self {
+            number,
+            per_recipient: choices
+                .chance(ABOUT, 750)
+                .then(|| (1 + choices.below(ABOUT, 3), choices.one(ABOUT, &[3_600, 60]))),
+            per_day,
+            read: Rc::new(config_with(&settings)),
+        }
+    }
+
+    /// Adds its settings to a version's.
+    pub fn configure(&self, config: &mut Config) {
+        type Key = (usize, Option<(u32, u32)>);
+        static MADE: Mutex<BTreeMap<Key, &Policy>> = Mutex::new(BTreeMap::new());
+        config.producers.clone_from(&self.read.producers);
+        config.apps.extend_from_slice(&self.read.apps);
+        config.daily_limits.clone_from(&self.read.daily_limits);
+        let usual = config.policy;
+        let mut made = MADE.lock().expect("nothing panics with it");
+        let key = (std::ptr::from_ref(usual).addr(), self.per_recipient);
+        config.policy = made.entry(key).or_insert_with(|| {
+            let mut kinds = usual.kinds().to_vec();
+            for FamilyVersion { family, .. } in &mut kinds {
+                let limit = self.per_recipient.filter(|_| FAMILIES.contains(&family.name));
+                family.max_per_recipient = limit.map(|(mails, window_s)| RecipientLimit { mails, window_s });
+                if family.name == bounces::FAMILY {
+                    (family.pause_on_bounces, family.batch) = (true, true);
+                }
+            }
+            Box::leak(Box::new(Policy::of(kinds)))
+        });
+    }
+}
+
+fn change(old: Option<u32>, new: Option<u32>) -> Option<usize> {
+    let ways = [old.is_none(), new.is_none(), old < new, old > new];
+    ways.iter().position(|is_so| *is_so && old != new)
+}
+
+pub fn start(sim: &Rc<Sim>) {
+    let mails = |stage: &Stage| [stage.per_recipient.map(|limit| limit.0), stage.per_day];
+    for (at, stage) in sim.setting.stages.iter().enumerate() {
+        let from = stage.number * STAGE_MS;
+        sim.note(|| {
+            format!(
+                "from {from} ms: {:?} per recipient, {:?} per day",
+                stage.per_recipient, stage.per_day
+            )
+        });
+        let old = mails(&sim.setting.stages[at.saturating_sub(1)]);
+        for ((old, new), names) in old.into_iter().zip(mails(stage)).zip(CHANGES) {
+            if let Some(way) = change(old, new) {
+                sim.oracle.report().event(names[way]);
+            }
+        }
+        flood::start(sim, stage.number);
+    }
+}

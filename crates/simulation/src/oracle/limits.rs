@@ -1,0 +1,336 @@
+//! `max_per_recipient` and `per_day`. That neither is exceeded is judged by what the provider accepted (L1, L3). That neither keeps a
+//! mail back without need is judged by the oracle's own count (L2, L4).
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
+
+use super::{CallId, DAY_MS, Oracle, State, Who};
+use crate::limits::Stage;
+use crate::report::Invariant::{L1, L2, L3, L4};
+use crate::store::{AttemptRow, OutboxRow, Store};
+
+/// How long before its row's time a request may have read the clock, in ms: it waits for its group.
+const SLACK_MS: i64 = 3_000;
+
+#[derive(Default)]
+pub(super) struct Account {
+    /// The limits of each invocation, and the day on which it began.
+    workers: BTreeMap<u64, (Stage, i64)>,
+    /// The facts that meet the limits, and whether each is of the app with `per_day`.
+    facts: BTreeMap<String, bool>,
+    /// In the order in which they were recorded.
+    places: Vec<Place>,
+    /// The addresses that were over their limit, each as its fact spells it.
+    pub(super) stopped: BTreeSet<String>,
+    /// The attempts that `per_day` may have counted: the row, on which days, and the transaction of the claim.
+    opened: Vec<(String, RangeInclusive<i64>, u64)>,
+    /// The last call for each row that was not in doubt, if it was made under `per_day`.
+    charges: BTreeMap<String, Charge>,
+    /// When `per_day` first held each row.
+    held_at: BTreeMap<String, i64>,
+}
+
+/// A mail to one person that `max_per_recipient` has judged.
+struct Place {
+    row: String,
+    address: String,
+    /// The family and the recipient's hash.
+    of: (String, String),
+    due_at: i64,
+    mails: usize,
+    window_ms: i64,
+    is_accepted: bool,
+}
+
+struct Charge {
+    day: i64,
+    per_day: usize,
+    transaction: u64,
+    is_accepted: bool,
+}
+
+impl Place {
+    /// Whether some window around it is full of these others.
+    fn is_beyond<'a>(&self, others: impl Iterator<Item = &'a Self>, slack_ms: i64) -> bool {
+        let others = others.filter(|other| other.of == self.of).map(|other| other.due_at);
+        let times = Vec::from_iter(others.chain([self.due_at]));
+        let mut windows = times.iter().map(|from| *from..from + self.window_ms + slack_ms);
+        windows.any(|window| {
+            window.contains(&self.due_at) && times.iter().filter(|at| window.contains(at)).count() > self.mails
+        })
+    }
+}
+
+const fn day(who: Who, now: i64) -> i64 {
+    (now + who.skew) / DAY_MS
+}
+
+impl OutboxRow {
+    /// Whether it waits for room under `per_day`.
+    pub fn is_over_limit(&self) -> bool {
+        self.status == "retry" && self.cause == "app_limit"
+    }
+
+    const fn is_sent_again(&self) -> bool {
+        self.copy_of.is_some() || self.resend_of.is_some()
+    }
+}
+
+impl Oracle {
+    pub fn has_limits(&self, who: Who, now: i64, stage: &Stage) {
+        let workers = &mut self.inner.borrow_mut().limits.workers;
+        workers.insert(who.invocation, (stage.clone(), day(who, now)));
+    }
+
+    pub fn meets_limits(&self, fact: &str, is_metered: bool) {
+        self.inner.borrow_mut().limits.facts.insert(fact.to_owned(), is_metered);
+    }
+
+    /// A tick has released what it found room for. A mail may still wait only if the day's attempts and the released mails fill the limit.
+    pub fn has_released(&self, who: Who, now: i64) {
+        let state = &mut *self.inner.borrow_mut();
+        let Some(held) = state.rows.values().find(|row| row.is_over_limit()) else {
+            return;
+        };
+        let (stage, first_day) = &state.limits.workers[&who.invocation];
+        let takes_room = |row: &&OutboxRow| {
+            let mut opened = state.limits.opened.iter();
+            opened.any(|(id, days, _)| *id == row.id && days.end() >= first_day && *days.start() <= day(who, now))
+                || (state.limits.held_at.contains_key(&row.id) && row.relay_at.is_some() && !row.is_over_limit())
+        };
+        let truths = state
+            .rows
+            .values()
+            .filter(takes_room)
+            .filter_map(|row| state.truth_of(row));
+        let used: usize = truths.map(|truth| truth.recipients.len()).sum();
+        state.report.checked(L4);
+        if stage.per_day.is_none_or(|mails| used < mails as usize) {
+            let what = format!("{} waits on with at most {used} of {:?} used", held.id, stage.per_day);
+            state.broken(L4, what);
+        }
+    }
+}
+
+impl State {
+    /// `None` for a mail that meets no limit.
+    fn is_metered(&self, id: &str) -> Option<bool> {
+        self.limits.facts.get(self.fact_of.get(id)?).copied()
+    }
+
+    /// A transaction was committed.
+    pub(super) fn limits_applied(
+        &mut self,
+        who: Who,
+        now: i64,
+        (before, after): (&BTreeMap<String, OutboxRow>, &BTreeMap<String, OutboxRow>),
+        attempts_before: &BTreeMap<String, AttemptRow>,
+        store: &Store,
+    ) {
+        let Some((stage, first_day)) = self.limits.workers.get(&who.invocation).cloned() else {
+            return;
+        };
+        for (id, attempt) in self.attempts.iter().filter(|_| stage.per_day.is_some()) {
+            if !attempts_before.contains_key(id) && self.is_metered(&attempt.outbox_id) == Some(true) {
+                let claimed = self.tokens.get(&attempt.token).map_or(0, |(_, claimed)| *claimed);
+                self.limits
+                    .opened
+                    .push((attempt.outbox_id.clone(), first_day..=day(who, now), claimed));
+            }
+        }
+        let mut new = Vec::from_iter(after.values().filter(|row| !before.contains_key(&row.id)));
+        new.sort_by_key(|row| row.seq);
+        for row in &new {
+            self.judged(row, &stage, store);
+            // One request has one mail or three.
+            if row.cause == "recipient_limit" && ![1, 3].contains(&new.len()) {
+                self.report.event("max_per_recipient: stopped in a group");
+            }
+        }
+        for row in after.values().filter(|row| row.is_over_limit()) {
+            let event = match before.get(&row.id) {
+                Some(old) if old.is_over_limit() => continue,
+                None => "per_day: held by the intake",
+                Some(_) if row.is_sent_again() => "per_day: a copy was held",
+                Some(old) if old.sha256.is_some() => "per_day: a frozen mail was held",
+                Some(_) => "per_day: held by a consumer",
+            };
+            self.report.event(event);
+            self.limits.held_at.entry(row.id.clone()).or_insert(now);
+            if stage.per_day.is_none() || self.is_metered(&row.id) != Some(true) || row.doubts > 0 {
+                self.broken(L4, format!("{} is held by a limit that does not apply to it", row.id));
+            }
+        }
+    }
+
+    /// A new mail is kept only from people whose window is full. I1 and I7 see to it that all others get it.
+    fn judged(&mut self, row: &OutboxRow, stage: &Stage, store: &Store) {
+        const STOPPED: &str = "SELECT group_concat(recipient_hash) FROM outbox_recipient_counts WHERE outbox_id = ?1 AND stopped_at IS NOT NULL";
+        let stopped = store.one_text(STOPPED, &row.id).unwrap_or_default();
+        let is_limited = self.is_metered(&row.id).is_some() && !row.is_sent_again();
+        let (Some((mails, window_s)), Some(truth), true) =
+            (stage.per_recipient, self.truth_of(row).cloned(), is_limited)
+        else {
+            if !stopped.is_empty() {
+                self.broken(
+                    L2,
+                    format!("{} is stopped by a limit that does not apply to it", row.id),
+                );
+            }
+            return;
+        };
+        let asked_at = store.one_number("SELECT created_at FROM outbox WHERE id = ?1", &row.id);
+        for one in truth.recipients {
+            let is_stopped = stopped.contains(&one.hash);
+            let place = Place {
+                row: row.id.clone(),
+                address: one.address,
+                of: (row.family.clone(), one.hash),
+                due_at: asked_at.max(truth.times.opens.unwrap_or_default()),
+                mails: mails as usize,
+                window_ms: i64::from(window_s) * 1_000,
+                is_accepted: false,
+            };
+            if is_stopped {
+                self.report.checked(L2);
+                let counts = |other: &&Place| {
+                    !self.limits.stopped.contains(&other.address)
+                        && !["canceled", "expired", "suppressed"].contains(&self.rows[&other.row].status.as_str())
+                };
+                if !place.is_beyond(self.limits.places.iter().filter(counts), SLACK_MS) {
+                    self.broken(L2, format!("{} is kept from somebody who has room for it", row.id));
+                }
+                self.limits.stopped.insert(place.address.clone());
+            }
+            self.limits.places.push(place);
+        }
+        if row.status == "suppressed" {
+            self.rightly_suppressed(row);
+        }
+    }
+
+    /// A call begins. A repetition in doubt belongs to the call before.
+    pub(super) fn charged(&mut self, who: Who, now: i64, key: &str) {
+        let Some(per_day) = self.limits.workers.get(&who.invocation).map(|(stage, _)| stage.per_day) else {
+            return;
+        };
+        let rows = self.rows_under(key);
+        let is_in_doubt = rows.iter().any(|row| {
+            let claim = row.token.clone().map(|token| (token, row.id.clone()));
+            claim.is_none_or(|claim| self.claimed_in_doubt.contains(&claim))
+        });
+        for row in rows {
+            match per_day {
+                _ if self.is_metered(&row.id) != Some(true) => {}
+                Some(_) if is_in_doubt => self.report.event("per_day: repeated in doubt"),
+                Some(per_day) => {
+                    let charge = Charge {
+                        day: day(who, now),
+                        per_day: per_day as usize,
+                        transaction: self.transactions,
+                        is_accepted: false,
+                    };
+                    self.limits.charges.insert(row.id, charge);
+                }
+                None if is_in_doubt => {}
+                None => drop(self.limits.charges.remove(&row.id)),
+            }
+        }
+    }
+
+    /// The provider has accepted this mail for these addresses.
+    pub(super) fn within_limits(&mut self, call: CallId, row: &OutboxRow, to: &[String]) {
+        if self.is_metered(&row.id).is_some() {
+            self.within_max_per_recipient(row, to);
+            self.within_per_day(row);
+            self.count_coverage(call, row);
+        }
+    }
+
+    /// Each mail is held to the limit under which it was recorded, together with those that were recorded before it.
+    fn within_max_per_recipient(&mut self, row: &OutboxRow, to: &[String]) {
+        let Account { places, stopped, .. } = &mut self.limits;
+        for place in places.iter_mut().filter(|place| place.row == row.id) {
+            self.report.checked(L1);
+            place.is_accepted |= to.iter().any(|one| one.contains(&place.address));
+        }
+        let accepted = Vec::from_iter(places.iter().filter(|place| place.is_accepted));
+        let is_over = |at: &usize| {
+            stopped.contains(&accepted[*at].address)
+                || accepted[*at].is_beyond(accepted[..*at].iter().copied(), -SLACK_MS)
+        };
+        if let Some(at) = (0..accepted.len()).find(is_over) {
+            let what = format!("{} went to somebody beyond their limit", accepted[at].row);
+            self.broken(L1, what);
+        }
+    }
+
+    /// A day has no more mails than its highest limit. The recipients who were called before a mail's claim leave it room under its own.
+    fn within_per_day(&mut self, row: &OutboxRow) {
+        let Some(own) = self.limits.charges.get_mut(&row.id) else {
+            return;
+        };
+        own.is_accepted = true;
+        let (day, per_day) = (own.day, own.per_day);
+        self.report.checked(L3);
+        let of_day = self
+            .limits
+            .charges
+            .iter()
+            .filter(|(_, one)| one.is_accepted && one.day == day);
+        let opened = self
+            .limits
+            .opened
+            .iter()
+            .find(|(id, days, _)| *id == row.id && days.contains(&day));
+        let certain_recipients = |id: &String| {
+            let row = &self.rows[id];
+            let all = self.truth_of(row).into_iter().flat_map(|truth| &truth.recipients);
+            all.filter(|one| !self.may_be_left_out(one, &row.family)).count().max(1)
+        };
+        let ahead = of_day
+            .clone()
+            .filter(|(_, one)| opened.is_none_or(|(.., claimed)| one.transaction < *claimed));
+        let ahead: usize = ahead.map(|(id, _)| certain_recipients(id)).sum();
+        let mails = of_day.clone().count();
+        if ahead >= per_day || of_day.clone().all(|(_, one)| mails > one.per_day) {
+            let what = format!(
+                "{} is mail {mails} of its day, after {ahead} recipients, with per_day={per_day}",
+                row.id
+            );
+            self.broken(L3, what);
+        }
+    }
+
+    fn count_coverage(&mut self, call: CallId, row: &OutboxRow) {
+        let (call, limits) = (&self.calls[call], &self.limits);
+        let mut recipients = self.truth_of(row).into_iter().flat_map(|truth| &truth.recipients);
+        let was_stopped = recipients.any(|one| limits.stopped.contains(&one.address));
+        let (lacks_one, held_at) = (was_stopped && !row.is_sent_again(), limits.held_at.get(&row.id));
+        let mut earlier = self.calls.iter().filter(|other| other.rows.contains(&row.id));
+        let (has_moved, is_shared) = (
+            earlier.any(|other| other.provider != call.provider),
+            call.rows.len() > 1,
+        );
+        let is_same_day = held_at.map(|at| at / DAY_MS == call.at / DAY_MS);
+        let events = [
+            (
+                was_stopped && row.is_sent_again(),
+                "max_per_recipient: a copy went past it",
+            ),
+            (lacks_one, "max_per_recipient: one was left out"),
+            (lacks_one && is_shared, "max_per_recipient: out of a shared call"),
+            (lacks_one && has_moved, "max_per_recipient: out at the fallback"),
+            (is_same_day == Some(true), "per_day: released on the same day"),
+            (is_same_day == Some(false), "per_day: released on a later day"),
+            (held_at.is_some() && is_shared, "per_day: released into a shared call"),
+            (
+                limits.charges.contains_key(&row.id) && has_moved,
+                "per_day: counted, then at the fallback",
+            ),
+        ];
+        for (_, event) in events.into_iter().filter(|(is_so, _)| *is_so) {
+            self.report.event(event);
+        }
+    }
+}

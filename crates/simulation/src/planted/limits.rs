@@ -1,0 +1,88 @@
+//! Bugs of `max_per_recipient`, `per_day` and `pause_on_bounces`.
+
+use super::whole::in_sql;
+use super::{BASE, Planted};
+use crate::report::Invariant::{L1, L2, L3, L4, L5};
+
+pub static ALL: [Planted; 15] = [
+    in_sql(
+        "limits: one mail more for a person",
+        L1,
+        &[("j.value ->> 'mails',", "(j.value ->> 'mails') + 1,")],
+    ),
+    in_sql(
+        "limits: a scheduled mail counts when it is recorded",
+        L1,
+        &[("j.value ->> 'due_at', j.value ->> 'mails'", ":now, j.value ->> 'mails'")],
+    ),
+    in_sql(
+        "limits: a new request forgets who was left out",
+        L1,
+        &[("(c.stopped_at IS NOT NULL OR r.position", "(r.position")],
+    ),
+    in_sql(
+        "limits: the window is twice as long",
+        L2,
+        &[("j.value ->> 'window_ms'", "2 * (j.value ->> 'window_ms')")],
+    ),
+    Planted {
+        name: "limits: a canceled mail keeps its place",
+        breaks: L2,
+        schema: &[(
+            "NOT IN ('canceled', 'expired', 'suppressed'));",
+            "NOT IN ('expired', 'suppressed'));",
+        )],
+        ..BASE
+    },
+    Planted {
+        name: "limits: two families share a count",
+        breaks: L2,
+        schema: &[("AND c.family = NEW.family", "")],
+        ..BASE
+    },
+    in_sql(
+        "limits: a claim overlooks the other claims",
+        L3,
+        &[("o.claim_token <> :token AND o.doubts = 0", "false")],
+    ),
+    in_sql(
+        "limits: several recipients count as one",
+        L3,
+        &[("sum(m.value ->> 'recipients')", "count(*)")],
+    ),
+    in_sql(
+        "limits: a claim counts one of its mails",
+        L3,
+        &[("sum(m.value ->> 'recipients')", "max(m.value ->> 'recipients')")],
+    ),
+    in_sql(
+        "limits: each try counts",
+        L4,
+        &[("IS NULL\n  GROUP BY rule.key", "IS NULL OR true GROUP BY rule.key")],
+    ),
+    in_sql(
+        "limits: yesterday counts today",
+        L4,
+        &[("counted.day = :day", "counted.day <= :day")],
+    ),
+    in_sql(
+        "limits: mails wait on when the limit is removed",
+        L4,
+        &[("has_token * :rows_max", "0")],
+    ),
+    in_sql(
+        "limits: the same bounces pause again",
+        L5,
+        &[("l.subject = f.value AND l.action = 'pause_lifted'", "false")],
+    ),
+    in_sql(
+        "limits: another family's mails count for a pause",
+        L5,
+        &[("AND o.family = p.family", "")],
+    ),
+    in_sql(
+        "limits: complaints pause nothing",
+        L5,
+        &[("o.delivery = 'complained') AS is_bad", "false) AS is_bad")],
+    ),
+];

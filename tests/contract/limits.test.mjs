@@ -1,0 +1,61 @@
+// The statements of max_per_recipient, per_day and pause_on_bounces run in the built Worker, on either database. Their rules are
+// tested in tests/paths/ and in the simulation.
+import assert from 'node:assert/strict';
+import { after, before, describe, test } from 'node:test';
+import { buildGuarded } from './builds.mjs';
+import { arrived, call, record, recorded, settled } from './calls.mjs';
+import { drained, stack } from './stack.mjs';
+import { notice, restart, signed, somebody } from './steps.mjs';
+
+describe('limits', () => {
+  const { vars, build } = stack.profile;
+  before(() => restart(vars, buildGuarded()));
+  after(() => restart(vars, build));
+  const guarded = (to, more) => notice(to, { family: 'guarded', ...more });
+  const alarms = async () => {
+    await stack.tick();
+    return (await stack.sql('SELECT code FROM alarms')).map(({ code }) => code);
+  };
+
+  test('a person over the limit gets no mail, and is left out of one to others', async () => {
+    const to = somebody('flooded');
+    const mails = await recorded([guarded(to), guarded(to), guarded(somebody('other'), { cc: [to] })]);
+    const ids = mails.map(({ id }) => id);
+    assert.equal(mails[1].cause, 'recipient_limit');
+    assert.deepEqual(await settled(ids), ['sent', 'suppressed', 'sent']);
+    const reached = (await arrived(ids)).map((accepted) => JSON.stringify(accepted).includes(to));
+    assert.deepEqual(reached, [true, false, false]);
+    assert.ok((await alarms()).includes('recipient_limit'));
+  });
+
+  test("an app's mails wait beyond its limit, and leave when that is raised", async (context) => {
+    context.after(() => stack.configure({}));
+    await stack.configure({ PRODUCER_RULES: 'app: per_day=1' });
+    const ids = await record([notice(somebody('first')), notice(somebody('second'))]);
+    await drained();
+    const [third] = await recorded([notice(somebody('third'))]);
+    assert.deepEqual([third.status, third.cause], ['retry', 'app_limit']);
+    assert.ok((await alarms()).includes('app_limit'));
+    assert.equal((await arrived([...ids, third.id])).flat().length, 1);
+    await stack.configure({ PRODUCER_RULES: 'app: per_day=1000' });
+    assert.deepEqual(await settled([...ids, third.id], { ticks: true }), ['sent', 'sent', 'sent']);
+  });
+
+  test('bounces pause their family once', async () => {
+    const ids = await record(Array.from({ length: 50 }, () => guarded(somebody('bouncing'))));
+    await settled(ids);
+    for (const [{ id, to }] of await arrived(ids.slice(0, 5))) {
+      const body = JSON.stringify({ type: 'email.bounced', created_at: new Date().toISOString(), data: { email_id: id, to, bounce: { type: 'Permanent' } } });
+      assert.equal((await stack.fetch('/v1/receipts/resend', { method: 'POST', headers: signed(body), body })).status, 200);
+    }
+    await stack.tick();
+    assert.deepEqual(await stack.sql("SELECT reason FROM pauses WHERE scope = 'guarded'"), [{ reason: 'bounces_high' }]);
+    const waiting = await record([guarded(somebody('later'))]);
+    await drained();
+    assert.equal((await stack.intent(waiting[0])).cause, 'paused');
+    assert.equal((await call('POST /v1/pauses/guarded/lift', {})).status, 200);
+    assert.deepEqual(await settled(waiting, { ticks: true }), ['sent']);
+    await stack.tick();
+    assert.deepEqual(await stack.sql("SELECT reason FROM pauses WHERE scope = 'guarded'"), []);
+  });
+});
