@@ -1,6 +1,7 @@
 // The statements of max_per_recipient, per_day and pause_on_bounces run in the built Worker, on either database. Their rules are
 // tested in tests/paths/ and in the simulation.
 import assert from 'node:assert/strict';
+import { hash } from 'node:crypto';
 import { after, before, describe, test } from 'node:test';
 import { buildGuarded } from './builds.mjs';
 import { arrived, call, record, recorded, settled } from './calls.mjs';
@@ -30,14 +31,16 @@ describe('limits', () => {
 
   test("an app's mails wait beyond its limit, and leave when that is raised", async (context) => {
     context.after(() => stack.configure({}));
-    await stack.configure({ PRODUCER_RULES: 'app: per_day=1' });
+    const tokens = `shop:${hash('sha256', stack.secrets.producerToken)}`;
+    const limit = (mails) => stack.configure({ PRODUCER_TOKENS: tokens, PRODUCER_RULES: `shop: per_day=${mails}` });
+    await limit(1);
     const ids = await record([notice(somebody('first')), notice(somebody('second'))]);
     await drained();
     const [third] = await recorded([notice(somebody('third'))]);
     assert.deepEqual([third.status, third.cause], ['retry', 'app_limit']);
     assert.ok((await alarms()).includes('app_limit'));
     assert.equal((await arrived([...ids, third.id])).flat().length, 1);
-    await stack.configure({ PRODUCER_RULES: 'app: per_day=1000' });
+    await limit(1_000);
     assert.deepEqual(await settled([...ids, third.id], { ticks: true }), ['sent', 'sent', 'sent']);
   });
 

@@ -195,6 +195,8 @@ fn in_a_shared_call(sim: &Rc<Sim>) {
         sim.oracle.ended_as(&fact.name, &["sent"]);
     }
     let (ends, event): (&[&str], _) = match (stop, waits) {
+        // The refusal of a second copy says nothing about the first.
+        (None, _) if sim.oracle.has_a_first_copy(&one.name) => (&["unknown"], "shared: a second copy was refused"),
         (None, None) => (&["failed"], "shared: one mail was refused"),
         (None, Some(_)) => (&["failed"], "shared: one was refused in a repetition"),
         (Some(_), None) => return,

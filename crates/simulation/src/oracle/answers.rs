@@ -58,6 +58,15 @@ impl Oracle {
         self.inner.borrow_mut().calls[call].learned = learned;
     }
 
+    /// Whether the mail of this fact has given up a request in doubt.
+    pub fn has_a_first_copy(&self, fact: &str) -> bool {
+        let state = self.inner.borrow();
+        state
+            .row_of
+            .get(fact)
+            .is_some_and(|id| state.answers.first_copies.contains_key(id))
+    }
+
     /// The calls with the mail of this fact, under whatever key.
     pub fn calls_for(&self, fact: &str) -> Vec<Call> {
         let state = self.inner.borrow();
