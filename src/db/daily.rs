@@ -97,16 +97,32 @@ pub(super) fn count<'a>(
     }
 }
 
-/// Makes held mails due, as far as their apps have room. `tokens` has the names and ids of the apps' tokens.
-pub(super) fn release(transaction: &mut TransactionBuilder, limits: &[DailyLimit], tokens: &[String], now: Millis) {
-    let (has_limits, limits, day) = (!limits.is_empty(), json(&limits), day_of(now));
+/// The settings that decide which held mails may go on.
+#[derive(Clone, Debug)]
+pub struct Release<'a> {
+    /// The apps that have `per_day`.
+    pub limits: &'a [DailyLimit],
+    /// The names and ids of all apps' tokens.
+    pub tokens: Vec<String>,
+    /// JSON object of the known families, 1 for one that is not live.
+    pub held_families: &'a str,
+}
+
+/// Makes held mails due, as far as their apps have room.
+pub(super) fn release(transaction: &mut TransactionBuilder, by: &Release<'_>, now: Millis) {
+    let (has_limits, limits, day) = (!by.limits.is_empty(), json(&by.limits), day_of(now));
     if has_limits {
-        transaction.add(query!("daily/prune", day = day, rows_max = PRUNED_ROWS_MAX));
+        transaction.add(query!(
+            "daily/prune",
+            held_families = by.held_families,
+            day = day,
+            rows_max = PRUNED_ROWS_MAX
+        ));
     }
     transaction.add(query!(
         "daily/release",
         limits = &limits,
-        tokens = json(&tokens),
+        tokens = json(&by.tokens),
         day = day,
         now = now,
         rows_max = WAKE_ROWS_MAX

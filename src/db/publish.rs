@@ -10,7 +10,6 @@ use crate::db::row::{derive_with, row};
 use crate::db::shared::{Item, share};
 use crate::db::transaction::TransactionBuilder;
 use crate::db::waits::doubling_waits;
-use crate::mail::daily::DailyLimit;
 use crate::mail::facts::Pause;
 use crate::mail::order::Order;
 use crate::mail::time::Millis;
@@ -111,8 +110,8 @@ pub struct PageRequest<'a> {
     pub republish_cap_ms: i64,
     /// JSON array of `{family, template, version}` that this version can render.
     pub known_templates: &'a str,
-    /// If it releases mails that wait for `per_day`: the limits, and the names and ids of the apps' tokens.
-    pub releases: Option<(&'a [DailyLimit], Vec<String>)>,
+    /// Set if it releases mails that wait for `per_day`.
+    pub releases: Option<daily::Release<'a>>,
 }
 
 /// A bulk mail that waits for its admission.
@@ -197,8 +196,8 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         now.get().div_euclid(60_000).saturating_mul(37).rem_euclid(256)
     );
     let mut transaction = TransactionBuilder::write();
-    if let Some((limits, tokens)) = &request.releases {
-        daily::release(&mut transaction, limits, tokens, now);
+    if let Some(release) = &request.releases {
+        daily::release(&mut transaction, release, now);
     }
     let moved = transaction.fetch(query!(
         "publish/drive_again",

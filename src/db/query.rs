@@ -70,6 +70,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "mails_to_forget",
     "mails_to_recipient",
     "may_be_callers",
+    "may_end_alone",
     "near_limits",
     "new_events",
     "other_fingerprint",

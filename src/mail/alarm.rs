@@ -172,7 +172,7 @@ impl Alarm {
                 "An app has used at least 80% of its per_day. At the limit its mails wait, urgent ones too. Raise the limit if they are wanted; otherwise look for a loop or a leaked token."
             }
             Self::AppLimit => {
-                "An app's mails wait because of its per_day. If they are wanted, raise the limit or wait for 00:00 UTC; mails of a removed token need a new token and a limit. Otherwise run sealpost purge --app NAME."
+                "An app's mails wait because of its per_day, and will use up the room of the next days. If they are wanted, raise the limit; mails of a removed token need a new token and a limit. Otherwise run sealpost purge --app NAME."
             }
             Self::RowsMissing => {
                 "Rows were removed from the outbox by somebody else than Sealpost. Compare with a backup before anything is replayed, then accept it."

@@ -216,6 +216,40 @@ async fn the_mails_of_a_removed_token_stay_until_they_are_purged() {
 }
 
 #[tokio::test]
+async fn a_purge_takes_an_apps_mails_out_of_a_shared_call_unless_that_is_in_doubt() {
+    for (fault, purged, sent) in [("rate_limit", 3, 1), ("accept_then_drop", 0, 4)] {
+        let mut world = TestWorld::with(config("")).await;
+        world.config.policy = policy_with(|family| family.batch = true);
+        submit(&world, "shop", 0..3).await;
+        let other = submit(&world, "blog", 0..1).await.remove(0);
+        world.mailer.fault(fault, 1);
+        world.deliver_due().await;
+        world.pause("*", HOUR).await;
+        let answer = purge(&world, "shop").await;
+        assert_eq!(
+            json!([answer["purged"], answer["passedOver"]]),
+            json!([purged, 3 - purged])
+        );
+        world.lift("*").await;
+        world.run_queue_for(10 * MINUTE, MINUTE).await;
+        assert_eq!(world.mailer.accepted(), sent);
+        assert_eq!(world.status(&other).await, "sent");
+    }
+}
+
+#[tokio::test]
+async fn released_bulk_mails_that_are_paused_leave_their_room_to_others() {
+    let mut world = TestWorld::with(config("shop: per_day=0")).await;
+    world.config.policy = policy_with(|family| family.bulk = family.name == "notice");
+    submit(&world, "shop", 0..2).await;
+    ok(world.post("/emails", "Bearer shop", &crate::emails::email("ada")).await);
+    world.pause("notice", DAY).await;
+    world.config.daily_limits = config("shop: per_day=2").daily_limits;
+    assert_eq!(sent_after(&world, MINUTE).await, 0);
+    assert_eq!(sent_after(&world, MINUTE).await, 1);
+}
+
+#[tokio::test]
 async fn nothing_is_passed_on_that_would_send_past_the_limit() {
     let rules = [("PRODUCER_RULES", "shop: per_day=9 resend=broadcasts")];
     let world = TestWorld::with(crate::passed_on::config(&rules)).await;

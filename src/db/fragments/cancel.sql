@@ -6,6 +6,5 @@ SET status = iif(doubts > 0, 'unknown', 'canceled'), cause = :cause, last_error 
   settled_at = iif(doubts = 0, :now, NULL), claim_token = NULL, claim_expires_at = NULL, suspect = 0,
   lone_claim = 0, next_attempt_at = NULL, relay_at = NULL, updated_at = :now
 WHERE id IN (SELECT o.id FROM mail CROSS JOIN outbox o ON o.id = mail.id
-  WHERE (coalesce(o.request_id = o.idempotency_key, 1) OR (o.bulk = 0 AND NOT EXISTS (SELECT 1 FROM outbox mate
-      WHERE mate.request_id = o.request_id AND (mate.doubts > 0 OR mate.status IN ('sent', 'unknown')))))
+  WHERE {may_end_alone}
     AND (o.status = 'dead_letter' OR (o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now)))

@@ -33,6 +33,7 @@ use serde_json::json;
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
 use crate::db::backup;
+use crate::db::daily::Release;
 use crate::db::operate::operator_log::link_lines;
 use crate::db::publish::{PageRequest, reserve_page};
 use crate::db::receipts::reconciliations::reconcile;
@@ -327,6 +328,10 @@ fn page_request<'a>(config: &'a Config, now: Millis, bulk_max: usize, is_first: 
         republish_base_ms: REPUBLISH_BASE_MS.min(whole_ms(timing.pending_grace)),
         republish_cap_ms: REPUBLISH_CAP_MS.min(whole_ms(timing.enqueued_patience)),
         known_templates: config.policy.known_templates(),
-        releases: is_first.then(|| (config.daily_limits.as_slice(), config.producers.real_names())),
+        releases: is_first.then(|| Release {
+            limits: &config.daily_limits,
+            tokens: config.producers.real_names(),
+            held_families: config.policy.held_families(),
+        }),
     }
 }

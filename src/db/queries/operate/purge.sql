@@ -6,5 +6,5 @@ SET status = 'canceled', cause = 'purged', last_error = NULL, dead_class = NULL,
 WHERE id IN (SELECT id
   FROM (SELECT o.id, o.status, o.family FROM json_each(:ids) j CROSS JOIN outbox o ON o.id = j.value
     WHERE status IN ('pending', 'enqueued', 'retry', 'dead_letter') AND doubts = 0
-      AND coalesce(request_id = idempotency_key, 1) AND iif(status = 'dead_letter', :dead, :waiting)))
+      AND {may_end_alone} AND iif(status = 'dead_letter', :dead, :waiting)))
 RETURNING id

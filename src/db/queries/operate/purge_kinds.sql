@@ -2,6 +2,6 @@
 SELECT family, iif(status = 'dead_letter', status, 'waiting') AS was, count(*) AS count
 FROM (SELECT o.id, o.status, o.family FROM json_each(:ids) j CROSS JOIN outbox o ON o.id = j.value
   WHERE status IN ('pending', 'enqueued', 'retry', 'dead_letter') AND doubts = 0
-    AND coalesce(request_id = idempotency_key, 1) AND iif(status = 'dead_letter', :dead, :waiting))
+    AND {may_end_alone} AND iif(status = 'dead_letter', :dead, :waiting))
 GROUP BY 1, 2
 ORDER BY count DESC, 1, 2

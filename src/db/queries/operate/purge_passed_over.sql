@@ -3,11 +3,11 @@
 -- waiting ones only: once a purge finds nothing more to cancel, no others are ahead of them.
 SELECT count(*) AS passed_over
 FROM (SELECT *
-  FROM (SELECT 1 FROM outbox INDEXED BY outbox_due_single
+  FROM (SELECT 1 FROM outbox o INDEXED BY outbox_due_single
     WHERE relay_at IS NOT NULL AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing')) AND :waiting
       AND (:family IS NULL OR family = :family) AND created_at BETWEEN :recorded_from AND :recorded_until
       AND NOT (status IN ('pending', 'enqueued', 'retry', 'dead_letter') AND doubts = 0
-          AND coalesce(request_id = idempotency_key, 1)) AND {is_of_app}
+          AND {may_end_alone}) AND {is_of_app}
     LIMIT :counted_max)
   UNION ALL SELECT 1
   FROM (SELECT request_id, idempotency_key, created_at FROM bulk_waiting

@@ -1,0 +1,32 @@
+// `per_day` under concurrent requests and consumers in workerd. Its rules: tests/paths/daily_limit.rs.
+import assert from 'node:assert/strict';
+import { hash } from 'node:crypto';
+import { test } from 'node:test';
+import { drained, stack } from './stack.mjs';
+
+test('a flood sends as many mails as the limit allows, more when that is raised, and the rest can be purged', async (context) => {
+  const limit = (mails) => stack.configure({ PRODUCER_TOKENS: `flood:${hash('sha256', 'flood')}`, PRODUCER_RULES: `flood: per_day=${mails}` });
+  context.after(async () => {
+    await stack.configure({});
+    await stack.tick();
+  });
+  const send = (number) => {
+    const body = { from: 'shop@example.com', to: `daily-flood-${number}@example.org`, subject: 'Hello', text: 'Hello' };
+    return stack.fetch('/emails', { method: 'POST', token: 'flood', body });
+  };
+  const sentAfterTick = async () => {
+    await drained();
+    await stack.tick();
+    await drained();
+    return (await stack.accepted()).filter(({ to }) => to.join().includes('daily-flood-')).length;
+  };
+  await limit(7);
+  await Promise.all(Array.from({ length: 40 }, (_, number) => send(number)));
+  assert.equal(await sentAfterTick(), 7);
+  const held = await stack.fetch(`/emails/${(await send(40)).body.id}`, { token: 'flood' });
+  assert.match(JSON.stringify(held.body), /"cause":"app_limit"/);
+  await limit(12);
+  assert.equal(await sentAfterTick(), 12);
+  const purge = { method: 'POST', token: stack.secrets.operatorToken, body: { app: 'flood', note: 'a test' } };
+  assert.equal((await stack.fetch('/v1/queues/main/purge', purge)).body.purged, 29);
+});
