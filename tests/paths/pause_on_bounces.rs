@@ -6,8 +6,8 @@ use sealpost::config::Config;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    DAY, TestWorld, Wire, config_with, hear, items, look, message_ids, notice_with_key, ok, order, policy_with,
-    refusal, report, state, unknown_rows,
+    DAY, TestWorld, Wire, config_with, hear, items, look, message_ids, notice_to, notice_with_key, ok, order,
+    policy_with, refusal, report, state, unknown_rows,
 };
 
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -77,6 +77,20 @@ async fn a_family_is_paused_at_the_rates_of_the_alarms_on_enough_mails() {
         let world = TestWorld::with(guarded()).await;
         come_back(&world, &send(&world, sent).await[..bad], kind).await;
         assert_eq!(pauses(&world).await, wanted, "{bad} {kind} of {sent}");
+    }
+}
+
+#[tokio::test]
+async fn one_person_cannot_pause_a_family() {
+    for kind in ["Permanent", "Complaint"] {
+        let world = TestWorld::with(guarded()).await;
+        send(&world, 50).await;
+        world
+            .record(&["a", "b", "c", "d", "e"].map(|key| notice_to(key, "ada@example.com")))
+            .await;
+        world.deliver().await;
+        come_back(&world, &message_ids(&world)[50..55], kind).await;
+        assert_eq!(pauses(&world).await, "", "{kind}");
     }
 }
 

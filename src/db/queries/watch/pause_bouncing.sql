@@ -1,6 +1,7 @@
 -- Pauses those of the :families whose own mails break one of the :rules. Only a family with a new bounce or complaint
 -- is judged, and only by mails that were first tried after the last lift of such a pause. `outbox_rates` has whole days
 -- and soft bounces, so it cannot decide, but it spares the reading of periods that cannot break their rule.
+-- `mails_min` counts people here, so that one person cannot pause a family.
 WITH suspects (family, lifted_at) AS MATERIALIZED (
   SELECT f.value, coalesce((SELECT l.at FROM operator_log l WHERE l.subject = f.value AND l.action = 'pause_lifted'
     AND l.was IN {rate_reasons} ORDER BY l.seq DESC LIMIT 1), 0)
@@ -21,9 +22,12 @@ doubtful AS MATERIALIZED (
     FROM outbox_rates r WHERE r.day >= p.since / 86400000 AND r.family = p.family))
 INSERT INTO pauses (scope, reason, until, created_at)
 SELECT family, min(code), :until, :now FROM doubtful p
-WHERE (SELECT count(*) >= p.sent_min AND sum(is_bad) * 10000 >= max(p.mails_min * 10000, count(*) * p.per_10000)
-  FROM (SELECT iif(p.code = 'bounces_high', o.delivery = 'bounced' AND o.delivery_detail IS NOT 'transient',
-      o.delivery = 'complained') AS is_bad
+WHERE (SELECT count(*) >= p.sent_min AND count(person) * 10000 >= count(*) * p.per_10000
+    AND count(DISTINCT person) >= p.mails_min
+  FROM (SELECT CASE WHEN iif(p.code = 'bounces_high', o.delivery = 'bounced' AND o.delivery_detail IS NOT 'transient',
+      o.delivery = 'complained')
+    THEN coalesce((SELECT min(e.recipient_hash) FROM receipts e WHERE e.outbox_id = o.id AND e.news = o.delivery),
+      o.recipient_hash) END AS person
     FROM outbox o INDEXED BY outbox_sent
     WHERE o.status = 'sent' AND o.settled_at >= p.since AND o.family = p.family
       AND coalesce(o.window_anchor_at, o.settled_at) > p.lifted_at
