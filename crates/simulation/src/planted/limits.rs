@@ -83,6 +83,6 @@ pub static ALL: [Planted; 15] = [
     in_sql(
         "limits: complaints pause nothing",
         L5,
-        &[("o.delivery = 'complained') AS is_bad", "false) AS is_bad")],
+        &[("o.delivery = 'complained')", "false)")],
     ),
 ];
