@@ -68,7 +68,7 @@ pub(super) fn standing(explained: &Explained, recipients: &[RecipientState]) -> 
         Why::NotDelivered => "The provider accepted it, but it did not reach the recipient.",
         Why::Refused => "It was not sent, and will not be tried again.",
         Why::RecipientLimit => {
-            "It was not sent, because its recipient had reached the limit for this kind of mail. That ends by itself, and does not apply to a mail that is sent again from here."
+            "It was not sent, because its recipient had reached the limit for this kind of mail. It goes out only if you send it again; the limit does not apply to that."
         }
         Why::Suppressed => "It was not sent, because its recipient must not get it.",
         Why::Expired => "It was not sent, because its time ran out first.",

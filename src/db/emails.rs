@@ -9,7 +9,10 @@ use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError};
+use crate::ports::database::{Database, DatabaseError, Guard};
+
+/// Refuses to move a mail to a time at which its recipient is over `max_per_recipient`.
+pub const HAS_ROOM: Guard = Guard("has_room");
 
 /// A mail with its letter. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
@@ -92,6 +95,7 @@ pub async fn reschedule(
             limits = json(limits),
             now = now
         ));
+        transaction.guard(HAS_ROOM, query!("emails/refuse_limited", id = id, at = at, now = now));
     }
     Ok(transaction.run(database).await?.affected(&moved)? > 0)
 }

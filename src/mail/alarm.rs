@@ -166,7 +166,7 @@ impl Alarm {
                 "These mails expired within the last day, after a try had failed. Each mail's page has the provider's answer."
             }
             Self::RecipientLimit => {
-                "Within the last hour, a family's max_per_recipient has kept mails from somebody. Look for a loop in the app or a bot at one of its forms, or raise the limit if the mails are wanted."
+                "Within the last hour, a family's max_per_recipient has kept mails from somebody. Look for a loop in the app or a bot at one of its forms. If the mails are wanted, raise the limit and send each of them again: none goes out by itself."
             }
             Self::AppLimitNear => {
                 "An app has used at least 80% of its per_day. At the limit its mails wait, urgent ones too. Raise the limit if they are wanted; otherwise look for a loop or a leaked token."

@@ -85,8 +85,8 @@ pub const ALL: &[StateChange] = &[
         Causes::Of(&[Cause::Backfilled]),
     ),
     change(
-        "It is recorded or moved beyond `max_per_recipient`",
-        WAITING,
+        "It is recorded beyond `max_per_recipient`",
+        &[Pending],
         Suppressed,
         Causes::Of(&[Cause::RecipientLimit]),
     ),

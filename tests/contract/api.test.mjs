@@ -33,6 +33,7 @@ const ELSEWHERE = {
   'the app is down: tests/paths/resend_handlers.rs': 'event_not_forwarded',
   'tests/object and tests/paths/backups.rs': 'no_letterbox database_full backup_replaced database_in_use database_moved restore_incomplete',
   'SNS does not answer: tests/providers/ses.test.mjs': 'provider_not_reached',
+  'tests/paths/recipient_limit.rs': 'recipient_limit',
   'tests/paths/roles.rs': 'role_too_low',
   'tests/paths/support.rs': 'file_withheld',
   'R2 fails: tests/paths/file_store.rs': 'files_unavailable',

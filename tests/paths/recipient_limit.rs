@@ -192,19 +192,24 @@ async fn each_recipient_has_a_limit_of_their_own_also_in_a_new_request() {
 }
 
 #[tokio::test]
-async fn a_moved_mail_counts_at_its_new_time() {
+async fn a_moved_mail_counts_at_its_new_time_or_keeps_its_old_one() {
     let world = TestWorld::with(limited(1)).await;
-    for last_event in ["scheduled", "suppressed"] {
+    for refusal in [None, Some("recipient_limit")] {
         let mut mail = email("ada");
         mail["scheduled_at"] = "in 9 hours".into();
         let sent = ok(world.post("/emails", PRODUCER, &mail).await);
         let path = format!("/emails/{}", sent["id"].as_str().unwrap());
-        for time in ["in 530 minutes", "in 2 hours"] {
-            ok(world
+        let move_to = async |time: &str| {
+            world
                 .call("PATCH", &path, PRODUCER, &[], &json!({ "scheduled_at": time }))
-                .await);
-        }
-        assert_eq!(ok(world.get(&path, PRODUCER).await)["last_event"], last_event);
+                .await
+        };
+        ok(move_to("in 530 minutes").await);
+        assert_eq!(move_to("in 2 hours").await.body["code"].as_str(), refusal);
+    }
+    for (hours, sent) in [(3, 1), (7, 2)] {
+        world.run_for(hours * HOUR, HOUR).await;
+        assert_eq!(world.mailer.accepted(), sent);
     }
 }
 

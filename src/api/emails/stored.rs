@@ -111,7 +111,17 @@ pub(super) async fn update<W: World>(
     let limits = families
         .filter_map(|family| Some((family.name, Limit::of(family, at.max(now))?)))
         .gather();
-    if !emails::reschedule(world.database(), names, id, at, &deadlines, &limits, now).await? {
+    let moved = emails::reschedule(world.database(), names, id, at, &deadlines, &limits, now).await;
+    if moved
+        .as_ref()
+        .is_err_and(|error| error.refused_by() == Some(emails::HAS_ROOM))
+    {
+        return Ok(Response::problem(
+            RefusalCode::RecipientLimit,
+            "The recipient has too many mails around that time (max_per_recipient). This one keeps its time.",
+        ));
+    }
+    if !moved? {
         return Ok(Response::problem(
             RefusalCode::TooLate,
             "Only a mail that still waits for its scheduled time can be moved.",

@@ -68,6 +68,8 @@ codes! {
         409 => BeingSent = "being_sent";
         /// The mail's state no longer allows this. `intentStatus` and `cause` say where it stands.
         409 => TooLate = "too_late", NotUnknown = "not_unknown";
+        /// At its new time, the mail would be over [`max_per_recipient`](families.md#a-limit-for-each-recipient). It keeps its time.
+        409 => RecipientLimit = "recipient_limit";
         /// The mail cannot be sent again, because it was canceled or its content is deleted or damaged. `proof_exists` means that the provider has accepted it, so the verdict can only be `sent`.
         409 =>
             CalledOff = "called_off",
