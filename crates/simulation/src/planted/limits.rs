@@ -12,7 +12,7 @@ pub static ALL: [Planted; 15] = [
     ),
     in_sql(
         "limits: a scheduled mail counts when it is recorded",
-        L1,
+        L2,
         &[("j.value ->> 'due_at', j.value ->> 'mails'", ":now, j.value ->> 'mails'")],
     ),
     in_sql(
