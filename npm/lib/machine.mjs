@@ -1,8 +1,9 @@
 // What the command asks of this machine; `crates/command/src/host.rs` says what each method means.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
+import { findProject } from './folders.mjs';
 import { exchange } from './http.mjs';
 import { programDir } from './paths.mjs';
 
@@ -23,7 +24,7 @@ export class Machine {
 
   /** @param {string} name */
   variable(name) {
-    return process.env[name];
+    return name === 'SEALPOST_PROJECT' ? relative('', findProject()) : process.env[name];
   }
 
   /** @param {string} path */

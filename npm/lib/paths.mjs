@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { findProject } from './folders.mjs';
 
 /** The root of the repository. */
 export const root = resolve(dirname(fileURLToPath(import.meta.url)), '..', '..');
@@ -12,7 +13,7 @@ export const root = resolve(dirname(fileURLToPath(import.meta.url)), '..', '..')
 export const installed = !existsSync(join(root, 'Cargo.toml'));
 
 /** The folder with `wrangler.toml`, `families.toml` and `templates/`. */
-export const project = installed ? process.cwd() : root;
+export const project = installed ? findProject() : root;
 
 /** Tools that the project installs for itself, one folder per tool and version, shared by all clones. */
 export const toolsCache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'sealpost', 'tools');
@@ -47,7 +48,7 @@ export const sealpostCommand = join(root, 'npm', 'sealpost.mjs');
 export const pinnedNode = installed ? process.execPath : join(root, 'node_modules', 'node', 'bin', 'node');
 
 /** State of the local stack: database file, logs, secrets. */
-export const stackHome = resolve(project, process.env.SEALPOST_HOME || '.sealpost');
+export const stackHome = process.env.SEALPOST_HOME ? resolve(installed ? '' : root, process.env.SEALPOST_HOME) : join(project, '.sealpost');
 
 /** The example app. It has packages of its own. */
 export const exampleApp = join(root, 'examples', 'react-router');

@@ -39,11 +39,17 @@ impl Kept {
 
 fn path(host: &impl Host, name: &str) -> String {
     let home = host.variable("SEALPOST_HOME").filter(|home| !home.is_empty());
-    format!("{}/{name}.json", home.as_deref().unwrap_or(".sealpost"))
+    format!("{}/{name}.json", home.unwrap_or_else(|| in_project(host, ".sealpost")))
+}
+
+/// The path of one of the project's files. The host names the project's folder where that is not the current one.
+fn in_project(host: &impl Host, file: &str) -> String {
+    let folder = host.variable("SEALPOST_PROJECT").filter(|folder| !folder.is_empty());
+    folder.map_or_else(|| file.to_owned(), |folder| format!("{folder}/{file}"))
 }
 
 fn project(host: &impl Host) -> Option<Value> {
-    toml::from_str(&host.read("wrangler.toml").ok()??).ok()
+    toml::from_str(&host.read(&in_project(host, "wrangler.toml")).ok()??).ok()
 }
 
 /// The deployment of an environment of `wrangler.toml`. The file's top level is production, unless an environment has that name.

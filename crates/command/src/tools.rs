@@ -84,12 +84,19 @@ fn init() -> Command {
     Command::new("init")
         .about("Writes wrangler.toml, families.toml and templates/ into this folder")
         .after_help("On a terminal it asks for what is not given.")
+        .arg(flag("in-app").help("In an app with Cloudflare's Vite plugin: write the project into mail/, and connect the app"))
+        .arg(
+            Arg::new(settings::ENV)
+                .long(settings::ENV)
+                .value_name("ENVIRONMENT")
+                .help("Add this environment, such as staging, to the new or existing project"),
+        )
         .arg(
             Arg::new("database")
                 .long("database")
                 .value_name("DATABASE")
                 .value_parser(["cloudflare", "turso"])
-                .help("Where the mails are stored; cloudflare is a Durable Object and needs no other account [default: turso]"),
+                .help("Where the mails are stored; cloudflare is a Durable Object and needs no other account [default: turso; with --in-app, cloudflare]"),
         )
         .arg(
             Arg::new("provider")
