@@ -16,6 +16,7 @@ const verbs = {
   dev: async () => (await import('./lib/dev.mjs')).runStack({ build: () => build({ isWatched: true }) }),
   deploy: async (options) => {
     await build();
+    if (options.environment === 'staging' && options['dry-run'] !== 'true') await verbOf('init', 'addStaging')();
     await verbOf('deploy', 'deploy')(options);
   },
   check: verbOf('deploy', 'check'),

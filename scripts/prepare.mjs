@@ -27,6 +27,8 @@ async function makePackage() {
   for (const name of ['families.toml', 'templates']) cpSync(join(root, name), join(dist, 'flows', name), { recursive: true });
 
   const esbuild = ['--bundle', '--platform=node', '--format=esm', '--external:libsql', '--external:sealpost', '--external:./npm/lib/*', '--log-level=warning'];
+  // Its `main` loads its other files in a way that no bundler follows.
+  esbuild.push('--alias:jsonc-parser=jsonc-parser/lib/esm/main.js');
   for (const [name, source] of Object.entries({ ...BUNDLES, testing: 'testing/index.ts' })) {
     await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [join(root, 'npm', source), ...esbuild, `--outfile=${join(dist, `${name}.mjs`)}`]);
   }
@@ -34,6 +36,8 @@ async function makePackage() {
   // Of the packages in these bundles and in the Worker, these ask for their notice; the others are under MIT-0.
   cpSync(nodeModule('punycode.js', 'LICENSE-MIT.txt'), join(dist, 'LICENSE-punycode.txt'));
   cpSync(nodeModule('csv-parse', 'LICENSE'), join(dist, 'LICENSE-csv-parse.txt'));
+  cpSync(nodeModule('@babel/parser', 'LICENSE'), join(dist, 'LICENSE-babel-parser.txt'));
+  cpSync(nodeModule('jsonc-parser', 'LICENSE.md'), join(dist, 'LICENSE-jsonc-parser.txt'));
   cpSync(nodeModule('fflate', 'LICENSE'), join(dist, 'LICENSE-fflate.txt'));
 
   // From this one file alone, whose exports spell their types out.

@@ -1,54 +1,137 @@
-// `sealpost init`: writes a project into this folder.
-import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { createInterface } from 'node:readline/promises';
+// `sealpost init`: writes a project, adds an environment to one, and connects an app to it. Every refusal comes before the first write.
+import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import { senderFault } from '../deploy/settings.ts';
-import { dist, project, stackHome } from '../lib/paths.mjs';
-import { Failure, say } from '../lib/say.mjs';
+import { appAround, isProject, MAIL_FOLDER } from '../lib/folders.mjs';
+import { dist, project, sealpostCommand, stackHome } from '../lib/paths.mjs';
+import { run } from '../lib/run.mjs';
+import { Failure, say, sayPart } from '../lib/say.mjs';
 import { loadSecrets } from '../lib/secrets.mjs';
 import { readSettings, SES_EVENTS, workerVariables } from '../lib/settings.mjs';
-import { writeEnvFile } from '../lib/wrangler.mjs';
-import { type Choices, wranglerToml } from './template.ts';
+import { projectConfig, wranglerEnv, wranglerProgram, writeEnvFile } from '../lib/wrangler.mjs';
+import { Changes, textOf } from './changes.ts';
+import { listLines, parseConfig, readWrangler, type Written } from './config.ts';
+import { appName, bindingIn, connect, environmentsOf, openApp, type WorkerApp, workerOf } from './connect.ts';
+import { withEnvironment } from './environment.ts';
+import { asked } from './questions.ts';
+import { type Choices, eventsBinding, HANDLER_CLASS, wranglerToml } from './template.ts';
 
 /** What belongs into no repository: what is generated, secrets, and backups with the files that SQLite keeps beside them. */
 const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules', '/.dev.vars', '.env*', '*.db', '*.db-*'];
 
-/** The first choice of each is the one that a person gets by pressing Enter. */
-const QUESTIONS = {
-  database: {
-    question: 'Where shall the mails be stored?',
-    choices: { cloudflare: 'in your Cloudflare account; you can move to Turso later', turso: 'at Turso, for more than 10 GB or for the letterbox' },
-  },
-  provider: {
-    question: 'What shall send them?',
-    choices: {
-      cloudflare: 'Cloudflare Email Service; it needs Workers Paid, and your domain at Cloudflare',
-      resend: 'Resend; it needs an account there',
-      smtp: 'any mail server, by SMTP; it does not report deliveries or later bounces',
-      ses: 'Amazon SES; it needs an AWS account',
-    },
-  },
-};
+/** How long `wrangler types` may take. */
+const TYPES_MS_MAX = 60_000;
 
-export async function init(given: Choices): Promise<void> {
-  const other = ['wrangler.json', 'wrangler.jsonc'].find((name) => existsSync(join(project, name)));
-  if (other) {
-    throw new Failure(
-      `${other} is there, and wrangler would read it instead of wrangler.toml. Nothing was written. Use a folder of its own: mkdir mail && cd mail && npx sealpost init`,
-    );
-  }
-  const taken = ['wrangler.toml', 'families.toml', 'templates'].filter((name) => existsSync(join(project, name)));
-  if (taken.length > 0)
-    throw new Failure(`${taken.join(', ')}: there already. Nothing was written; move them away, or run \`npx sealpost dev\` with what is there.`);
+export async function init({ 'in-app': inApp, env, ...given }: Choices & { 'in-app'?: string; env?: string }): Promise<void> {
+  const here = process.cwd();
+  const kept = (inApp === 'true' || env) && isProject(project) && existsSync(projectConfig) ? readWrangler(projectConfig) : undefined;
+  const around = kept && appAround(dirname(project))?.folder;
+  const app = inApp === 'true' || (around && kept?.vars?.BINDING_APPS) ? openApp(around ?? here) : undefined;
   if (given.from && senderFault(given.from)) throw new Failure(`--from ${senderFault(given.from)}. Nothing was written.`);
+
+  const changes = new Changes();
+  if (kept) extend(env, given, app, changes);
+  else if (app) await create(project === here ? join(here, MAIL_FOLDER) : project, env, { database: 'cloudflare', ...given }, app, changes);
+  else await create(here, env, given, app, changes);
+  changes.write();
+  if (app?.wranglerConfig && changes.files.has(app.wranglerConfig)) await renewEnvType(app.folder, changes);
+  if (kept && changes.files.size === 0) say('Nothing was changed.');
+  changes.sayLeft();
+  say(`Next: ${kept && env ? `npx sealpost deploy ${env}` : app ? 'npm run dev' : 'npx sealpost dev'}`);
+}
+
+/** Before `deploy staging`: a project without environments gets that one. In an app, `init` must also bind it. */
+export function addStaging(): void {
+  const config = existsSync(projectConfig) && parseConfig(projectConfig, textOf(projectConfig));
+  if (typeof config !== 'object' || config.env || config.vars?.BINDING_APPS) return;
+  const changes = new Changes();
+  extend('staging', {}, undefined, changes);
+  changes.write();
+}
+
+function extend(env: string | undefined, given: Choices, app: WorkerApp | undefined, changes: Changes): void {
+  const before = textOf(projectConfig);
+  const text = env ? withEnvironment(before, env, given, app) : before;
+  const flags = Object.keys(given).map((name) => `--${name}`);
+  if (text !== before) changes.add(projectConfig, `the environment ${env}`, text.slice(before.length).trim(), () => text);
+  else sayPart('kept', `${relative('', projectConfig)}${flags.length > 0 ? `, so this has no effect: ${flags.join(' ')}` : ''}`);
+  if (app) connect(app, project, parseConfig(projectConfig, text) as Written, changes);
+}
+
+async function create(folder: string, env: string | undefined, given: Choices, app: WorkerApp | undefined, changes: Changes): Promise<void> {
+  const name = app && appName(app.config.name);
+  const worker = name ? `${name}-mail` : 'sealpost';
+  if (app) checkApp(app, folder, worker);
+  else checkFolder(folder);
   const choices = process.stdin.isTTY && process.stdout.isTTY ? await asked(given) : given;
 
-  cpSync(join(dist, 'starter'), project, { recursive: true });
-  writeFileSync(join(project, 'wrangler.toml'), wranglerToml(choices));
-  if (choices.database === 'cloudflare' && !existsSync(join(project, '.dev.vars'))) writeDevVariables();
-  ignore();
+  // Where the app has an env.production, its top level is something else.
+  const added = [app?.config.env?.production ? 'production' : [], env ?? []].flat();
+  const top = { worker, title: added.includes('production') ? 'development' : 'production', apps: name, appWorker: app?.main && workerOf(app.config, '') };
+  const text = added.reduce((all, each) => withEnvironment(all, each, {}, app), wranglerToml(choices, top));
+  const path = join(folder, 'wrangler.toml');
+  if (app) connect(app, folder, parseConfig(path, text) as Written, changes);
+  if (app && !app.isNamed) changes.leave(`Check that the app's Worker is called ${app.config.name}. If not, change that name in ${relative('', path)}.`);
+  if (app && !app.main) {
+    const lines = listLines(path, ['services'], eventsBinding(app.config.name));
+    changes.leave(
+      `The app gets no events until a main module of its own exports ${HANDLER_CLASS}. Once it has a \`main\`, add this to ${relative('', path)} and run this command again:`,
+      lines,
+    );
+  }
+
+  mkdirSync(folder, { recursive: true });
+  ignore(folder);
+  cpSync(join(dist, 'starter'), folder, { recursive: true });
+  writeFileSync(path, text);
+  if (choices.database === 'cloudflare') writeDevVariables(folder);
   if (choices.jurisdiction) sayJurisdiction(choices);
-  say('wrote wrangler.toml, families.toml and templates/. Next: npx sealpost dev');
+  if (!app) return say('wrote wrangler.toml, families.toml and templates/.');
+  sayPart('wrote', `${relative('', folder)}/: wrangler.toml for the Worker ${worker}, families.toml and templates/`);
+  if (!(await succeeds([sealpostCommand, 'build'], { cwd: folder }))) changes.leave("Write your families' types:", 'npx sealpost build');
+}
+
+function checkFolder(folder: string): void {
+  const other = ['wrangler.json', 'wrangler.jsonc'].find((name) => existsSync(join(folder, name)));
+  const inApp = "In an app with Cloudflare's Vite plugin, run `npx sealpost init --in-app`.";
+  if (other) {
+    throw new Failure(
+      `${other} is there, and wrangler would read it instead of wrangler.toml. Nothing was written. ${inApp} Otherwise use a folder of its own: mkdir mail && cd mail && npx sealpost init`,
+    );
+  }
+  const taken = ['wrangler.toml', 'families.toml', 'templates'].filter((name) => existsSync(join(folder, name)));
+  if (taken.length > 0)
+    throw new Failure(`${taken.join(', ')}: there already. Nothing was written; move them away, or run \`npx sealpost dev\` with what is there. ${inApp}`);
+}
+
+function checkApp(app: WorkerApp, folder: string, worker: string): void {
+  if (existsSync(folder) && !(statSync(folder).isDirectory() && readdirSync(folder).every((name) => name.startsWith('.')))) {
+    throw new Failure(
+      `${relative('', folder)} is there, and is no Sealpost project. Nothing was written. Move it away, or take another folder: SEALPOST_PROJECT=outbox npx sealpost init --in-app`,
+    );
+  }
+  for (const [env, table] of environmentsOf(app.config)) {
+    const present = bindingIn(table, 'SEALPOST');
+    if (!present || present.service === workerOf({ name: worker }, env)) continue;
+    throw new Failure(
+      `The app's binding SEALPOST leads to ${present.service}, and a new project would not know that Worker's mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or remove the binding.`,
+    );
+  }
+}
+
+/** Gives the type `Env` the new binding, where a plain `wrangler types` wrote it. */
+async function renewEnvType(folder: string, changes: Changes): Promise<void> {
+  const path = join(folder, 'worker-configuration.d.ts');
+  if (!existsSync(path)) return;
+  const own = join(folder, 'node_modules', 'wrangler', 'bin', 'wrangler.js');
+  const options = { cwd: folder, env: wranglerEnv(join(folder, '.wrangler')), timeoutMs: TYPES_MS_MAX };
+  if (textOf(path).includes('by running `wrangler types`') && (await succeeds([existsSync(own) ? own : wranglerProgram, 'types'], options)))
+    sayPart('changed', `${relative('', path)}: SEALPOST in Env`);
+  else changes.leave("Run the app's `wrangler types` again, so that the type Env has SEALPOST.");
+}
+
+async function succeeds(words: string[], options: object): Promise<boolean> {
+  return ((await run(process.execPath, words, options)) as { code: number }).code === 0;
 }
 
 function sayJurisdiction({ jurisdiction, database, provider }: Choices): void {
@@ -61,48 +144,19 @@ function sayJurisdiction({ jurisdiction, database, provider }: Choices): void {
   your backups`);
 }
 
-async function asked(given: Choices): Promise<Choices> {
-  const lines = createInterface({ input: process.stdin, output: process.stdout });
-  const answers = lines[Symbol.asyncIterator]();
-  const ask = async (prompt: string): Promise<string> => {
-    lines.setPrompt(prompt);
-    lines.prompt();
-    const { done, value } = await answers.next();
-    if (done) throw new Failure('Nothing was written.');
-    return value.trim();
-  };
-  const chosen = { ...given };
-  for (const name of ['database', 'provider'] as const) {
-    const { question, choices } = QUESTIONS[name];
-    const words = Object.keys(choices);
-    if (!chosen[name]) say([question, ...Object.entries(choices).map(([word, meaning], place) => `  ${place + 1}. ${word}: ${meaning}`)].join('\n'));
-    while (!chosen[name]) {
-      const answer = (await ask(`${words.slice(0, -1).join(', ')} or ${words.at(-1)} [${words[0]}]: `)).toLowerCase() || '1';
-      chosen[name] = words.find((word, place) => word.startsWith(answer) || answer === String(place + 1));
-    }
-  }
-  while (chosen.from === undefined) {
-    const answer = await ask('Who are they from, such as Acme <mail@acme.example>? [decide later]: ');
-    const fault = answer && senderFault(answer);
-    if (fault) say(`The sender ${fault}.`);
-    else chosen.from = answer;
-  }
-  lines.close();
-  return chosen;
-}
-
 /** What a plain `wrangler dev` needs: the secrets of the local stack, and addresses on this machine. */
-function writeDevVariables(): void {
-  mkdirSync(stackHome, { recursive: true, mode: 0o700 });
-  const { DATABASE_URL, DATABASE_TOKEN, MAIL_FROM, ...variables } = workerVariables(readSettings({}), loadSecrets(stackHome));
-  const path = join(project, '.dev.vars');
+function writeDevVariables(folder: string): void {
+  const [path, home] = [join(folder, '.dev.vars'), process.env.SEALPOST_HOME ? stackHome : join(folder, '.sealpost')];
+  if (existsSync(path)) return;
+  mkdirSync(home, { recursive: true, mode: 0o700 });
+  const { DATABASE_URL, DATABASE_TOKEN, MAIL_FROM, ...variables } = workerVariables(readSettings({}), loadSecrets(home));
   writeEnvFile(path, { ...variables, ...SES_EVENTS });
   appendFileSync(path, '# For a plain `wrangler dev`; no deployment gets these. The tokens are in .sealpost/secrets.json.\n');
 }
 
-function ignore(): void {
-  const path = join(project, '.gitignore');
-  const known = existsSync(path) ? readFileSync(path, 'utf8') : '';
+function ignore(folder: string): void {
+  const path = join(folder, '.gitignore');
+  const known = textOf(path);
   const lines = IGNORED.filter((line) => !known.split(/\r?\n/).some((each) => each === line || `/${each.replaceAll('/', '')}` === line));
   if (lines.length > 0) appendFileSync(path, `${known && !known.endsWith('\n') ? '\n' : ''}${lines.join('\n')}\n`);
 }

@@ -1,23 +1,46 @@
 // The wrangler.toml of a new project. tests/scripts/init.test.mjs compares it with the repository's.
+import { crc32 } from 'node:zlib';
 
-export type Choices = Partial<Record<'database' | 'provider' | 'from' | 'jurisdiction', string>>;
+export type Choices = Partial<Record<'database' | 'provider' | 'from' | 'jurisdiction' | 'region', string>>;
+
+/** The names in one environment. */
+export interface Names {
+  /** Its name in the file; nothing for the top level. */
+  env?: string;
+  /** Its `ENVIRONMENT`. */
+  title: string;
+  worker: string;
+  /** The apps that may send through a binding. */
+  apps?: string;
+  /** The Worker that gets the events. */
+  appWorker?: string;
+}
+
+export const HANDLER_CLASS = 'MailEvents';
+
+export const eventsBinding = (service: string) => ({ binding: 'APP_EVENTS', service, entrypoint: HANDLER_CLASS });
+
+/** Workers of one account share the counts of a rate limit that has the same number. */
+const limiterOf = (worker: string): number => ({ sealpost: 1001, 'sealpost-staging': 1002 })[worker] ?? crc32(worker) >>> 1;
 
 /** The variables of each provider; `worker` is the Worker's name. */
-const providerVariables = (worker: string): Record<string, string> => ({
+const providerVariables = (worker: string, region = 'change-me'): Record<string, string> => ({
   resend: 'PROVIDER_URL = "https://api.resend.com"',
   cloudflare: `PROVIDER = "cloudflare"\nEVENTS_QUEUE_NAME = "${worker}-email-events"`,
   smtp: 'PROVIDER = "smtp"',
   ses: `PROVIDER = "ses"
-SES_REGION = "change-me"
+SES_REGION = ${quoted(region)}
 # For SES's events. \`sealpost deploy\` prints the commands that make both.
 # SES_CONFIGURATION_SET = ""
 # SES_TOPIC_ARN = ""`,
 });
 
-const HEAD = `# \`sealpost dev\` and \`sealpost deploy\` read this file. Every setting is in node_modules/sealpost/docs/configuration.md.
-# Secrets do not belong here. \`deploy\` sets those that it needs; set another with
+const head = (
+  worker: string,
+): string => `# \`sealpost dev\` and \`sealpost deploy\` read this file. Every setting is in node_modules/sealpost/docs/configuration.md.
+# Secrets do not belong here. \`deploy\` sets those that it needs; set another in this folder with
 #   npx wrangler secret put NAME --config wrangler.toml --env=""
-name = "sealpost"
+name = "${worker}"
 main = "build/index.js"
 compatibility_date = "2026-11-01"
 # Lets events and alarms reach a Worker of the same zone, such as your app.
@@ -32,43 +55,18 @@ command = "npx sealpost build"
 [triggers]
 crons = ["* * * * *"]
 
+# Sealpost's own lines name nobody. Invocation logs and traces would hold visitors' addresses, and the links in their mails.
 [observability]
 enabled = true
-
-# Sealpost's own lines name nobody. Invocation logs and traces would hold visitors' addresses, and the links in their mails.
-[observability.logs]
-enabled = true
-head_sampling_rate = 1
-invocation_logs = false
-
-[observability.traces]
-enabled = false
+logs = { enabled = true, head_sampling_rate = 1, invocation_logs = false }
+traces = { enabled = false }
 `;
 
-const PRODUCTION = `# As many calls to the provider at once as Cloudflare allows.
-CALLS_AT_ONCE = "6"
-# Where your app hears what became of its mails. \`sealpost dev\` posts to the same path at localhost:5173.
-# APP_WEBHOOK_URL = "https://app.example.com/webhooks/sealpost"
-
-# If that app is a Worker of the same account, this binding carries the requests.
-# [[services]]
-# binding = "APP_WEBHOOK"
-# service = "my-app"`;
-
-const STAGING = `# Staging mails only these addresses and @domains, such as "qa@example.com, @example.org". This one matches nobody.
+const STAGING = `# It mails only these addresses and @domains, such as "qa@example.com, @example.org". This one matches nobody.
 ALLOWED_RECIPIENTS = "@nobody.invalid"
-# This address would get the mails of everybody else.
-# REDIRECT_TO = "qa@example.com"
-# APP_WEBHOOK_URL = "https://staging.example.com/webhooks/sealpost"
 # Leaves most of the provider's rate limit to production.
 PACE_PER_SECOND = "1"
 CALLS_AT_ONCE = "5"`;
-
-const MIGRATION = `
-# Has Cloudflare create the object. Sealpost migrates the schema within it.
-[[migrations]]
-tag = "v1"
-new_sqlite_classes = ["SealpostDatabase"]`;
 
 type Line = string | false | undefined;
 
@@ -78,44 +76,52 @@ const lines = (...all: Line[]): string => all.filter(Boolean).join('\n');
 const quoted = (text: string): string =>
   JSON.stringify(text).replace(/[\x7f\u2028\u2029]/g, (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-export function wranglerToml(choices: Choices): string {
-  return `${HEAD}
-${environment(choices, false)}
-
-# Staging: \`npx sealpost deploy staging\`. It inherits no variables or bindings, and needs a database and queues of its own.
-${environment(choices, true)}
-`;
+export function wranglerToml(choices: Choices, names: Names = { title: 'production', worker: 'sealpost' }): string {
+  return `${head(names.worker)}\n${environmentToml(choices, names, true)}\n`;
 }
 
-function environment({ database, provider = 'resend', from, jurisdiction }: Choices, isStaging: boolean): string {
-  const [prefix, suffix] = isStaging ? ['env.staging.', '-staging'] : ['', ''];
-  const [worker, placeholder, hasObject] = [`sealpost${suffix}`, `"https://change-me${suffix}.invalid"`, database === 'cloudflare'];
+/** The tables of one environment. With `declaresObject`, it does not inherit the Durable Object's migration. */
+export function environmentToml(
+  { database, provider = 'resend', from, jurisdiction, region }: Choices,
+  { env, title, worker, apps, appWorker }: Names,
+  declaresObject: boolean,
+): string {
+  const [prefix, suffix] = env ? [`env.${env}.`, `-${env}`] : ['', ''];
+  const [placeholder, hasObject] = [`"https://change-me${suffix}.invalid"`, database === 'cloudflare'];
   const [outbox, dead] = [`"${worker}-outbox"`, `"${worker}-outbox-dead"`];
-  /** Staging does not repeat production's comments. */
-  const noted = (comment: string, ...rest: Line[]): string => lines(!isStaging && comment && `# ${comment}`, ...rest);
+  /** Only the top level has the comments. */
+  const noted = (comment: string, ...rest: Line[]): string => lines(!env && comment && `# ${comment}`, ...rest);
   const table = (name: string, comment: string, ...keys: Line[]): string => `\n${noted(comment, `[[${prefix}${name}]]`, ...keys)}`;
   const consumer = (comment: string, keys: Record<string, string | number>): string =>
     table('queues.consumers', comment, ...Object.entries({ ...keys, max_retries: 100 }).map(([key, value]) => `${key} = ${value}`));
   const batches = { max_batch_size: 100, max_batch_timeout: 2, max_concurrency: 2, retry_delay: 60 };
 
   return lines(
+    env && `# \`npx sealpost deploy ${env}\`. It inherits no variables or bindings, and needs a database and queues of its own.`,
     `[${prefix}vars]`,
-    `ENVIRONMENT = "${isStaging ? 'staging' : 'production'}"`,
+    `ENVIRONMENT = "${title}"`,
     !hasObject && `DATABASE_URL = ${placeholder}`,
     hasObject && jurisdiction && noted('Another value is another database: the mails would have to move.', `DATABASE_JURISDICTION = ${quoted(jurisdiction)}`),
-    providerVariables(worker)[provider],
+    providerVariables(worker, region)[provider],
     noted("This Worker's address, which goes into the links of mails. `sealpost deploy` replaces the placeholder.", `PUBLIC_URL = ${placeholder}`),
-    `MAIL_FROM = ${quoted(from || `Sealpost${isStaging ? ' staging' : ''} <mail@change-me.invalid>`)}`,
+    `MAIL_FROM = ${quoted(from || 'Sealpost <mail@change-me.invalid>')}`,
     `QUEUE_NAME = ${outbox}`,
     `DEAD_LETTER_QUEUE_NAME = ${dead}`,
     noted("Mails that an app sends with Resend's SDK get UUIDs, as Resend's do.", 'RESEND_IDS = "uuid"'),
     noted('The dashboard shows recipients and subjects to those who may read them, and logs that. "on_request" asks first.', 'PERSONAL_DATA = "shown"'),
-    isStaging ? STAGING : PRODUCTION,
+    env && env !== 'production' ? STAGING : 'CALLS_AT_ONCE = "6"',
+    apps && noted('These apps send through a service binding, without a token.', `BINDING_APPS = ${quoted(apps)}`),
+    appWorker &&
+      table(
+        'services',
+        'Tells the app what became of its mails.',
+        ...Object.entries(eventsBinding(appWorker)).map(([key, value]) => `${key} = ${quoted(value)}`),
+      ),
     table(
       'ratelimits',
       'Limits how often a visitor can submit a public form.',
       'name = "FORM_LIMITER"',
-      `namespace_id = "${isStaging ? 1002 : 1001}"`,
+      `namespace_id = "${limiterOf(worker)}"`,
       'simple = { limit = 10, period = 60 }',
     ),
     table(
@@ -146,6 +152,13 @@ function environment({ database, provider = 'resend', from, jurisdiction }: Choi
         'name = "DATABASE"',
         'class_name = "SealpostDatabase"',
       ),
-    hasObject && !isStaging && MIGRATION,
+    hasObject &&
+      declaresObject &&
+      table(
+        'migrations',
+        'Has Cloudflare create the object. Sealpost migrates the schema within it.',
+        'tag = "v1"',
+        'new_sqlite_classes = ["SealpostDatabase"]',
+      ),
   );
 }

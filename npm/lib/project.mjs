@@ -17,6 +17,14 @@ const FOLDER_DEPTH_MAX = 8;
 /** What is compiled. */
 const SOURCES = ['families.toml', 'templates'];
 
+/** `wrangler types` imports the Worker's module into an app's types. Without these, TypeScript would check its minified code. */
+const WORKER_TYPES = `import { DurableObject, WorkerEntrypoint } from 'cloudflare:workers';
+
+export default class Sealpost extends WorkerEntrypoint {}
+export class SealpostBinding extends WorkerEntrypoint {}
+export class SealpostDatabase extends DurableObject {}
+`;
+
 /** Compiles a folder: `{ families, templates, types, previews, warnings }`. Its mistakes are one `Failure` that names file, line and cure of each. */
 export function compileProject(folder = project) {
   const { compileProject: compile } = createRequire(import.meta.url)(join(programDir, 'index.js'));
@@ -53,6 +61,7 @@ export function filesIn(folder, depth = 0) {
 export function writeProject({ families, templates, types }, folder = buildDir) {
   mkdirSync(folder, { recursive: true });
   if (installed) writeChanged(join(project, 'sealpost.d.ts'), declarations(types));
+  if (installed) writeChanged(join(folder, 'index.d.ts'), WORKER_TYPES);
   const wasm = join(folder, 'index_bg.wasm');
   const stamp = hash('sha256', JSON.stringify([existsSync(wasm) && hash('sha256', readFileSync(wasm)), families, templates]));
   return writeChanged(join(folder, 'project.js'), `globalThis.sealpost = ${JSON.stringify({ families, templates, stamp })};\n`);

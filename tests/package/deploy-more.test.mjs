@@ -20,7 +20,7 @@ const bucketOf = ({ metadata }) => metadata.bindings.find(({ name }) => name ===
 
 suite('a deployment', { concurrency: 2 }, () => {
   test("through Cloudflare's own binding on the free plan, and without R2: production, then staging", async (context) => {
-    const project = await newProject(context, { init: '--provider cloudflare', isFree: true });
+    const project = await newProject(context, { init: '--env staging --provider cloudflare', isFree: true });
     const { account, says } = project;
     addReports(project);
     // As an editor on Windows saves it.
@@ -78,7 +78,7 @@ suite('a deployment', { concurrency: 2 }, () => {
   });
 
   test('names each mistake, and uploads nothing', async (context) => {
-    const project = await newProject(context, { init: '' });
+    const project = await newProject(context, { init: '--env staging' });
     const { account, says } = project;
     const refuses = (line, ...patterns) => says(line, 1, ...patterns);
     await refuses('npx sealpost deploy', /DATABASE_URL: .*init --database cloudflare/, /MAIL_FROM: /);

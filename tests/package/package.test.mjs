@@ -97,8 +97,8 @@ test('from an empty folder to a mail, a changed text and a new family', async (c
     answer.end();
   });
   context.after(() => app.close());
-  const withWebhook = readFileSync(at('wrangler.toml'), 'utf8').replace(/^# APP_WEBHOOK_URL = .*$/m, `APP_WEBHOOK_URL = "app:http://localhost:${new URL(app.url).port}/hook"`);
-  writeFileSync(at('wrangler.toml'), withWebhook.replace(/^# (?=\[\[services|binding = |service = )/gm, '').replace('"APP_WEBHOOK"', '"APP_WEBHOOK_APP"'));
+  const withWebhook = readFileSync(at('wrangler.toml'), 'utf8').replace('\n[vars]', `$&\nAPP_WEBHOOK_URL = "app:http://localhost:${new URL(app.url).port}/hook"`);
+  writeFileSync(at('wrangler.toml'), `${withWebhook}\n[[services]]\nbinding = "APP_WEBHOOK_APP"\nservice = "my-app"\n`);
   const first = await dev();
   assert.match((await request(`${first.providerUrl}/preview/receipt?lang=de`)).body, /Ihr Beleg 2027-0042/);
   const { id, subject } = await mail(first, welcome(1));

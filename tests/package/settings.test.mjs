@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { API_TOKEN } from './cloudflare-api.mjs';
 import { newProject } from './project.mjs';
 
-const init = '--database cloudflare --provider cloudflare --from mail@acme.example';
+const init = '--env staging --database cloudflare --provider cloudflare --from mail@acme.example';
 
 test("deploy takes wrangler's variables from the env files, and names what nothing reads", async (context) => {
   const project = await newProject(context, { init });

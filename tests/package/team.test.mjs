@@ -18,7 +18,7 @@ const random = () => randomBytes(32).toString('base64');
 const inClone = (line) => `export SEALPOST_HOME="$PWD/clone"; ${line}; ended=$?; rm -rf clone; exit $ended`;
 
 async function teamProject(context) {
-  const project = await newProject(context, { init: `--database cloudflare --provider ses --from '${MAIL_FROM}'` });
+  const project = await newProject(context, { init: `--env staging --database cloudflare --provider ses --from '${MAIL_FROM}'` });
   const sent = [];
   const ses = await serve('127.0.0.1:0', async (call, answer) => {
     const [, name] = /(\w+)@example\.org/.exec(await bodyOf(call));
@@ -127,7 +127,7 @@ suite('a team', { concurrency: 2 }, () => {
   });
 
   test('gives production the events of its domain, although staging came first', async (context) => {
-    const project = await newProject(context, { init: '--database cloudflare --provider cloudflare --jurisdiction eu', zones: ['acme.example'] });
+    const project = await newProject(context, { init: '--env staging --database cloudflare --provider cloudflare --jurisdiction eu', zones: ['acme.example'] });
     const { account, says } = project;
     const queues = () => account.subscriptions.map(({ destination }) => destination.queue_id);
     for (const name of ['sealpost', 'sealpost-staging']) await project.edge(name);

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { unstable_readConfig as readConfig, experimental_readRawConfig as readRawConfig } from 'wrangler';
+import { withEnvironment } from '../../npm/init/environment.ts';
 import { wranglerToml } from '../../npm/init/template.ts';
 import { projectConfig, usesObject } from '../../npm/lib/wrangler.mjs';
 
@@ -13,16 +14,17 @@ after(() => rmSync(folder, { recursive: true }));
 
 function written(choices) {
   const config = join(folder, 'wrangler.toml');
-  writeFileSync(config, wranglerToml(choices));
+  writeFileSync(config, withEnvironment(wranglerToml(choices), 'staging', {}));
   return config;
 }
 
 const environments = (choices) => ['', 'staging'].map((env) => readConfig({ config: written(choices), env }));
 
-test("a new project has the repository's configuration, but for its build and two settings", () => {
+test("a new project with staging has the repository's configuration, but for its build, its one sender and two settings", () => {
   const expected = readRawConfig({ config: projectConfig }).rawConfig;
   expected.build.command = 'npx sealpost build';
-  for (const { vars } of [expected, expected.env.staging]) Object.assign(vars, { RESEND_IDS: 'uuid', PERSONAL_DATA: 'shown' });
+  for (const { vars } of [expected, expected.env.staging])
+    Object.assign(vars, { RESEND_IDS: 'uuid', PERSONAL_DATA: 'shown', MAIL_FROM: expected.vars.MAIL_FROM });
   assert.deepEqual(readRawConfig({ config: written({}) }).rawConfig, expected);
 });
 

@@ -1,0 +1,47 @@
+// The changes to existing files, gathered before any is written, and what is left to a person.
+import { isUtf8 } from 'node:buffer';
+import { accessSync, constants, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, relative } from 'node:path';
+import { say, sayPart } from '../lib/say.mjs';
+
+export const textOf = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
+
+function canRewrite(path: string): boolean {
+  try {
+    accessSync(existsSync(path) ? path : dirname(path), constants.W_OK);
+    return !existsSync(path) || isUtf8(readFileSync(path));
+  } catch {
+    return false;
+  }
+}
+
+export class Changes {
+  readonly files = new Map<string, { text: string; added: string[] }>();
+  readonly left: string[] = [];
+
+  /** Adds `what` to a file. Where `change` returns nothing, a person is asked to add `lines`. Returns whether it is added. */
+  add(path: string, what: string, lines: string, change: (text: string) => string | undefined): boolean {
+    const before = this.files.get(path) ?? { text: textOf(path), added: [] };
+    const text = canRewrite(path) ? change(before.text) : undefined;
+    if (text === undefined) this.leave(`${relative('', path)} cannot be edited safely. Add ${what}:`, lines);
+    else this.files.set(path, { text, added: [...before.added, what] });
+    return text !== undefined;
+  }
+
+  leave(sentence: string, lines = ''): void {
+    this.left.push(`${sentence}\n${lines.replace(/^(?=.)/gm, '  ')}`.trimEnd());
+  }
+
+  /** After a death in between, the next run finds what is missing. */
+  write(): void {
+    for (const [path, { text, added }] of this.files) {
+      const verb = existsSync(path) ? 'changed' : 'wrote';
+      writeFileSync(path, text);
+      sayPart(verb, `${relative('', path)}: ${added.join(', ')}`);
+    }
+  }
+
+  sayLeft(): void {
+    if (this.left.length > 0) say(`\nLeft for you to do:\n\n${this.left.join('\n\n')}\n`);
+  }
+}

@@ -1,0 +1,99 @@
+// Reads a file of JSON, JSON with comments or TOML, and adds an item to one of its lists. Comments and layout stay.
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join, relative } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { findNodeAtLocation, type ParseError, parse, parseTree, printParseErrorCode, stripComments } from 'jsonc-parser';
+import { programDir } from '../lib/paths.mjs';
+import { Failure } from '../lib/say.mjs';
+import { append, indentAt, insert } from './text.ts';
+
+export interface Service {
+  binding: string;
+  service: string;
+  entrypoint?: string;
+  props?: { app?: string };
+}
+
+/** What `init` reads of a wrangler file or of a tsconfig.json, as it is written. */
+export interface Written {
+  name?: string;
+  main?: string;
+  vars?: Record<string, string>;
+  services?: Service[];
+  r2_buckets?: { binding: string; jurisdiction?: string }[];
+  env?: Record<string, Written>;
+  include?: string[];
+}
+
+const isToml = (path: string): boolean => path.endsWith('.toml');
+
+/** A byte order mark becomes a space, so that offsets stay. */
+const unmarked = (text: string): string => text.replace(/^\ufeff/, ' ');
+
+/** What a file's text says, or its first mistake. */
+export function parseConfig(path: string, text: string): Written | string {
+  if (isToml(path)) {
+    try {
+      return JSON.parse(createRequire(import.meta.url)(join(programDir, 'index.js')).tomlToJson(unmarked(text)));
+    } catch (error) {
+      if (typeof error !== 'string') throw error;
+      // The rest repeats the line, which may hold a secret.
+      return error.split('\n')[0] ?? '';
+    }
+  }
+  const errors: ParseError[] = [];
+  const value = parse(unmarked(text), errors, { allowTrailingComma: true });
+  const [first] = errors;
+  if (first) return `${printParseErrorCode(first.error)} in line ${text.slice(0, first.offset).split('\n').length}`;
+  return value?.constructor === Object ? value : 'it is no object';
+}
+
+export function readWrangler(path: string): Written {
+  const text = readFileSync(path, 'utf8');
+  const read = text.includes('\0') ? 'save it as UTF-8' : parseConfig(path, text);
+  const isSound = (table: Written | null): boolean => Boolean(table) && Array.isArray(table?.services ?? []) && (table?.services ?? []).every(Boolean);
+  if (typeof read !== 'string' && [read, ...Object.values(read.env ?? {})].every(isSound)) return read;
+  throw new Failure(`${relative('', path)} cannot be read: ${typeof read === 'string' ? read : '`services` must be a list of bindings'}. Nothing was written.`);
+}
+
+function inline(value: unknown, asToml = false): string {
+  if (typeof value !== 'object') return JSON.stringify(value);
+  return `{ ${pairs(value as object, asToml).join(', ')} }`;
+}
+
+const pairs = (table: object, asToml: boolean): string[] =>
+  Object.entries(table).map(([key, value]) => `${asToml ? `${key} =` : `"${key}":`} ${inline(value, asToml)}`);
+
+/** A list with one item, in the format of this file. */
+export function listLines(path: string, keys: string[], item: object | string): string {
+  return isToml(path) ? [`[[${keys.join('.')}]]`, ...pairs(item as object, true)].join('\n') : `"${keys.at(-1)}": [${inline(item)}]`;
+}
+
+/** Adds an item to the list at `keys`, which may be missing. Nothing unless the new text says just that more. */
+export function withItem(path: string, text: string, keys: string[], item: object | string): string | undefined {
+  const changed = isToml(path) ? append(text, listLines(path, keys, item)) : withJsonItem(text, keys, item);
+  const expected = parseConfig(path, text);
+  const list = keys.reduce((table: unknown, key) => (Object(table)[key] ??= []), expected);
+  if (Array.isArray(list)) list.push(item);
+  return changed !== text && typeof expected !== 'string' && isDeepStrictEqual(parseConfig(path, changed), expected) ? changed : undefined;
+}
+
+/** The library's own `modify` would lay out the neighbouring lines anew, and part a line from the comment at its end. */
+function withJsonItem(text: string, keys: string[], item: object | string): string {
+  const root = parseTree(unmarked(text), [], { allowTrailingComma: true });
+  const list = root && findNodeAtLocation(root, keys);
+  const parent = list ?? (root && findNodeAtLocation(root, keys.slice(0, -1)));
+  if (!parent) return text;
+  const added = list ? inline(item) : listLines('', keys, item);
+  const last = parent.children?.at(-1);
+  if (!last) return insert(text, [[parent.offset + 1, added]]);
+  const [end, indent] = [last.offset + last.length, indentAt(text, last.offset)];
+  if (indent === undefined) return insert(text, [[end, `, ${added}`]]);
+  const rest = text.slice(end, parent.offset + parent.length - 1).replace(/[\r\n]\s*$/, '');
+  const hasComma = stripComments(rest).includes(',');
+  return insert(text, [
+    [end, hasComma ? '' : ','],
+    [end + rest.length, `\n${indent}${added}${hasComma ? ',' : ''}`],
+  ]);
+}

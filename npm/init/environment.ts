@@ -1,0 +1,36 @@
+// Adds an environment to the text of a project's wrangler.toml.
+import { Failure } from '../lib/say.mjs';
+import { parseConfig, type Written } from './config.ts';
+import { bindingIn, type WorkerApp, workerOf } from './connect.ts';
+import { type Choices, environmentToml } from './template.ts';
+import { append } from './text.ts';
+
+/** Cloudflare allows a queue's name 63, and `-email-events` follows the Worker's. */
+const WORKER_CHARS_MAX = 50;
+
+/** What is not `given` is as at the file's top level. An environment that is there stays as it is. */
+export function withEnvironment(text: string, env: string, given: Choices, app?: WorkerApp): string {
+  const top = parseConfig('wrangler.toml', text) as Written;
+  if (top.env?.[env]) return text;
+  const [worker, vars] = [workerOf(top, env), top.vars ?? {}];
+  const refusal = (why: string): Failure => new Failure(`--env ${env}: ${why}. Nothing was written.`);
+  if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(env) || worker.length > WORKER_CHARS_MAX)
+    throw refusal(`queues are named after the Worker ${worker}, which therefore may have up to ${WORKER_CHARS_MAX} small letters, digits and hyphens`);
+  if (env === vars.ENVIRONMENT) throw refusal("that is the top level of Sealpost's wrangler.toml");
+  if (app?.wranglerConfig && !app.config.env?.[env]) throw refusal(`the app has no such environment, so add env.${env} to its wrangler file first`);
+  const choices = {
+    database: vars.DATABASE_URL ? 'turso' : 'cloudflare',
+    provider: vars.PROVIDER,
+    from: vars.MAIL_FROM,
+    jurisdiction: vars.DATABASE_JURISDICTION ?? top.r2_buckets?.find(({ binding }) => binding === 'FILES')?.jurisdiction,
+    region: vars.SES_REGION,
+    ...given,
+  };
+  const appWorker = app && bindingIn(top, 'APP_EVENTS') && workerOf(app.config, env);
+  const changed = append(
+    text,
+    environmentToml(choices, { env, title: env, worker, apps: vars.BINDING_APPS, appWorker }, !('migrations' in top || 'exports' in top)),
+  );
+  if (typeof parseConfig('wrangler.toml', changed) === 'string') throw refusal('wrangler.toml has `env` as an inline table, so write that as sections first');
+  return changed;
+}

@@ -1,0 +1,17 @@
+// Inserts into the text of somebody else's file.
+
+/** Puts each piece at its offset, with the line ends that the text has. Pieces at one offset keep their order. */
+export function insert(text: string, insertions: [offset: number, piece: string][]): string {
+  const lineEnd = /\r\n?|\n/.exec(text)?.[0] ?? '\n';
+  return insertions.toSorted(([a], [b]) => a - b).reduceRight((all, [at, piece]) => all.slice(0, at) + piece.replaceAll('\n', lineEnd) + all.slice(at), text);
+}
+
+/** Adds lines at the end, after an empty one. */
+export function append(text: string, lines: string): string {
+  return insert(text, [[text.length, `${/[\r\n]$/.test(text) ? '' : '\n'}\n${lines}\n`]]);
+}
+
+/** The indentation before an offset; nothing where that is not the first thing in its line. */
+export function indentAt(text: string, offset: number): string | undefined {
+  return /[\r\n]([ \t]*)$/.exec(text.slice(0, offset))?.[1];
+}
