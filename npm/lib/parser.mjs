@@ -11,6 +11,8 @@ import { programDir } from './paths.mjs';
  * @property {{ name: string, rules: string, families: string[] | null, resend: string[] }[]} apps Those of `PRODUCER_RULES`.
  * @property {{ name: string, role: string, rank: number, isToken: boolean }[]} operators Those of `OPERATOR_RULES`.
  * @property {{ name: string, url?: string, types: string[] }[]} endpoints
+ * @property {{ name: string, binding: string }[]} handlers The endpoints that `APP_EVENTS` and its like serve.
+ * @property {string[]} boundApps Those of `BINDING_APPS`.
  * @property {string[]} signed The names of the endpoints that have a secret.
  * @property {unknown} tokens The answer of `GET /v1/tokens`, if there are no `faults`.
  * @property {{ addresses: string[], domains: string[], redirectTo: string | null } | null} allowed

@@ -22,7 +22,7 @@ const INPUTS = ['src', 'crates/command', 'crates/in-memory', 'crates/languages',
 const OUTPUTS = ['index.js', 'project.js', 'worker.js', 'index_bg.wasm'];
 
 /** The first module: the project is there when the Worker starts. */
-const ENTRY = "import './project.js';\nexport { default, SealpostDatabase } from './worker.js';\n";
+const ENTRY = "import './project.js';\nexport { default, SealpostBinding, SealpostDatabase } from './worker.js';\n";
 
 /**
  * Largest function, in wasm-opt's unit, that it moves into the one place that calls it. Without a limit it makes

@@ -116,7 +116,7 @@ impl BodyReader {
 
 /// How many bytes of the body are kept, beside its files; 0 where no handler would use it.
 fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_>) -> usize {
-    let is_producer = auth::require(&config.producers, request).is_ok();
+    let is_producer = auth::app(&config.producers, request).is_ok();
     let is_operator = auth::operator(&config.operators, request).is_ok();
     match endpoint {
         Endpoint::RecordIntents | Endpoint::RecordReplay | Endpoint::Wake | Endpoint::Flow(_) if is_producer => {

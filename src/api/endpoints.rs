@@ -39,6 +39,15 @@ pub(super) enum Endpoint<'a> {
     Wake,
 }
 
+impl Endpoint<'_> {
+    /// Whether an app may call it through its binding.
+    pub(super) const fn is_for_apps(&self, access: Access) -> bool {
+        matches!(access, Producer | Form)
+            || matches!(self, Self::Health)
+            || matches!(self, Self::Operation(operation, _) if operation.for_producers)
+    }
+}
+
 /// The endpoints below `/v1/flows`.
 #[derive(Clone, Copy)]
 pub(super) enum Flow<'a> {

@@ -93,7 +93,7 @@ fn origin_refused() -> Response {
 /// # Errors
 /// The answer to give.
 pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Form, Response> {
-    let trusted = auth::bearer(request).is_some_and(|token| config.producers.admits(token));
+    let trusted = auth::app(&config.producers, request).is_ok();
     if !trusted {
         if config.forms.origins.is_empty() {
             return Err(Response::problem(

@@ -1,4 +1,4 @@
-//! Checks a request's token and calls the handler of its endpoint.
+//! Checks a request's caller and calls the handler of its endpoint.
 
 use super::endpoints::{Access, Endpoint, endpoint, methods};
 use super::{backup, emails, events, flows, forms, letters, mcp, receipts, replays, resubscribe, unsubscribe};
@@ -63,8 +63,15 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         );
         return Ok(refusal.with_header("allow", allowed));
     };
-    let producer = || auth::require(&config.producers, request).map(drop);
+    let producer = || auth::app(&config.producers, request).map(drop);
     let operator = || auth::operator(&config.operators, request);
+    if request.bound_app.is_some() {
+        producer()?;
+        if !endpoint.is_for_apps(access) {
+            let detail = "The binding offers only what an app may do. Use Sealpost's public address for this.";
+            return Ok(Response::problem(RefusalCode::NotAllowed, detail));
+        }
+    }
     match access {
         Access::Producer => producer()?,
         Access::Operator => drop(operator()?),
@@ -75,7 +82,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         return Err(DatabaseError::SchemaMismatch.into());
     }
     // What an app asks for is done under its name and its rules.
-    let app = auth::bearer(request).and_then(|token| config.producers.name_of(token));
+    let app = auth::app(&config.producers, request).ok();
     let of_app = app.map(|name| config.for_app(name));
     let of_app = of_app.as_ref().unwrap_or(config);
     Ok(match endpoint {

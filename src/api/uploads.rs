@@ -10,7 +10,7 @@ use super::bodies::{Body, BodyReader};
 use super::routes::for_caller;
 use crate::config::Config;
 use crate::db::watch::metrics::count_refusal;
-use crate::http::auth::bearer;
+use crate::http::auth;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::ports::memory::{Budget, Holder, Memory, Waiter, holding};
@@ -162,8 +162,7 @@ impl<W: World> Upload<'_, W> {
     }
 
     fn app(&self) -> &str {
-        let name = bearer(self.request).and_then(|token| self.config.producers.name_of(token));
-        name.unwrap_or_default()
+        auth::app(&self.config.producers, self.request).unwrap_or_default()
     }
 
     /// Gives the shares back, tells the operators, and answers.

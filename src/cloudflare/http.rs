@@ -16,7 +16,12 @@ use crate::pipeline::after_intake::publish_and_send;
 use crate::pipeline::relay::sweep;
 
 /// Answers, and publishes after the answer.
-pub(super) async fn handle(request: worker::Request, env: Env, context: Context) -> worker::Result<HttpResponse> {
+pub(super) async fn handle(
+    request: worker::Request,
+    bound_app: Option<&str>,
+    env: Env,
+    context: Context,
+) -> worker::Result<HttpResponse> {
     // The platform gives the names in lower case.
     let headers: Vec<(String, String)> = request.headers().entries().collect();
     let headers: Vec<(&str, &str)> = headers.iter().map(|(name, value)| (&**name, &**value)).collect();
@@ -33,6 +38,7 @@ pub(super) async fn handle(request: worker::Request, env: Env, context: Context)
         method: &method,
         path: &path,
         query,
+        bound_app,
         headers: &headers,
         body: Some(&[]),
         ..Request::default()
@@ -50,7 +56,7 @@ pub(super) async fn handle(request: worker::Request, env: Env, context: Context)
         Err(error) => return respond(&not_configured(&error, &settings::of(&env), &plain)),
     };
     let own: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
-    if let Some(handover) = webhook::handover(&url) {
+    if let Some(handover) = webhook::handover(&url).filter(|_| bound_app.is_none()) {
         context.wait_until(async move { webhook::run(&config, &env, &own, handover).await });
         return Ok(HttpResponse::empty()?.with_status(202));
     }

@@ -43,7 +43,21 @@ fn start() {
 
 #[event(fetch)]
 async fn fetch(request: worker::Request, env: Env, context: Context) -> worker::Result<worker::Response> {
-    http::handle(request, env, context).await
+    http::handle(request, None, env, context).await
+}
+
+/// The `fetch` of `SealpostBinding`. The app's name is an argument, so no request can claim it and nothing keeps it.
+#[wasm_bindgen(js_name = fetchBound)]
+#[allow(unreachable_pub, reason = "an export to JavaScript has to be public")]
+pub async fn fetch_bound(
+    request: web_sys::Request,
+    app: String,
+    env: Env,
+    context: worker::worker_sys::Context,
+) -> Result<web_sys::Response, JsValue> {
+    Ok(http::handle(request.into(), Some(&app), env, Context::new(context))
+        .await?
+        .into())
 }
 
 /// The platform ignores the handler's result, so errors go into the log and the health record.

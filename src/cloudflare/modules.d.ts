@@ -1,7 +1,7 @@
 declare module 'cloudflare:workers' {
   export class WorkerEntrypoint {
     constructor(ctx: unknown, env: unknown);
-    protected ctx: { waitUntil(work: Promise<unknown>): void };
+    protected ctx: { props?: { app?: unknown } | null; waitUntil(work: Promise<unknown>): void };
     protected env: unknown;
   }
 
@@ -54,6 +54,7 @@ declare module 'worker-build-shim' {
   export default class Shim {
     constructor(ctx: unknown, env: unknown);
     fetch(request: Request): Promise<Response>;
+    fetchBound(request: Request, app: string, env: unknown, context: unknown): Promise<Response>;
     queue(batch: unknown): Promise<void>;
     scheduled(event: unknown): Promise<void>;
     sendOffered(object: unknown, id: string, isUrgent: boolean, env: unknown, context: unknown): Promise<void>;

@@ -10,6 +10,7 @@ use worker::worker_sys::{Context, Fetcher};
 use worker::{AbortController, Delay, Env, Headers};
 
 use super::net::{headers_with, options, post};
+use super::script;
 use super::world::EdgeWorld;
 use crate::config::Config;
 use crate::pipeline::app_events::webhook::{Handover, deliver_events};
@@ -35,6 +36,37 @@ impl Drop for OpenRequest {
 
 impl WebhookSender for EdgeWebhookSender {
     async fn post(&self, event: Post<'_>) -> Result<u16, PostError> {
+        let status = async {
+            if event.is_for_handler {
+                self.call_handler(event).await
+            } else {
+                self.fetch(event).await
+            }
+        };
+        match select(pin!(status), pin!(Delay::from(event.timeout))).await {
+            Either::Left((status, _)) => status,
+            Either::Right(_) => Err(PostError::TimedOut),
+        }
+    }
+}
+
+impl EdgeWebhookSender {
+    /// What the app throws may hold personal data, and is not looked at here.
+    async fn call_handler(&self, event: Post<'_>) -> Result<u16, PostError> {
+        let arguments = [
+            JsValue::clone(&self.0),
+            event.binding.into(),
+            event.event_id.into(),
+            event.body.into(),
+        ];
+        match script::call("callHandler", &arguments).await {
+            Ok(has_handler) if has_handler.is_truthy() => Ok(200),
+            Ok(_) => Err(PostError::HandlerMissing),
+            Err(_) => Err(PostError::HandlerFailed),
+        }
+    }
+
+    async fn fetch(&self, event: Post<'_>) -> Result<u16, PostError> {
         let controller = AbortController::default();
         let signal = controller.signal();
         let mut open = OpenRequest(Some(controller));
@@ -47,9 +79,7 @@ impl WebhookSender for EdgeWebhookSender {
             let options = options("POST", headers, Some(event.body.into()), Some(&signal));
             call(&Reflect::get(&self.0, &binding.into())?, event.url, &options).await
         };
-        let Either::Left((status, _)) = select(pin!(status), pin!(Delay::from(event.timeout))).await else {
-            return Err(PostError::TimedOut);
-        };
+        let status = status.await;
         open.0.take();
         status.map_err(|_: worker::Error| PostError::Unreachable)
     }

@@ -1,5 +1,6 @@
 //! `APP_WEBHOOK_URL` and the settings beside it: where the apps get which events. An entry of a list may begin with an app's name.
 
+use super::app_handlers;
 use super::apps::App;
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{TokenList, is_name};
@@ -30,10 +31,12 @@ const BINDING_URL: &str = "https://app.internal/";
 pub struct AppEndpoint {
     /// The app whose events it gets; empty for the common endpoint.
     pub name: String,
-    /// Its address.
+    /// Its address; empty for a handler.
     pub url: String,
     /// The service binding that reaches it, if there is one.
     pub binding: Option<String>,
+    /// Whether that binding's method `onEvent` is called, which needs no signature.
+    pub is_handler: bool,
     /// Each of them signs. Without any, its events wait and raise the alarm, and mail still goes out.
     pub keys: Option<SigningKeys>,
     /// The types of events that it wants, each whole or as `email.*`. If there are none, it wants all.
@@ -95,7 +98,9 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     let types = read::list(lookup, EVENTS).unwrap_or_default();
     let secrets = read::list(lookup, SECRETS);
     let mut endpoints: Vec<AppEndpoint> = Vec::new();
-    for one in written(lookup) {
+    let addressed = written(lookup);
+    let handlers = app_handlers::read(lookup, &producers.bound, apps, &addressed)?;
+    for one in addressed {
         let (name, url) = (one.name.as_str(), one.url.as_deref().unwrap_or(BINDING_URL));
         // As it is written: for many apps a path with a slash at its end is another path.
         read::hook(&|_: &str| Some(url.to_owned()), URLS)?.ok_or(SettingError::Missing(URLS))?;
@@ -105,10 +110,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
                 "must have one common address, and one name:address for each app",
             ));
         }
-        let binding = format!("{BINDING}_{name}")
-            .trim_end_matches('_')
-            .to_ascii_uppercase()
-            .replace('-', "_");
+        let binding = binding_of(BINDING, name).trim_end_matches('_').to_owned();
         endpoints.push(AppEndpoint {
             name: name.to_owned(),
             url: url.to_owned(),
@@ -117,8 +119,28 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
                 ![URLS, SECRETS, EVENTS, FORWARD].contains(&binding.as_str())
                     && lookup.get(binding).is_some_and(|value| !value.trim().is_empty())
             }),
+            is_handler: false,
             keys: keys(secrets.as_deref().unwrap_or_default(), name)?,
             types: checked(one.types)?,
+            gets_forwarded: false,
+        });
+    }
+    for handler in &handlers {
+        let own = types_of(&types, &handler.name);
+        let is_common = handlers
+            .iter()
+            .any(|one| one.name.is_empty() && one.binding == handler.binding);
+        endpoints.push(AppEndpoint {
+            name: handler.name.clone(),
+            url: String::new(),
+            binding: Some(handler.binding.clone()),
+            is_handler: true,
+            keys: None,
+            types: checked(if own.is_empty() && is_common {
+                types_of(&types, "")
+            } else {
+                own
+            })?,
             gets_forwarded: false,
         });
     }
@@ -149,6 +171,11 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
         endpoint.gets_forwarded = endpoint.name.is_empty() || producers.has_name(&endpoint.name);
     }
     Ok(endpoints)
+}
+
+/// What an app's own binding is called.
+pub(super) fn binding_of(stem: &str, app: &str) -> String {
+    format!("{stem}_{app}").to_ascii_uppercase().replace('-', "_")
 }
 
 /// The types that the list has for an endpoint.

@@ -1,4 +1,4 @@
-//! `PRODUCER_RULES`: what each app may do. An app is known by the name of its producer token.
+//! `PRODUCER_RULES`: what each app may do. An app is known by the name of its producer token, or by that in its binding.
 
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{TokenList, is_name};
@@ -90,6 +90,21 @@ const MALFORMED: SettingError = SettingError::invalid(
     "must be like shop: mails=own; blog: families=a,b; with each app once",
 );
 
+/// Reads who may send: the apps' tokens, and `BINDING_APPS`.
+pub(super) fn producers(lookup: &dyn Lookup) -> Result<TokenList, SettingError> {
+    const BOUND: &str = "BINDING_APPS";
+    let mut producers = TokenList::read(lookup, "PRODUCER_TOKENS", |rules| parse(rules).is_ok())?;
+    let list = read::list(lookup, BOUND);
+    for name in list.iter().flat_map(|list| list.split(',')).map(str::trim) {
+        if !is_name(name) || producers.bound.iter().any(|other| other == name) {
+            let rule = "must be names of apps, comma separated, each once and of 1 to 32 letters, digits, - and _";
+            return Err(SettingError::invalid(BOUND, rule));
+        }
+        producers.bound.push(name.to_owned());
+    }
+    Ok(producers)
+}
+
 /// Reads rules such as `shop: mails=own families=receipt,emails senders=shop.example; blog: mails=own`. An app that is not among them
 /// has the rules in the secrets of its tokens. A name without a token keeps its rules, so that a removed app's mails stay apart.
 pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App>, SettingError> {
@@ -119,7 +134,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
     Ok(apps)
 }
 
-/// The limits in force. An app that has lost its last token sends nothing more: that token may have leaked.
+/// The limits in force. An app that has lost its last token, and is not bound, sends nothing more: that token may have leaked.
 pub(super) fn daily_limits(apps: &[App], producers: &TokenList) -> Vec<DailyLimit> {
     let limit = |app: &App| {
         let per_day = app.per_day?;

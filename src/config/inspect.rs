@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 use super::read::{self, Lookup, SettingError};
 use super::{
-    App, Config, Forms, Operators, Policy, TokenList, WebhookSecrets, allowed, app_endpoints, apps, names, operators,
-    providers,
+    App, Config, Forms, Operators, Policy, TokenList, WebhookSecrets, allowed, app_endpoints, app_handlers, apps,
+    names, operators, providers,
 };
 use crate::mail::meant;
 
@@ -82,9 +82,10 @@ fn noted<T>(faults: &mut Vec<Value>, read: Result<T, SettingError>) -> Option<T>
 pub fn parse<T: serde::Serialize>(given: &Given, listing: fn(&TokenList, &[App], &[&str], &Operators) -> T) -> Value {
     let faults = &mut Vec::new();
     noted(faults, read::mailbox(given, "MAIL_FROM"));
-    let producers = noted(faults, super::producers(given)).unwrap_or_default();
+    let producers = noted(faults, apps::producers(given)).unwrap_or_default();
     let apps = noted(faults, apps::read(given, &producers)).unwrap_or_default();
     let endpoints = app_endpoints::written(given);
+    let handlers = noted(faults, app_handlers::read(given, &producers.bound, &apps, &endpoints));
     let with_endpoint = Vec::from_iter(endpoints.iter().map(|one| one.name.as_str()));
     let tokens = noted(faults, Operators::read(given)).map(|all| listing(&producers, &apps, &with_endpoint, &all));
     let apps = apps.iter().filter(|app| app.is_in_settings).map(
@@ -101,6 +102,8 @@ pub fn parse<T: serde::Serialize>(given: &Given, listing: fn(&TokenList, &[App],
         "apps": Vec::from_iter(apps),
         "operators": Vec::from_iter(roles),
         "endpoints": endpoints,
+        "handlers": handlers.unwrap_or_default(),
+        "boundApps": producers.bound,
         "signed": app_endpoints::signed(given),
         "tokens": tokens,
         "allowed": allowed,

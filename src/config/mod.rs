@@ -2,6 +2,7 @@
 
 mod allowed;
 mod app_endpoints;
+mod app_handlers;
 mod apps;
 mod database;
 mod forms;
@@ -164,7 +165,7 @@ impl Config {
         let public_url = public_url(lookup, policy)?;
         let timing = Timing::read(lookup)?.for_families(policy);
         let (providers, access) = providers::read(lookup, policy, &timing)?;
-        let producers = producers(lookup)?;
+        let producers = apps::producers(lookup)?;
         let apps = apps::read(lookup, &producers)?;
         apps::check_families(&apps, policy)?;
         let backup = read::optional(lookup, "AWAITED_BACKUP");
@@ -225,7 +226,7 @@ impl Config {
         }
     }
 
-    /// Whether `PRODUCER_RULES` or `APP_WEBHOOK_URL` has a name that no token has.
+    /// Whether `PRODUCER_RULES` or `APP_WEBHOOK_URL` has a name that no token and no bound app has.
     pub fn names_an_app_without_token(&self) -> bool {
         let with_endpoint = self.app_endpoints.iter().map(|endpoint| &endpoint.name);
         let mut names = self.apps.iter().map(|app| &app.name).chain(with_endpoint);
@@ -335,10 +336,6 @@ fn sender(lookup: &dyn Lookup) -> Result<Sender, SettingError> {
         environment,
         message_id: read::switch(lookup, "MESSAGE_ID_HEADER")?.unwrap_or(true),
     })
-}
-
-fn producers(lookup: &dyn Lookup) -> Result<TokenList, SettingError> {
-    TokenList::read(lookup, "PRODUCER_TOKENS", |rules| apps::parse(rules).is_ok())
 }
 
 fn keys(lookup: &dyn Lookup) -> Result<Option<KeyRing>, SettingError> {

@@ -22,6 +22,8 @@ pub struct TokenList {
     tokens: Vec<Token>,
     /// The names of the secrets that could not be read.
     pub broken: Vec<String>,
+    /// `BINDING_APPS`: the apps whose service binding counts as a token of their name.
+    pub bound: Vec<String>,
 }
 
 /// One token. It has no `Debug`, because its hash goes into signatures.
@@ -98,7 +100,7 @@ impl TokenList {
         ))?;
         Ok(Self {
             tokens,
-            broken: Vec::new(),
+            ..Self::default()
         })
     }
 
@@ -107,9 +109,13 @@ impl TokenList {
         &self.tokens
     }
 
-    /// The names of the holders; a holder with several tokens is named several times.
+    /// The names of the holders and of the bound apps; one with several ways in is named several times.
     pub fn names(&self) -> impl Iterator<Item = &str> {
-        self.tokens.iter().map(|token| token.name.as_str())
+        self.tokens
+            .iter()
+            .map(|token| &token.name)
+            .chain(&self.bound)
+            .map(String::as_str)
     }
 
     /// What the tokens with this name would be called without it, unless a token is called so.
@@ -124,13 +130,15 @@ impl TokenList {
         [name.to_owned()].into_iter().chain(self.unnamed_of(name)).collect()
     }
 
-    /// The names and ids of the tokens that somebody has. What `sealpost token remove` leaves of one has zeros after its id.
+    /// The names and ids of the tokens that somebody has, and those of the bound apps. What `sealpost token remove` leaves of a
+    /// token has zeros after its id.
     pub fn real_names(&self) -> Vec<String> {
         let real = self
             .tokens
             .iter()
             .filter(|token| token.hash.get(4..20) != Some(&[0; 16]));
         real.flat_map(|token| [token.name.clone(), unnamed(&token.hash)])
+            .chain(self.bound.iter().flat_map(|name| self.names_of(name)))
             .collect()
     }
 
@@ -149,12 +157,7 @@ impl TokenList {
         self.tokens.iter().find(|known| bool::from(known.hash.ct_eq(&hash)))
     }
 
-    /// What a log calls the holder of `token`; `None` where it is not one of them.
-    pub fn name_of(&self, token: &str) -> Option<&str> {
-        Some(&self.find(token)?.name)
-    }
-
-    /// Whether a token has this name.
+    /// Whether a token or a bound app has this name.
     pub fn has_name(&self, name: &str) -> bool {
         self.names().any(|other| other == name)
     }
@@ -220,7 +223,7 @@ mod tests {
         let hash = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08";
         let name_of = |entry: &str| {
             let list = TokenList::parse("X", Some(entry.to_owned())).ok()?;
-            list.name_of("test").map(str::to_owned)
+            Some(list.find("test")?.name.clone())
         };
         assert_eq!(name_of(hash).as_deref(), Some("9f86d081"));
         assert_eq!(

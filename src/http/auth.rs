@@ -1,6 +1,6 @@
-//! Authenticates callers by their bearer tokens.
+//! Authenticates callers by their bearer tokens, or by their service bindings.
 
-use crate::config::{Operators, Role, Token, TokenList};
+use crate::config::{Operators, Role, Token, TokenList, is_name};
 use crate::db::operate::operator_log::Attribution;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
@@ -13,7 +13,7 @@ pub(crate) const STRAY_RULE: &str = "OPERATOR_RULES names a token that does not 
 ///
 /// # Errors
 /// The answer to give: 403 where there is no such token at all (the endpoint is closed), 401 otherwise.
-pub(crate) fn require<'a>(tokens: &'a TokenList, request: &Request<'_>) -> Result<&'a Token, Response> {
+fn require<'a>(tokens: &'a TokenList, request: &Request<'_>) -> Result<&'a Token, Response> {
     if tokens.is_closed() {
         return Err(Response::problem(
             RefusalCode::DoorClosed,
@@ -26,6 +26,22 @@ pub(crate) fn require<'a>(tokens: &'a TokenList, request: &Request<'_>) -> Resul
             "Send a valid token as Authorization: Bearer <token>.",
         )
         .with_header("www-authenticate", "Bearer")
+    })
+}
+
+/// Requires an app, and returns its name: that in its binding, or else that of its token.
+pub(crate) fn app<'a>(producers: &'a TokenList, request: &Request<'_>) -> Result<&'a str, Response> {
+    let Some(name) = request.bound_app else {
+        return Ok(&require(producers, request)?.name);
+    };
+    let known = producers.bound.iter().find(|known| *known == name);
+    known.map(String::as_str).ok_or_else(|| {
+        let detail = if is_name(name) {
+            "This app may not send without a token. Add the name in its binding's props.app to BINDING_APPS in Sealpost's wrangler.toml."
+        } else {
+            r#"The service binding names no app. Give it "props": { "app": "my-app" }, with a name from Sealpost's BINDING_APPS."#
+        };
+        Response::problem(RefusalCode::DoorClosed, detail)
     })
 }
 
@@ -75,7 +91,11 @@ pub(crate) fn operator(operators: &Operators, request: &Request<'_>) -> Result<O
     Ok(Operator::of(operators, token))
 }
 
+/// A token that comes through `SealpostBinding` counts for nothing.
 pub(crate) fn bearer<'a>(request: &Request<'a>) -> Option<&'a str> {
-    let (scheme, token) = request.authorization?.split_once(' ')?;
+    let (scheme, token) = request
+        .authorization
+        .filter(|_| request.bound_app.is_none())?
+        .split_once(' ')?;
     scheme.eq_ignore_ascii_case("bearer").then(|| token.trim())
 }

@@ -38,6 +38,9 @@ pub struct Request<'a> {
     pub query: Option<&'a str>,
     /// The `Authorization` header.
     pub authorization: Option<&'a str>,
+    /// Set only by the entrypoint `SealpostBinding`: the app that the caller's binding names, or the empty text. Nothing that a
+    /// request says may end up here.
+    pub bound_app: Option<&'a str>,
     /// The `Content-Type` header.
     pub content_type: Option<&'a str>,
     /// The `Origin` header: the page that a browser sends from.

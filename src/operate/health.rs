@@ -120,7 +120,7 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         if config.alarm_url.is_some() && health.alarms_unheard > 0 {
             troubles.push(Trouble::AlarmsUnheard);
         }
-        if config.producers.is_closed() {
+        if config.producers.names().next().is_none() {
             troubles.push(Trouble::ProducerDoorClosed);
         }
         if config.names_an_app_without_token() {

@@ -8,7 +8,8 @@ use crate::http::answers::answers;
 #[allow(clippy::unused_async, reason = "the catalogue awaits every handler")]
 pub(crate) async fn list<W>(context: Context<'_, W>) -> Result<Tokens, Failure> {
     let config = context.config;
-    let endpoints = Vec::from_iter(config.app_endpoints.iter().map(|one| one.name.as_str()));
+    let addressed = config.app_endpoints.iter().filter(|one| !one.is_handler);
+    let endpoints = Vec::from_iter(addressed.map(|one| one.name.as_str()));
     Ok(listing(&config.producers, &config.apps, &endpoints, &config.operators))
 }
 
@@ -33,12 +34,20 @@ fn listing(producers: &TokenList, apps: &[App], endpoints: &[&str], operators: &
             .map(|(name, _)| *name)
             .collect(),
     };
+    let bound = producers.bound.iter().map(|name| {
+        let app = apps.iter().find(|app| app.name == *name);
+        BoundApp {
+            name: name.clone(),
+            rules: app.map(|app| app.rules.clone()).unwrap_or_default(),
+        }
+    });
     let apps = producers.all().iter().map(|token| {
         let app = apps.iter().find(|app| app.name == token.name);
         let has_endpoint = endpoints.contains(&token.name.as_str());
         let settings = [
             ("PRODUCER_RULES", app.is_some_and(|app| app.is_in_settings)),
             ("APP_WEBHOOK_URL", has_endpoint),
+            ("BINDING_APPS", producers.bound.contains(&token.name)),
         ];
         listed(
             "app",
@@ -55,6 +64,7 @@ fn listing(producers: &TokenList, apps: &[App], endpoints: &[&str], operators: &
     });
     Tokens {
         items: apps.chain(of_operators).collect(),
+        bound: bound.collect(),
         broken: [&producers.broken[..], &operators.tokens.broken].concat(),
     }
 }
@@ -79,9 +89,18 @@ answers! {
         named_in: Vec<&'static str>,
     }
 
+    /// An app that sends through its service binding.
+    struct BoundApp {
+        name: String,
+        /// The rules that hold for it.
+        rules: String,
+    }
+
     /// All tokens.
     struct Tokens {
         items: Vec<ListedToken>,
+        /// The apps of `BINDING_APPS`, which need no token.
+        bound: Vec<BoundApp>,
         /// The secrets that should hold a token and cannot be read. They admit nobody.
         broken: Vec<String>,
     }

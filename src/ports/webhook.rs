@@ -9,6 +9,10 @@ pub struct Post<'a> {
     pub url: &'a str,
     /// The service binding that carries it instead of the internet.
     pub binding: Option<&'a str>,
+    /// Whether the binding's method `onEvent` is called. Its return counts as status 200.
+    pub is_for_handler: bool,
+    /// The event's id, which not every body has.
+    pub event_id: &'a str,
     /// The headers of the signature.
     pub headers: &'a [(&'static str, String)],
     /// The event as JSON.
@@ -29,6 +33,12 @@ pub enum PostError {
     /// The endpoint answered with this status, which is no success.
     #[error("http_{0}")]
     Status(u16),
+    /// The binding leads to no method `onEvent`.
+    #[error("handler_missing")]
+    HandlerMissing,
+    /// That method threw, or its Worker could not be reached.
+    #[error("handler_failed")]
+    HandlerFailed,
     /// `APP_WEBHOOK_SECRETS` has no secret for the endpoint, so nothing was posted.
     #[error("secret_missing")]
     SecretMissing,
@@ -42,7 +52,7 @@ pub trait WebhookSender {
     /// Makes exactly one request, follows no redirect, and returns the status of the answer. Dropping the future ends the request.
     ///
     /// # Errors
-    /// [`PostError::TimedOut`] or [`PostError::Unreachable`]; the app may have got the event all the same.
+    /// Why there is no status; the app may have got the event all the same.
     async fn post(&self, post: Post<'_>) -> Result<u16, PostError>;
 }
 

@@ -96,9 +96,9 @@ impl Shape {
                 return format!("ReadonlyArray<{item}>");
             }
             _ if !self.members.is_empty() => {
-                // Only with `any` does an index signature take interfaces.
+                // `object` takes interfaces, and the record takes literals with further members.
                 return format!(
-                    "{{ {}, [other: string]: any }}",
+                    "{{ {} }} & (object | Record<string, unknown>)",
                     self.declarations(Self::member_type).join(", ")
                 );
             }

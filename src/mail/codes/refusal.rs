@@ -12,16 +12,16 @@ codes! {
         400 => JsonInvalid = "json_invalid";
         /// Pass on all headers of the provider's signed event unchanged.
         400 => SignatureMissing = "signature_missing", SignatureMalformed = "signature_malformed";
-        /// Send a valid token.
+        /// Send a valid token. A [service binding](api.md#from-a-worker-without-a-token) needs none if it has `"entrypoint": "SealpostBinding"`.
         401 => TokenRequired = "token_required";
         /// Check the signing secret, and the sender's clock, which may be off by five minutes at most.
         401 => SignatureExpired = "signature_expired", SignatureInvalid = "signature_invalid";
-        /// The endpoint is closed because a setting is missing or invalid. Add a [token](deployment.md#tokens) for an app or an operator, or set `FORM_ORIGINS` for forms, or `WEBHOOK_SECRETS` for the provider's events.
+        /// The endpoint is closed because a setting is missing or invalid. Add a [token](deployment.md#tokens) for an app or an operator, or set `BINDING_APPS` for an app with a service binding, `FORM_ORIGINS` for forms, or `WEBHOOK_SECRETS` for the provider's events.
         403 =>
             DoorClosed = "door_closed",
             ReceiptDoorClosed = "receipt_door_closed",
             ReceiptSecretInvalid = "receipt_secret_invalid";
-        /// [The rules for this token](security.md#keeping-apps-apart) forbid the request. Change the request or `PRODUCER_RULES`.
+        /// [The rules for this token](security.md#keeping-apps-apart) forbid the request. Change the request or `PRODUCER_RULES`. Through a service binding, all that is not for apps is refused too.
         403 => NotAllowed = "not_allowed";
         /// The operator's [role](team.md#roles) does not allow this. Ask an admin.
         403 => RoleTooLow = "role_too_low";

@@ -37,7 +37,7 @@ const DATA_UNEXPECTED: Fault = Fault::new(FieldCode::DataUnexpected, "Send conte
 const CONTENT_REQUIRED: Fault = Fault::new(FieldCode::ContentRequired, "Add content; this family has no template.");
 const CONTENT_UNEXPECTED: Fault = Fault::new(
     FieldCode::ContentUnexpected,
-    "Send data; the template of this family writes.",
+    "This family has a template, so send data. To send content instead, remove `template` from the family in families.toml.",
 );
 const LETTER_TOO_LARGE: Fault = Fault::new(FieldCode::LetterTooLarge, "Send a letter of at most 256 KiB.");
 const STORED_TOO_LARGE: Fault = Fault::new(

@@ -5,7 +5,7 @@
 
 use core::time::Duration;
 
-use super::webhook::post_signed;
+use super::webhook::post_once;
 use crate::config::Config;
 use crate::db::receipts::look_up::{AmbiguousMail, ambiguous_mails};
 use crate::mail::codes::LogCode;
@@ -50,7 +50,7 @@ pub async fn forward<W: World>(
             return Ok(false);
         }
     }
-    let posted = post_signed(world, endpoint, event_id, &String::from_utf8_lossy(body)).await;
+    let posted = post_once(world, endpoint, event_id, &String::from_utf8_lossy(body)).await;
     if let Err(error) = posted {
         let fields = [("error", Field::Id(&error.to_string()))];
         world.log().write(Level::Warn, LogCode::EventNotForwarded, &fields);

@@ -79,6 +79,7 @@ impl Memory {
         query: Option<String>,
         headers: Vec<String>,
         body: Vec<u8>,
+        bound_app: Option<String>,
     ) -> String {
         let (pairs, _) = headers.as_chunks();
         let headers: Vec<(&str, &str)> = pairs.iter().map(|[name, value]| (&**name, &**value)).collect();
@@ -88,6 +89,7 @@ impl Memory {
             path: &path,
             query: query.as_deref(),
             authorization: header("authorization"),
+            bound_app: bound_app.as_deref(),
             content_type: header("content-type"),
             origin: header("origin"),
             headers: &headers,

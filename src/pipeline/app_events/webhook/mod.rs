@@ -75,21 +75,27 @@ async fn post<W: World>(
     delivery: Rc<Delivery>,
 ) -> Result<(), PostError> {
     let event = app_event(&delivery.event, config).ok_or(PostError::TypeUnknown)?;
-    post_signed(world, endpoint, &event.id, &event.body()).await
+    post_once(world, endpoint, &event.id, &event.body()).await
 }
 
-/// Signs a body for an endpoint, and posts it once.
-pub(super) async fn post_signed<W: World>(
+/// Posts a body once, and signs it unless it is for a handler.
+pub(super) async fn post_once<W: World>(
     world: &W,
     endpoint: &AppEndpoint,
     event_id: &str,
     body: &str,
 ) -> Result<(), PostError> {
-    let keys = endpoint.keys.as_ref().ok_or(PostError::SecretMissing)?;
+    let headers = match &endpoint.keys {
+        Some(keys) => sign(keys, event_id, body, world.clock().now()),
+        None if endpoint.is_handler => Vec::new(),
+        None => return Err(PostError::SecretMissing),
+    };
     let post = Post {
         url: &endpoint.url,
         binding: endpoint.binding.as_deref(),
-        headers: &sign(keys, event_id, body, world.clock().now()),
+        is_for_handler: endpoint.is_handler,
+        event_id,
+        headers: &headers,
         body,
         timeout: POST_TIME_MAX,
     };
