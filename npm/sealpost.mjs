@@ -12,7 +12,10 @@ import { Failure, main, say } from './lib/say.mjs';
 
 const verbs = {
   init: verbOf('init', 'init'),
-  build,
+  build: async () => {
+    await build();
+    if (installed && !existsSync(join(project, '.dev.vars'))) await verbOf('init', 'completeClone')();
+  },
   dev: async () => (await import('./lib/dev.mjs')).runStack({ build: () => build({ isWatched: true }) }),
   deploy: async (options) => {
     await build();

@@ -49,6 +49,12 @@ export function addStaging(): void {
   changes.write();
 }
 
+/** After `build`: a clone of an app lacks the `.dev.vars` with which wrangler's test harness runs the Worker. */
+export function completeClone(): void {
+  const { vars } = Object(parseConfig(projectConfig, textOf(projectConfig))) as Written;
+  if (vars?.BINDING_APPS && !vars.DATABASE_URL) writeDevVariables(project);
+}
+
 function extend(env: string | undefined, given: Choices, app: WorkerApp | undefined, changes: Changes): void {
   const before = textOf(projectConfig);
   const text = env ? withEnvironment(before, env, given, app) : before;

@@ -1,0 +1,109 @@
+// `sealpost init` in an app, and the command in that app's folder.
+import assert from 'node:assert/strict';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { test } from 'node:test';
+import { readWrangler } from '../../npm/init/config.ts';
+import { newProject } from './project.mjs';
+
+const INIT = 'npx sealpost init --in-app';
+const WITH_TOKEN = { services: [{ binding: 'SEALPOST', service: 'sealpost' }] };
+const viteConfig = (options) => `import { cloudflare } from '@cloudflare/vite-plugin';\nexport default { plugins: [cloudflare(${options})] };\n`;
+
+async function newApp(context, config = {}) {
+  const { home, says } = await newProject(context, { init: false });
+  const at = (file) => join(home, file);
+  const read = (file) => readFileSync(at(file), 'utf8');
+  const write = (file, text) => {
+    mkdirSync(dirname(at(file)), { recursive: true });
+    writeFileSync(at(file), text);
+  };
+  write('vite.config.mts', viteConfig(''));
+  write('wrangler.json', JSON.stringify({ name: 'shop', main: 'src/index.js', compatibility_date: '2026-11-01', ...config }));
+  write('src/index.js', 'export default { fetch: (request, env) => env.SEALPOST.fetch(request) };\n');
+  const all = () => readdirSync(home, { recursive: true }).map((file) => [file, statSync(at(file)).isFile() && read(file)]);
+  const changesNothing = async (...said) => {
+    const before = all();
+    await says(...said);
+    assert.deepEqual(all(), before);
+  };
+  return { at, read, write, says, changesNothing };
+}
+
+test('each environment of an app is bound to its own Sealpost, or to none', async (context) => {
+  const { at, says, changesNothing } = await newApp(context, { env: { production: {}, staging: { name: 'trial' } } });
+  const bound = (file) => {
+    const top = readWrangler(at(file));
+    return [top, top.env.production, top.env.staging].map((table) => table?.services?.[0].service);
+  };
+  await says(INIT, 0, /env\.staging has no binding.*init --env staging.*Next: npm run dev/s);
+  assert.deepEqual(bound('wrangler.json'), ['shop-mail', 'shop-mail-production', undefined]);
+  await changesNothing('npx sealpost init --env stagign', 1, /the app has no such environment/);
+  await says('npx sealpost init --env staging', 0);
+  assert.deepEqual(bound('wrangler.json'), ['shop-mail', 'shop-mail-production', 'shop-mail-staging']);
+  assert.deepEqual(bound('mail/wrangler.toml'), ['shop', 'shop-production', 'trial']);
+  await changesNothing(`${INIT} --provider ses`, 0, /no effect: --provider\nNothing was changed\.\nNext/);
+});
+
+test('a project that the app reaches with a token is kept', async (context) => {
+  const { at, read, says, changesNothing } = await newApp(context, WITH_TOKEN);
+  await changesNothing(INIT, 1, /SEALPOST leads to sealpost/);
+  cpSync(join(import.meta.dirname, 'released-12fdd94'), at('mail'), { recursive: true });
+  const kept = () => ['wrangler.json', 'mail/wrangler.toml', 'src/index.js'].map(read);
+  const before = kept();
+  await says(INIT, 0, /vite\.config\.mts: the plugin/, /BINDING_APPS = "app"/, /"service": "sealpost", .*"app": "app"/);
+  assert.deepEqual(kept(), before);
+});
+
+test("what is somebody else's, or not understood, is left to a person", async (context) => {
+  const { read, write, says, changesNothing } = await newApp(context);
+  write('mail/send.js', '');
+  await changesNothing(INIT, 1, /mail is there, and is no Sealpost project/);
+  await changesNothing(`cd src; ${INIT}`, 1, /needs the folder of an app/);
+  write('vite.config.mts', viteConfig('{ configPath }'));
+  write('src/mail-events.js', '// Ours.');
+  const kept = () => ['wrangler.json', 'src/mail-events.js', 'src/index.js'].map(read);
+  const before = kept();
+  await says(
+    `SEALPOST_PROJECT=outbox ${INIT}`,
+    0,
+    /sealpost\(\{ dir: 'outbox' \}\)/,
+    /needs this binding:\n {2}"services"/,
+    /mail-events\.js cannot be edited/,
+  );
+  assert.deepEqual(kept(), before);
+  await says('npx sealpost build', 0, /families/);
+});
+
+test("in a new clone, wrangler's test harness and the command work from the app's folder", async (context) => {
+  const { at, write, says } = await newApp(context);
+  await says(`${INIT} --provider cloudflare --from mail@acme.example`, 0);
+  for (const ignored of ['build', '.sealpost', '.dev.vars']) rmSync(at(`mail/${ignored}`), { recursive: true });
+  write(
+    'harness.mjs',
+    `import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { createClient } from 'sealpost';
+import { createTestHarness } from 'wrangler';
+const harness = createTestHarness({ workers: [{ configPath: 'mail/wrangler.toml' }, { configPath: 'wrangler.json' }] });
+const { url } = await harness.listen();
+try {
+  const client = createClient({ fetcher: harness.getWorker('shop') });
+  await client.recordIntents([{ family: 'welcome', key: { userId: 1 }, to: 'ada@example.org', data: { name: 'Ada', startUrl: 'https://acme.example' } }]);
+  writeFileSync('mail/.sealpost/dev.json', JSON.stringify({ ...JSON.parse(readFileSync('mail/.sealpost/secrets.json')), workerUrl: url.origin }));
+  [process.exitCode] = await once(spawn('sealpost', ['backup', '--file', 'here.db'], { stdio: 'inherit' }), 'exit');
+} finally {
+  await harness.close();
+}`,
+  );
+  await says('NODE_OPTIONS= node harness.mjs', 0);
+  assert.ok(existsSync(at('here.db')));
+});
+
+test('`deploy staging` gives a project its staging, unless it is a dry run', async (context) => {
+  const { says, config } = await newProject(context, { init: '' });
+  await says('npx sealpost deploy staging --dry-run', 1, /init --env staging/);
+  assert.doesNotMatch(config(), /staging/);
+  await says('npx sealpost deploy staging', 1, /^changed +wrangler\.toml: the environment staging/m, /turso db create sealpost-staging/);
+});

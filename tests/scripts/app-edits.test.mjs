@@ -1,0 +1,92 @@
+// What `init --in-app` inserts into the files of an app.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { parseConfig, withItem } from '../../npm/init/config.ts';
+import { appName } from '../../npm/init/connect.ts';
+import { configPathIn, hasExport, hasPlugin, withExport, withPlugin } from '../../npm/init/source.ts';
+
+const IMPORT = "import { cloudflare } from '@cloudflare/vite-plugin';";
+const IMPORTS = `${IMPORT}«\nimport { sealpost } from 'sealpost/vite';»\n`;
+
+/** `change` adds what stands between « and », also as Windows saves the file. */
+function inserts(marked, change) {
+  for (const text of [marked, `\ufeff${marked.replaceAll('\n', '\r\n')}`]) assert.equal(change(text.replace(/«.*?»/gs, '')), text.replace(/[«»]/g, ''));
+}
+
+test("the plugin goes before Cloudflare's, under the same condition", () => {
+  for (const marked of [
+    `${IMPORTS}export default { plugins: [a(), «sealpost(), »cloudflare()] } satisfies Config;`,
+    `${IMPORTS}export default define(async () => ({ plugins: [\n\ta(), // 📬\n\t«sealpost(),\n\t»// Why.\n\tcloudflare(),\n] }));`,
+    `${IMPORTS}const plugins = [...(isTest ? [] : [«sealpost(), »cloudflare()])];`,
+    `${IMPORTS}const plugins = [!isTest && «[sealpost(), »cloudflare()«]»].filter(Boolean);`,
+    `${IMPORTS}const plugins = [a ? «[sealpost(), »cloudflare()«]» : «[sealpost(), »cloudflare({})«]»];`,
+    `${IMPORTS}const plugins = [«sealpost(), »...cloudflare()];`,
+    `${IMPORTS}if (a) plugins.push(«sealpost(), »cloudflare());`,
+    'import { cloudflare as cf } from "@cloudflare/vite-plugin" // Ours.«\nimport { sealpost } from "sealpost/vite"»\nconst plugins = [«sealpost(), »cf()]',
+  ])
+    inserts(marked, (text) => withPlugin(text, 'sealpost()'));
+});
+
+test('a Vite configuration that is not understood stays as it is', () => {
+  for (const rest of ['[wrap(cloudflare())]', 'const a = cloudflare();', 'const sealpost = [cloudflare()];', '// [cloudflare()]', '[cloudflare()'])
+    assert.equal(withPlugin(`${IMPORT}\n${rest}`, 'sealpost()'), undefined, rest);
+  assert.equal(hasPlugin("import { sealpost } from 'sealpost/vite';\n[/* sealpost() */]"), false);
+});
+
+test('the wrangler file is known only where the text says it', () => {
+  const pathOf = (options, more = '') => configPathIn(`${IMPORT} export default { ${more} plugins: [cloudflare(${options})] }`);
+  assert.deepEqual([pathOf(''), pathOf("{ auxiliaryWorkers: [{ configPath: 'b' }] }"), pathOf("{ 'configPath': 'a' }")], ['', '', 'a']);
+  for (const given of [['options'], ['{ ...options }'], ['{ configPath }'], ['', "root: 'src',"]]) assert.equal(pathOf(...given), undefined, given.join());
+});
+
+test('the main module exports the handler in its own style', () => {
+  const marked = 'import a from "./a.js"\nexport default <p /> // End.«\n\nexport { Events } from "./events.js"\n»';
+  inserts(marked, (text) => withExport(text, 'Events', './events'));
+  const texts = ['export class Events {}', 'export const Events = a();', 'export { A as Events } from "a";', 'class Events {}'];
+  assert.deepEqual(
+    texts.map((text) => hasExport(text, 'Events')),
+    [true, true, true, false],
+  );
+});
+
+test('a binding is added, and comments stay where they are', () => {
+  const add =
+    (path, ...keys) =>
+    (text) =>
+      withItem(path, text, [...keys, 'services'], { a: 1 });
+  for (const marked of [
+    '{\n\t"name": "x"«,» // One, two.\n\t// "services": []«\n\t"services": [{ "a": 1 }]»\n}',
+    '{\n  "services": [\n    { "b": 2 },«\n    { "a": 1 },»\n  ],\n}',
+    '{ "services": [{ "b": 2 }«, { "a": 1 }»] }',
+    '{ "services": [«{ "a": 1 }»] }',
+  ])
+    inserts(marked, add('wrangler.jsonc'));
+  inserts('[env.qa.vars]\nA = "b" # End.«\n\n[[services]]\na = 1\n»', add('wrangler.toml'));
+  inserts('[env.qa]\n«\n[[env.qa.services]]\na = 1\n»', add('wrangler.toml', 'env', 'qa'));
+  assert.equal(add('wrangler.toml')('services = []\n'), undefined);
+  for (const text of ['{ "services": [], "services": [] }', '{ "services": 1 }', '{']) assert.equal(add('wrangler.json')(text), undefined, text);
+});
+
+test('any spaces and comments between the tokens of JSON are kept', () => {
+  let seed = 1;
+  const pick = (...all) => {
+    seed = (seed * 48_271) % 2_147_483_647;
+    return all[seed % all.length];
+  };
+  for (let round = 0; round < 2_000; round += 1) {
+    const tokens = `{ "a" : "}//" ${pick('', ', "list" : [ ]', ', "list" : [ 1 ]', ', "list" : [ 1 , ]')} ${pick('', ',')} }`;
+    const text = tokens.replace(/ /g, () => pick('', ' ', '\n', '\r\n\t', '/* ,] */', ' // ,}\n', '\n/*\n*/'));
+    const changed = withItem('a.jsonc', text, ['list'], 'new') ?? assert.fail(text);
+    assert.equal(parseConfig('a.jsonc', changed).list.at(-1), 'new');
+    assert.equal(
+      [...changed].reduce((at, character) => at + Number(character === text[at]), 0),
+      text.length,
+    );
+  }
+});
+
+test('different Workers get different names that an app and a queue may have', () => {
+  const names = ['my-app', 'my_app', 'My-App', '日本', 'a'.repeat(40), 'a'.repeat(41)].map(appName);
+  assert.deepEqual([names[0], new Set(names).size], ['my-app', names.length]);
+  for (const name of names) assert.match(name, /^[a-z0-9][a-z0-9-]{0,31}$/);
+});
