@@ -70,7 +70,19 @@ function styled(line: string, text: string, program: Program): string {
 
 export const PLUGIN_IMPORT = `import { sealpost } from '${OWN_PLUGIN}';`;
 
-/** Adds `call` before each call of Cloudflare's plugin, under the same condition. Nothing where that is not safe. */
+/** What holds a plugin in the outermost list around it, with all its conditions. */
+function outermostItem(node: Node, parents: Map<Node, Node>): Node | undefined {
+  const parent = parents.get(node);
+  if (parent?.type === 'CallExpression' && parent.callee.type === 'MemberExpression' && /^(push|unshift)$/.test(nameOf(parent.callee.property) ?? ''))
+    return node;
+  if (!parent || !/^(SpreadElement|(Array|Logical|Conditional|Parenthesized|TSAs)Expression)$/.test(parent.type)) return undefined;
+  return outermostItem(parent, parents) ?? (parent.type === 'ArrayExpression' ? node : undefined);
+}
+
+/**
+ * Adds `call` to each list that has Cloudflare's plugin, outside that one's conditions: Vite serves the project's secrets without it,
+ * too. Nothing where that is not safe.
+ */
 export function withPlugin(text: string, call: string): string | undefined {
   const program = programOf(text);
   const last = program && importsOf(program).at(-1);
@@ -82,21 +94,13 @@ export function withPlugin(text: string, call: string): string | undefined {
   const insertions: [number, string][] = [
     [(last.end ?? 0) + (rest?.length ?? 0), `\n${styled(PLUGIN_IMPORT, text, program)}${rest === undefined ? '\n' : ''}`],
   ];
-  for (const found of callsOf(program, CLOUDFLARE_PLUGIN, 'cloudflare')) {
-    let item: Node = found;
-    let list = parents.get(item);
-    while (list && /^(SpreadElement|(Logical|Conditional|Parenthesized|TSAs)Expression)$/.test(list.type)) [item, list] = [list, parents.get(list)];
-    const isPushed = list?.type === 'CallExpression' && list.callee.type === 'MemberExpression' && /^(push|unshift)$/.test(nameOf(list.callee.property) ?? '');
-    if (list?.type !== 'ArrayExpression' && !isPushed) return undefined;
-    if (item === found || (item.type === 'SpreadElement' && item.argument === found)) {
-      // A comment above Cloudflare's plugin stays with it.
-      const at = item.leadingComments?.find(({ start }) => indentAt(text, start ?? 0) !== undefined)?.start ?? item.start ?? 0;
-      const indent = indentAt(text, at);
-      insertions.push([at, `${own},${indent === undefined ? ' ' : `\n${indent}`}`]);
-    } else {
-      // Vite flattens lists of plugins.
-      insertions.push([found.start ?? 0, `[${own}, `], [found.end ?? 0, ']']);
-    }
+  const items = callsOf(program, CLOUDFLARE_PLUGIN, 'cloudflare').map((found) => outermostItem(found, parents));
+  for (const [item] of Map.groupBy(items, (each) => each && parents.get(each)).values()) {
+    if (!item) return undefined;
+    // A comment above Cloudflare's plugin stays with it.
+    const at = item.leadingComments?.find(({ start }) => indentAt(text, start ?? 0) !== undefined)?.start ?? item.start ?? 0;
+    const indent = indentAt(text, at);
+    insertions.push([at, `${own},${indent === undefined ? ' ' : `\n${indent}`}`]);
   }
   const changed = insert(text, insertions);
   return hasPlugin(changed) ? changed : undefined;

@@ -13,13 +13,14 @@ function inserts(marked, change) {
   for (const text of [marked, `\ufeff${marked.replaceAll('\n', '\r\n')}`]) assert.equal(change(text.replace(/«.*?»/gs, '')), text.replace(/[«»]/g, ''));
 }
 
-test("the plugin goes before Cloudflare's, under the same condition", () => {
+test("the plugin goes before Cloudflare's, outside its conditions", () => {
   for (const marked of [
     `${IMPORTS}export default { plugins: [a(), «sealpost(), »cloudflare()] } satisfies Config;`,
     `${IMPORTS}export default define(async () => ({ plugins: [\n\ta(), // 📬\n\t«sealpost(),\n\t»// Why.\n\tcloudflare(),\n] }));`,
-    `${IMPORTS}const plugins = [...(isTest ? [] : [«sealpost(), »cloudflare()])];`,
-    `${IMPORTS}const plugins = [!isTest && «[sealpost(), »cloudflare()«]»].filter(Boolean);`,
-    `${IMPORTS}const plugins = [a ? «[sealpost(), »cloudflare()«]» : «[sealpost(), »cloudflare({})«]»];`,
+    `${IMPORTS}const plugins = [«sealpost(), »...(isTest ? [] : [cloudflare()])];`,
+    `${IMPORTS}const plugins = [«sealpost(), »!isTest && cloudflare()].filter(Boolean);`,
+    `${IMPORTS}const plugins = [«sealpost(), »a && cloudflare(), !a && cloudflare({})];`,
+    `${IMPORTS}const plugins = a ? [«sealpost(), »cloudflare()] : [«sealpost(), »cloudflare({})];`,
     `${IMPORTS}const plugins = [«sealpost(), »...cloudflare()];`,
     `${IMPORTS}if (a) plugins.push(«sealpost(), »cloudflare());`,
     'import { cloudflare as cf } from "@cloudflare/vite-plugin" // Ours.«\nimport { sealpost } from "sealpost/vite"»\nconst plugins = [«sealpost(), »cf()]',
