@@ -155,6 +155,20 @@ async fn a_retry_counts_once_and_a_new_limit_splits_a_shared_call_unless_that_is
 }
 
 #[tokio::test]
+async fn held_mails_that_are_counted_already_take_no_more_room() {
+    let mut world = TestWorld::with(config("shop: per_day=1")).await;
+    submit(&world, "shop", 0..1).await;
+    world.mailer.fault("rate_limit", 1);
+    world.deliver_due().await;
+    world.config = config("shop: per_day=0");
+    submit(&world, "shop", 1..3).await;
+    world.run_queue_for(10 * MINUTE, MINUTE).await;
+    assert_eq!(world.count("retry").await, 3);
+    world.config = config("shop: per_day=2");
+    assert_eq!(sent_after(&world, MINUTE).await, 2);
+}
+
+#[tokio::test]
 async fn a_call_that_slips_past_midnight_needs_room_on_the_new_day() {
     let mut world = TestWorld::with(config("shop: per_day=2")).await;
     world.config.timing.pace_per_second = 1;

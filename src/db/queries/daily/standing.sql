@@ -5,7 +5,6 @@ WITH own_mails AS MATERIALIZED (
 gone AS MATERIALIZED (
   SELECT rule.key AS position, rule.value ->> 'per_day' AS per_day, {used_today} + (
     SELECT coalesce(sum({daily_weight}), 0) FROM outbox o INDEXED BY outbox_claimed
-    WHERE o.claim_token > '' AND o.claim_token <> :token AND o.doubts = 0 AND {daily_place} IS NULL
-      AND {limit_of_mail} = rule.key) AS used
+    WHERE o.claim_token > '' AND o.claim_token <> :token AND o.doubts = 0 AND {limit_of_mail} = rule.key) AS used
   FROM json_each(:limits) rule WHERE rule.key IN (SELECT position FROM own_mails))
 SELECT id, position AS app, :day AS day, per_day, used, place FROM own_mails JOIN gone USING (position)
