@@ -1,4 +1,5 @@
 import type { Application, Canceled, Decided, Forecast, FormReceipt, Invitation, Invited, Page, Receipt, Replayed, Resubscribed, Standing, Story } from './answers.js';
+import { SealpostError } from './error.js';
 import { feed, type Feed } from './events.js';
 import { exchange, type Fetcher, type Holds, type Limits, type Options, type Request } from './exchange.js';
 import { fieldsOf, type ApplicationForm, type DecisionOrder, type DemoRequestForm, type Fields, type InvitationOrder, type PledgeForm, type RenewalNotice } from './forms.js';
@@ -25,10 +26,12 @@ const IDS_MAX = 100;
 const FORM: Holds = { value: 'id' };
 const PART: Holds = { list: 'items' };
 
+const NO_ENTRYPOINT = 'To send without a token, the service binding needs "entrypoint": "SealpostBinding" and "props": { "app": "my-app" }.';
+
 export interface Settings {
   /** Where the Worker is. A service binding needs none. */
   url?: string | undefined;
-  /** A producer token. Never in a browser: its pages send forms without one. */
+  /** A producer token. A binding to `SealpostBinding` needs none. Never in a browser: its pages send forms without one. */
   token?: string | undefined;
   /** A service binding, or anything else that has `fetch`. */
   fetcher?: Fetcher | undefined;
@@ -44,6 +47,11 @@ export interface Part {
 
 export type Client = ReturnType<typeof createClient>;
 
+/** Whether the public entrypoint has answered. It cannot tell that it was reached through a binding. */
+function wantsToken({ code, message }: SealpostError): boolean {
+  return code === 'token_required' || code === 'origin_not_allowed' || (code === 'door_closed' && !message.includes('BINDING_APPS'));
+}
+
 function limitsFor({ body = '' }: Request): Limits {
   const tryMs = TRY_MS + Math.floor(body.length / 1_000_000) * TRY_MS_PER_MEGABYTE;
   return { tryMs, callMs: (tryMs / TRY_MS) * CALL_MS, tries: TRIES };
@@ -56,14 +64,19 @@ function limitsFor({ body = '' }: Request): Limits {
 export function createClient(settings: Settings, world: World = platform) {
   const { token, fetcher = globalThis } = settings;
   const url = settings.url ?? (settings.fetcher && 'https://sealpost');
-  if (!url) throw new TypeError('createClient needs a url or a fetcher.');
+  if (!url) throw new TypeError('createClient needs a url or a fetcher. If env.SEALPOST is undefined, the wrangler file lacks that binding in this environment.');
   // An address that is none fails here, and not after five tries.
   const base = new URL(url).href.replace(/\/+$/, '');
   const authorization: Record<string, string> = token ? { authorization: `Bearer ${token}` } : {};
 
   async function call<Answer>(request: Request, holds: Holds, options: Options = {}): Promise<Answer> {
     const limits = { ...limitsFor(request), ...settings.limits, ...options.limits };
-    return (await exchange(fetcher, request, holds, limits, world, options.signal)) as Answer;
+    try {
+      return (await exchange(fetcher, request, holds, limits, world, options.signal)) as Answer;
+    } catch (error) {
+      if (settings.fetcher && !token && error instanceof SealpostError && wantsToken(error)) error.message += `\n${NO_ENTRYPOINT}`;
+      throw error;
+    }
   }
 
   function ask<Answer>(path: string, holds: Holds, parameters: object, options?: Options): Promise<Answer> {

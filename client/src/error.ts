@@ -17,6 +17,9 @@ export interface Problem {
   [member: string]: unknown;
 }
 
+/** Mistakes in the set-up. Their cure stands in the message, which is all that a log shows. */
+const OF_SET_UP: (AnswerCode | FieldCode)[] = ['door_closed', 'content_unexpected', 'data_unexpected'];
+
 /** Why a call failed, after every repetition that made sense. It holds nothing of what was sent. */
 export class SealpostError extends Error {
   override readonly name = 'SealpostError';
@@ -35,7 +38,8 @@ export class SealpostError extends Error {
     const code = problem?.code ?? (status === 0 ? 'no_answer' : 'answer_unreadable');
     const errors = Array.isArray(problem?.errors) ? problem.errors : [];
     const fields = errors.map((error) => ` ${error.path} ${error.code}`);
-    super(`Sealpost: ${status === 0 ? '' : `${status} `}${code}${fields.length > 0 ? `:${fields.join(',')}` : ''}`, { cause });
+    const cure = [problem, ...errors].find((each) => each && OF_SET_UP.includes(each.code))?.detail;
+    super(`Sealpost: ${status === 0 ? '' : `${status} `}${code}${fields.length > 0 ? `:${fields.join(',')}` : ''}${cure ? `. ${cure}` : ''}`, { cause });
     this.status = status;
     this.code = code;
     this.errors = errors;

@@ -73,8 +73,11 @@ interface Common extends Head {
 /** What makes a repetition the same fact. Exactly one of them, so that whatever is repeated sends no second mail. */
 type Identity<Key> = { key: Key; idempotencyKey?: never } | { idempotencyKey: string; key?: never };
 
+/** Nothing has this type. The compiler's message then says what to do. */
+type NoContent = Content & { 'To send content, remove `template` from this family in families.toml': never };
+
 /** Beside `data`, a `subject` takes the place of the template's. */
-type Words<F> = F extends { data: infer Data } ? { data: Data; subject?: string; content?: never } : { content: Content; data?: never };
+type Words<F> = F extends { data: infer Data } ? { data: Data; subject?: string; content?: NoContent } : { content: Content; data?: never };
 /** The codes and links that stand in ready content, to be hidden from operators. */
 type InContent<F> = F extends { data: unknown } ? unknown : { secret?: Record<string, string> };
 /** A later revision may reuse the secrets of an earlier one. */

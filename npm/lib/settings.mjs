@@ -111,8 +111,8 @@ export function projectVariables(settings, secrets, vars, env = process.env) {
  * @param {Record<string, unknown>} vars @param {{ app: string[], operator: string[] }} holders @param {string[]} families
  */
 export function localRules(vars, holders, families) {
-  const { apps, operators } = parseSettings(vars);
-  const ofApps = apps.filter((app) => holders.app.includes(app.name) || app.families?.some((family) => !families.includes(family)));
+  const { apps, boundApps, operators } = parseSettings(vars);
+  const ofApps = apps.filter((app) => holders.app.concat(boundApps).includes(app.name) || app.families?.some((family) => !families.includes(family)));
   const ofOperators = operators.filter(({ name, isToken }) => (isToken ? holders.operator.includes(name) : isOnThisMachine(vars.ACCESS_TEAM_DOMAIN)));
   return {
     ...(ofApps.length < apps.length && { PRODUCER_RULES: ofApps.map(({ name, rules }) => `${name}: ${rules}`).join(';') }),

@@ -1,11 +1,13 @@
 // `sealpost/testing`: a Sealpost in memory, for an app's own tests.
 import { createHmac, randomUUID } from 'node:crypto';
 import { type Client, createClient, type EventDetails, type EventType, type FamilyName, type MailEvent } from 'sealpost';
+import { findProject } from '../lib/folders.mjs';
+import { parseSettings } from '../lib/parser.mjs';
 import { linksOf } from './links.ts';
 import { type Accepted, oneAtATime, openMemory } from './memory.ts';
 
 export interface TestSettings {
-  /** The folder with wrangler.toml, families.toml and templates/; by default the current one. */
+  /** The folder with wrangler.toml, families.toml and templates/; by default the current one, or its mail/. */
   project?: string;
   /** Laid over the `[vars]` of wrangler.toml. */
   vars?: Record<string, string>;
@@ -13,6 +15,8 @@ export interface TestSettings {
   now?: Date;
   /** What signs events; by default a random one. */
   secret?: string;
+  /** Gets each event before the call that caused it returns. What it throws rejects that `report` or `advance`, or else the next. */
+  onEvent?(event: MailEvent): unknown;
 }
 
 /** A mail as its recipient gets it. */
@@ -44,7 +48,9 @@ export interface TestClient extends Client {
   readonly secret: string;
   /** The producer token, for an app that makes its own client. */
   readonly token: string;
-  /** Answers as the Worker does, whatever the host: it stands for a service binding, and follows unsubscribe links. */
+  /** Stands for `env.SEALPOST`: a binding to `SealpostBinding` that names the first app of `BINDING_APPS`. */
+  readonly binding: Pick<TestClient, 'fetch'>;
+  /** Answers as the Worker does, whatever the host: it takes `token`, and follows unsubscribe links. */
   fetch(input: string | URL | Request, init?: RequestInit): Promise<Response>;
   /** Moves Sealpost's clock on, and sends what is due then. */
   advance(ms: number): Promise<void>;
@@ -59,16 +65,22 @@ const WEBHOOK_URL = 'http://localhost/webhooks/sealpost';
 
 /** Makes a client whose Sealpost is new, empty and in memory. It runs the Worker's own code, and uses no port and no file of its own. */
 export async function createTestClient(settings: TestSettings = {}): Promise<TestClient> {
-  const { core, host } = await openMemory(settings.project ?? '.', settings.vars ?? {}, settings.now?.getTime() ?? Date.now());
+  const { core, host } = await openMemory(settings.project ?? findProject(), settings.vars ?? {}, settings.now?.getTime() ?? Date.now());
   const { producerToken: token, webhookSecret: providerSecret, appWebhookSecret } = host.secrets;
   const secret = settings.secret ?? appWebhookSecret;
   const mails: TestMail[] = [];
   const inTurn = oneAtATime();
+  const [boundApp] = parseSettings({ BINDING_APPS: host.setting('BINDING_APPS') }).boundApps;
+  // It is used where a turn has come already, so it must not wait for one.
+  const direct = createClient({ token, fetcher: { fetch: (url, init) => answer(new Request(url, init), boundApp) } });
+  const handlersFeed = settings.onEvent ? direct.events() : [];
+  const unhandled: MailEvent[] = [];
+  const thrown: unknown[] = [];
 
-  async function answer(request: Request): Promise<Response> {
+  async function answer(request: Request, app: string | undefined): Promise<Response> {
     const { pathname, search } = new URL(request.url);
     const bytes = new Uint8Array(await request.arrayBuffer());
-    const text = await core.answer(request.method, pathname, search.slice(1) || undefined, [...request.headers].flat(), bytes);
+    const text = await core.answer(request.method, pathname, search.slice(1) || undefined, [...request.headers].flat(), bytes, app);
     const { status, headers, body } = JSON.parse(text) as { status: number; headers: [string, string][]; body: string };
     return new Response(body || null, { status, headers });
   }
@@ -76,22 +88,39 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   async function deliver(): Promise<void> {
     await core.deliver();
     const fresh = host.accepted.slice(mails.length);
-    // Its turn has come already, so this client must not wait for one.
-    const direct = createClient({ token, fetcher: { fetch: (url, init) => answer(new Request(url, init)) } });
     const families = new Map((await direct.status(fresh.map(idOf))).map(({ id, family }) => [id, family]));
     mails.push(...fresh.map((mail) => testMail(mail, families.get(idOf(mail)) as FamilyName)));
+    for await (const event of handlersFeed) unhandled.push(event);
   }
 
-  function fetch(input: string | URL | Request, init?: RequestInit): Promise<Response> {
-    return inTurn(async () => {
-      const request = new Request(input, init);
-      const response = await answer(request);
-      if (request.method !== 'GET') await deliver();
+  /** Runs between turns, because a handler may send a mail. As in the Worker, its failure fails no request. */
+  async function handleEvents(): Promise<void> {
+    for (const event of unhandled.splice(0)) {
+      try {
+        await settings.onEvent?.(event);
+      } catch (error) {
+        thrown.push(error);
+      }
+    }
+  }
+
+  function fetchAs(app: string | undefined): TestClient['fetch'] {
+    return async (input, init) => {
+      const response = await inTurn(async () => {
+        const request = new Request(input, init);
+        const answered = await answer(request, app);
+        if (request.method !== 'GET') await deliver();
+        return answered;
+      });
+      await handleEvents();
       return response;
-    });
+    };
   }
 
-  const client = createClient({ token, fetcher: { fetch } });
+  const fetch = fetchAs(undefined);
+  // Without BINDING_APPS it is refused, as a real one is.
+  const binding = { fetch: fetchAs(boundApp ?? 'app') };
+  const client = createClient(boundApp ? { fetcher: binding } : { token, fetcher: { fetch } });
   const sign = (event: MailEvent): Request => signed(WEBHOOK_URL, event.id, asPosted(event), secret, Date.now());
 
   async function report({ id }: { id: string }, type: ReportType, details?: unknown): Promise<Request> {
@@ -106,19 +135,23 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     const feed = client.events();
     for await (const _ of feed);
     const response = await fetch(signed('http://localhost/v1/receipts/resend', randomUUID(), { type, created_at: at, data }, providerSecret, host.nowMs()));
+    if (thrown.length > 0) throw thrown.shift();
     for await (const event of feed) if (event.type === type && event.data.email_id === id) return sign(event);
     throw new Error(`Sealpost makes no event "${type}" of this report: ${await response.text()}`);
   }
 
   function advance(ms: number): Promise<void> {
     if (!(ms >= 0 && Number.isFinite(ms))) throw new TypeError('advance needs a number of milliseconds, 0 or more.');
-    return inTurn(() => {
+    const delivered = inTurn(() => {
       host.pass(ms);
       return deliver();
     });
+    return delivered.then(handleEvents).then(() => {
+      if (thrown.length > 0) throw thrown.shift();
+    });
   }
 
-  return { ...client, mails, secret, token, fetch, advance, report, sign };
+  return { ...client, mails, secret, token, binding, fetch, advance, report, sign };
 }
 
 function idOf({ tags }: Accepted): string {

@@ -4,6 +4,8 @@
 import { onThisMachine } from './binding.mjs';
 import Worker, { SealpostDatabase as Database } from './index.js';
 
+export { SealpostBinding } from './index.js';
+
 const PATH = '/__test/';
 
 /** Whether the queue refuses; it lives as long as the instance. */

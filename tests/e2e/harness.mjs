@@ -51,7 +51,7 @@ export async function until(check, { timeoutMs = UNTIL_TIMEOUT_MS, pollMs = UNTI
  * `databaseUrl` is an empty database that runs already: it has no faults. `build` is the folder of another build.
  * With `files: false` the Worker has no R2 binding. `webhookUrl` is its `APP_WEBHOOK_URL`, signed with `secrets.appWebhookSecret`;
  * `services` are its service bindings, each a function from a request to a response. With `isObject` the database is the Durable
- * Object, behind the same faults and counts unless `isGated` is false.
+ * Object, behind the same faults and counts unless `isGated` is false. `others` are further Workers, as Miniflare takes them.
  */
 export async function startStack(options = {}) {
   const stack = new Stack(mkdtempSync(join(tmpdir(), 'sealpost-e2e-')));
@@ -77,7 +77,7 @@ class Stack {
   }
 
   /** Starts everything; `startStack` calls it. */
-  async open({ vars = {}, consumer = {}, databaseUrl, build = buildDir, files = true, webhookUrl, services, isObject = false, isGated = true }) {
+  async open({ vars = {}, consumer = {}, databaseUrl, build = buildDir, files = true, webhookUrl, services, others, isObject = false, isGated = true }) {
     this.secrets = loadSecrets(this.home);
     const { home } = this;
     const local = readSettings({ SEALPOST_PORT: String(await freePort()) });
@@ -94,7 +94,7 @@ class Stack {
     const endpoints = endpointsOf({ vars: { APP_WEBHOOK_URL: webhookUrl }, services: Object.keys(services ?? {}).map((binding) => ({ binding })) });
     const webhook = endpoints.length > 0 && webhookVariables(endpoints, this.secrets.appWebhookSecret);
     const object = isObject && { DATABASE_URL: undefined, TEST_GATE: isGated ? databaseUrl : undefined };
-    this.profile = { vars, consumer, build, files, webhook, services, object };
+    this.profile = { vars, consumer, build, files, webhook, services, others, object };
     await this.startWorker();
     // The first request migrates the object.
     if (isObject) await this.fetch('/health');
@@ -117,6 +117,7 @@ class Stack {
       variables: { ...workerVariables(this.settings, this.secrets), ...this.profile.webhook, ...this.profile.object, ...vars },
       hasObject: Boolean(this.profile.object),
       services: this.profile.services,
+      others: this.profile.others,
       consumer: { maxBatchTimeout: BATCH_TIMEOUT_S, ...this.profile.consumer },
       files,
     });

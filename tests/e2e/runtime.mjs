@@ -16,9 +16,10 @@ process.env.WRANGLER_LOG ??= 'error';
  * place there. `variables` are laid over those of the file, `consumer` over every queue consumer. Workers with the same
  * `home` find each other by their names. At `inspectorPort`, if there is one, V8's inspector can be reached. R2 objects stay
  * in `home`, and `bucket()` is the binding `FILES`; with `files: false` the Worker has no bucket. `services` are further service bindings.
- * With `hasObject` it has the Durable Object `DATABASE`, whose data stays in `home`.
+ * With `hasObject` it has the Durable Object `DATABASE`, whose data stays in `home`. `others` are Workers beside it, which
+ * `other(name)` reaches.
  */
-export async function startRuntime({ home, name, config, main, front, port, variables, consumer, services = {}, inspectorPort, files: hasFiles = true, hasObject }) {
+export async function startRuntime({ home, name, config, main, front, port, variables, consumer, services = {}, inspectorPort, files: hasFiles = true, hasObject, others = [] }) {
   // The types of modules are given with each of them, below.
   const { modulesRules, queueConsumers, ...options } = readOptions(config, '').workerOptions;
   const folder = dirname(main);
@@ -55,6 +56,7 @@ export async function startRuntime({ home, name, config, main, front, port, vari
           bindings: Object.fromEntries(Object.entries({ ...options.bindings, ...variables }).filter(([, value]) => value !== undefined)),
           queueConsumers: Object.fromEntries(Object.entries(queueConsumers ?? {}).map(([queue, keys]) => [queue, { ...keys, ...consumer }])),
         },
+        ...others,
       ],
     }),
   );
@@ -63,5 +65,5 @@ export async function startRuntime({ home, name, config, main, front, port, vari
     await runtime.dispose().catch(() => {});
     throw error;
   });
-  return { stop: () => runtime.dispose(), bucket: () => runtime.getR2Bucket('FILES') };
+  return { stop: () => runtime.dispose(), bucket: () => runtime.getR2Bucket('FILES'), other: (other) => runtime.getWorker(other) };
 }

@@ -83,6 +83,16 @@ test('a name without a token is refused where it may free somebody', () => {
     assert.match(found(...row), expected, String(row));
 });
 
+test('a bound app needs no token, and a name that may leave its keys behind is pointed out', () => {
+  const vars = { BINDING_APPS: 'blog', PRODUCER_RULES: 'blog: mails=own' };
+  assert.deepEqual(tokenFindings({ title: 'production', config: { vars } }, { secretNames: [] }), { refusals: [], warnings: [] });
+  for (const how of ['admin', 'ci']) {
+    assert.match(found(how, 'BINDING_APPS', '', 'blog'), /^BINDING_APPS names blog, which is a new app.*\(app/);
+    assert.match(found(how, 'BINDING_APPS', 'blog', 'news'), /names news.*\(blog/);
+    assert.equal(found(how, 'BINDING_APPS', 'blog', 'blog, app, shop'), '');
+  }
+});
+
 test('each restriction that an upload drops is named', () => {
   for (const [expected, ...row] of [
     [/^the app shop loses mails=own families=a of its token/, 'admin', 'PRODUCER_RULES', '', 'shop: resend=contacts'],

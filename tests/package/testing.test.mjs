@@ -14,7 +14,7 @@ import { folder } from './installed.mjs';
 
 const inPackage = (...names) => join(folder, 'node_modules', 'sealpost', ...names);
 const load = (name) => import(pathToFileURL(createRequire(join(folder, 'package.json')).resolve(name)));
-const [{ createTestClient }, { SealpostError, verifyEvent }] = await Promise.all(['sealpost/testing', 'sealpost'].map(load));
+const [{ createTestClient }, { SealpostError, createClient, verifyEvent }] = await Promise.all(['sealpost/testing', 'sealpost'].map(load));
 
 /** A project as `init` writes it, with these folders of the package copied over it. */
 function newProject(...more) {
@@ -131,6 +131,23 @@ suite('sealpost/testing', () => {
     await sealpost.cancel(waiting.id);
     const last = (await Array.fromAsync(sealpost.events())).at(-1);
     assert.deepEqual([last.type, await verifyEvent(sealpost.sign(last), sealpost.secret)], ['sealpost.canceled', last]);
+  });
+
+  test('a client without a token sends through its binding, and onEvent may send or throw', async () => {
+    const heard = [];
+    async function onEvent({ type, data }) {
+      heard.push(`${type} ${data.subject}`);
+      if (type === 'email.bounced') await own.recordIntents([notice('alert', { to: 'team@example.com' })]);
+      if (type === 'email.complained') throw new Error('of the handler');
+    }
+    const sealpost = await createTestClient({ project, vars: { BINDING_APPS: 'shop', PRODUCER_RULES: 'shop: mails=own' }, onEvent });
+    const own = createClient({ fetcher: sealpost.binding });
+    const [mail] = await own.recordIntents([notice('first')]);
+    await sealpost.report(mail, 'email.bounced');
+    assert.deepEqual(heard, ['email.sent first', 'email.bounced first', 'email.sent alert']);
+    await assert.rejects(sealpost.report(mail, 'email.complained'), /of the handler/);
+    await assert.rejects(own.recordIntents([notice('a', { family: 'invitation' })]), /remove `template`/);
+    await assert.rejects(createClient({ fetcher: (await createTestClient({ project })).binding }).status([mail.id]), /BINDING_APPS/);
   });
 
   test('a mistake in the set-up is named', async () => {

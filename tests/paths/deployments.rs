@@ -39,7 +39,7 @@ pub fn invitation(revision: u32) -> Json {
 }
 
 /// A request on each way in.
-fn requests() -> Vec<(&'static str, Json)> {
+pub fn requests() -> Vec<(&'static str, Json)> {
     let mut to_two = email("ada");
     to_two["reply_to"] = json!(["a@example.com", "b@example.com"]);
     let with_files = report("run", json!([file("a.txt", 3)]));
@@ -62,7 +62,7 @@ fn requests() -> Vec<(&'static str, Json)> {
 }
 
 /// Every id in an answer.
-fn ids(body: &Json) -> Vec<String> {
+pub fn ids(body: &Json) -> Vec<String> {
     match body {
         Json::Array(items) => items.iter().flat_map(ids).collect(),
         Json::Object(members) => {

@@ -17,6 +17,7 @@ mod apps;
 mod attachments;
 mod backups;
 mod batches;
+mod bound_apps;
 mod browser;
 mod cancel;
 mod causes;

@@ -41,13 +41,14 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
   const { runningVars, secretNames, listing } = facts;
   const [before, after] = [parseSettings(runningVars ?? {}), parseSettings(config.vars)];
   const { refusals, warnings } = freedOperators(before, after, facts, title);
-  warnings.push(...freedApps(before, after, facts));
+  warnings.push(...freedApps(before, after, facts), ...newlyBound(before, after, facts));
   const isCertain = Boolean(listing) || !runningVars;
   // A list of hashes may also be a variable.
   const listed = [...(listing?.items ?? []), ...((after.tokens as Listing | null)?.items ?? [])];
   for (const { setting, kind, namesIn, meanwhile } of NAMING) {
     const [former, names] = [namesIn(before), namesIn(after)];
     const holders = [...listed.flatMap((token) => (token.kind === kind ? token.name : [])), ...(kind === 'app' && !listing ? ['app'] : [])];
+    if (kind === 'app') holders.push(...after.boundApps);
     const ofSecrets = secretNames.flatMap((secret) => new RegExp(`^${PREFIX[kind]}_TOKEN_(.+)_\\w{8}$`).exec(secret)?.[1]?.toLowerCase() ?? []);
     const isAlike = (a: string) => (b: string) => secretStem(kind, a) === secretStem(kind, b);
     const lost = former.filter((name) => !names.includes(name));
@@ -69,11 +70,25 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
   return { refusals, warnings };
 }
 
+/** Only the user knows whether a new name in `BINDING_APPS` is a new app, or one that leaves its keys and rules behind. */
+function newlyBound(before: Parsed, after: Parsed, { runningVars, secretNames, listing }: TokenFacts): string[] {
+  const ofTokens = listing?.items.flatMap(({ kind, name }) => (kind === 'app' ? name : [])) ?? ['app'];
+  const known = [...new Set([...before.boundApps, ...ofTokens])];
+  const free = known.filter((name) => !after.boundApps.includes(name));
+  if (!runningVars || (listing && free.length === 0)) return [];
+  return after.boundApps
+    .filter((name) => !known.includes(name) && (listing || !hasOwnSecret(secretNames, 'app', name)))
+    .map(
+      (name) =>
+        `BINDING_APPS names ${name}, which is a new app. If it has sent under another name${free.length > 0 ? ` (${free.join(', ')})` : ''}, write that name here and in its binding's props: otherwise it loses its rules, and a repeated request can send a second mail`,
+    );
+}
+
 /** Names each restriction of a token or of the running `PRODUCER_RULES` that will not hold. */
 function freedApps(before: Parsed, after: Parsed, { secretNames, listing }: TokenFacts): string[] {
   return [...new Set([...before.apps, ...after.apps].map(({ name }) => name))].flatMap((name) => {
     const [former, entry] = [before, after].map(({ apps }) => apps.find((app) => app.name === name)?.rules);
-    const tokens = listing?.items.filter((token) => token.kind === 'app' && token.name === name && isReal(token)) ?? [];
+    const tokens = listing?.items.filter((token) => token.kind === 'app' && token.name === name && (isReal(token) || after.boundApps.includes(name))) ?? [];
     const own = tokens.flatMap(({ ownRules, namedIn, rules }) => ownRules ?? (namedIn.includes('PRODUCER_RULES') ? [] : rules));
     const isUnread = own.length === 0 && hasOwnSecret(secretNames, 'app', name);
     const ofToken = entry ? [...new Set(own.flatMap((rules) => droppedRules(rules, entry)))] : [];

@@ -23,6 +23,8 @@ export interface Token {
 
 export interface Listing {
   items: Token[];
+  /** The apps of `BINDING_APPS`. A Worker of 0.4.0 has none. */
+  bound?: { name: string; rules: string }[];
   /** The secrets that the Worker cannot read. */
   broken: string[];
 }
@@ -63,6 +65,9 @@ export const idOf = (hash: string): string => hash.slice(0, 8);
 
 export const isList = (secret: string): boolean => /^(PRODUCER|OPERATOR)_TOKENS$/.test(secret);
 
+/** Whether its app also sends through a service binding. */
+export const isBound = ({ namedIn }: Token): boolean => namedIn.includes('BINDING_APPS');
+
 /** Whether somebody has it. */
 export const isReal = ({ hash }: Token): boolean => !hash.includes(NOBODYS);
 
@@ -83,8 +88,8 @@ export const secretStem = (kind: Kind, name: string): string => `${PREFIX[kind]}
 export const hasOwnSecret = (secrets: string[], kind: Kind, name: string): boolean => secrets.some((secret) => secret.slice(0, -8) === secretStem(kind, name));
 
 /** What a Worker with these tokens and the rules of `vars` would list. */
-export function listingFrom({ PRODUCER_RULES, OPERATOR_RULES }: Record<string, unknown>, secrets: Record<string, unknown>): Listing | string {
-  const { tokens, faults } = parseSettings({ PRODUCER_RULES, OPERATOR_RULES, ...secrets });
+export function listingFrom({ BINDING_APPS, PRODUCER_RULES, OPERATOR_RULES }: Record<string, unknown>, secrets: Record<string, unknown>): Listing | string {
+  const { tokens, faults } = parseSettings({ BINDING_APPS, PRODUCER_RULES, OPERATOR_RULES, ...secrets });
   return faults[0] ? `wrangler.toml: ${faults[0].message}.` : (tokens as Listing);
 }
 

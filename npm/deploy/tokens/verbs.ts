@@ -14,6 +14,7 @@ import {
   droppedFromToken,
   hasOwnSecret,
   idOf,
+  isBound,
   isList,
   isReal,
   type Listing,
@@ -94,7 +95,8 @@ async function appRules(place: Place, secrets: string[], name: string, given: st
   if (typeof listing === 'string' && given)
     tell(`If PRODUCER_TOKENS has a token called ${name}, these rules bind that one too. Without an admin's token that cannot be checked.`);
   const twin = typeof listing === 'string' ? undefined : listing.items.find((token) => token.kind === 'app' && token.name === name);
-  const present = twin?.rules ?? parseSettings(place.vars).apps.find((app) => app.name === name)?.rules;
+  const { apps, boundApps } = parseSettings(place.vars);
+  const present = twin?.rules ?? apps.find((app) => app.name === name)?.rules ?? (boundApps.includes(name) ? '' : undefined);
   if (given !== undefined && present !== undefined && plainRules(given) !== plainRules(present))
     throw new Failure(
       `The app ${name} has ${present ? `the rules "${present}"` : 'no rules'}, and all its tokens share that. Leave out --rules. To change them, set PRODUCER_RULES in wrangler.toml.`,
@@ -105,9 +107,9 @@ async function appRules(place: Place, secrets: string[], name: string, given: st
 
 export async function listTokens({ env }: Options): Promise<void> {
   const place = await placeOf(env);
-  const { items, broken } = await listingOf(place);
+  const { items, bound, broken } = await listingOf(place);
   tell(`The tokens of ${place.title}:`);
-  say(table(items.filter(isReal)));
+  say(table(items.filter(isReal), bound));
   for (const { name, hash, dropped = [] } of items) if (dropped.length > 0) tell(`${idOf(hash)}: ${droppedFromToken(name, dropped)}.`);
   for (const { name, rules } of items.filter((token) => !isReal(token)))
     tell(`${name}${REMOVED} admits nobody, and keeps the name of a removed token${rules && ` with ${rules}`}.`);
@@ -125,7 +127,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   const token = findToken(place, items, name);
   const left = items.filter(({ hash }) => hash !== token.hash);
   // The local stack leaves out the names that it has no token for.
-  const gone = items.filter(({ hash }) => hash === token.hash).map((each) => (env ? each : { ...each, namedIn: [] }));
+  const gone = items.filter(({ hash }) => hash === token.hash).map((each) => (env || isBound(each) ? each : { ...each, namedIn: [] }));
   for (const each of gone) checkIsSpare(place, each, left, secrets);
   const needed = gone.filter((each) => isNeeded(each, left));
   const kept = needed.filter(isReal).map(placeholderOf);
@@ -139,13 +141,14 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   tell(`Removed from ${place.title}: the ${token.kind} token "${token.name}" (id ${idOf(token.hash)}).`);
   if (kept.length > 0) tell(`Its name and rules stay as ${token.name}${REMOVED}, which admits nobody, so that nobody else's rights change.`);
   if (kept.some(({ rules }) => rules.includes('mails=own'))) tell('Leave that in place: removing it too opens the mails of this app to other apps.');
+  if (isBound(token)) tell(`${token.name} can still send through its service binding, until you take it out of BINDING_APPS.`);
   // Until then the Worker lists it, and the next removal from a list would bring it back.
   await untilFollowed(place, wait, async (url) => {
     const answer = await askAsAdmin<Listing>(`${url}/v1/tokens`, place.admins);
     return { answer, hasFollowed: isOfWorker(answer) ? !answer.body.items?.some(({ hash }) => hash === token.hash) : undefined };
   });
   // Last, when the token records no more mails.
-  const areHeld = isReal(token) && token.rules.includes('per_day=') && !twinsOf(token, left).some(isReal) && kept.length > 0;
+  const areHeld = isReal(token) && !isBound(token) && token.rules.includes('per_day=') && !twinsOf(token, left).some(isReal) && kept.length > 0;
   if (token.kind === 'app') tell(await aboutWaitingMails(place, token.name, areHeld));
 }
 
@@ -218,11 +221,15 @@ async function listingOf(place: Place): Promise<Listing> {
   return listing;
 }
 
-function table(tokens: Token[]): string {
-  const width = Math.max(4, ...tokens.map(({ name }) => name.length));
+function table(tokens: Token[], bound: Listing['bound'] = []): string {
+  const width = Math.max(4, ...[...tokens, ...bound].map(({ name }) => name.length));
   const row = (id: string, kind: string, name: string, rules: string): string =>
     `${id.padEnd(8)}  ${kind.padEnd(8)}  ${name.padEnd(width)}  ${rules}`.trimEnd();
-  return [row('ID', 'Kind', 'Name', 'Rules'), ...tokens.map(({ hash, kind, name, rules }) => row(idOf(hash), kind, name, rules))].join('\n');
+  return [
+    row('ID', 'Kind', 'Name', 'Rules'),
+    ...tokens.map(({ hash, kind, name, rules }) => row(idOf(hash), kind, name, rules)),
+    ...bound.map(({ name, rules }) => row('-', 'binding', name, rules)),
+  ].join('\n');
 }
 
 function tell(text: string): void {

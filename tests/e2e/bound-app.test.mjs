@@ -1,0 +1,78 @@
+// An app beside the Worker in workerd, with real bindings in both directions and no secret.
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { buildClient, clientModule } from '../../scripts/lib/client-build.mjs';
+import { STEADY } from './checks.mjs';
+import { startStack, until } from './harness.mjs';
+
+await buildClient();
+const { createClient } = await import(clientModule);
+
+/** It passes a request on through the binding that a header names, and otherwise tells what it has heard. */
+const APP = `import { WorkerEntrypoint } from 'cloudflare:workers';
+const heard = [];
+export class MailEvents extends WorkerEntrypoint {
+  onEvent(event) {
+    if (event.data.subject === 'throws') throw new Error('of the app');
+    heard.push(event);
+  }
+}
+export class Empty extends WorkerEntrypoint {}
+export default { fetch: (request, env) => env[request.headers.get('through')]?.fetch(request) ?? Response.json(heard) };`;
+
+const PROPS = { shop: { app: 'shop' }, empty: { app: 'empty' }, text: { app: 'text' }, unlisted: { app: 'blog' }, list: { app: ['shop'] }, none: undefined };
+const bindings = Object.entries(PROPS).map(([binding, props]) => [binding, { name: 'sealpost', entrypoint: 'SealpostBinding', props }]);
+const serviceBindings = { ...Object.fromEntries(bindings), public: { name: 'sealpost', props: PROPS.shop } };
+const stack = await startStack({
+  isObject: true,
+  isGated: false,
+  vars: { ...STEADY, BINDING_APPS: 'shop, empty, text', APP_EVENTS_TEXT: 'no binding', RESEND_IDS: 'uuid' },
+  services: { APP_EVENTS: { name: 'app', entrypoint: 'MailEvents' }, APP_EVENTS_EMPTY: { name: 'app', entrypoint: 'Empty' } },
+  others: [{ name: 'app', modules: true, script: APP, compatibilityDate: '2026-01-01', serviceBindings }],
+});
+after(() => stack.stop());
+
+const app = await stack.worker.other('app');
+const binding = (through) => ({ fetch: (url, { method, headers, body }) => app.fetch(url, { method, body, headers: { ...headers, through } }) });
+const client = (through) => createClient({ fetcher: binding(through) });
+const send = (through, subject = through) =>
+  client(through).recordIntents([{ family: 'notice', idempotencyKey: subject, to: 'ada@example.org', content: { subject, text: 'Hello.' } }]);
+const admin = { authorization: `Bearer ${stack.secrets.operatorToken}` };
+
+test('it sends by both APIs, and onEvent gets what the feed has', async () => {
+  await send('shop');
+  const body = JSON.stringify({ from: 'shop@example.org', to: 'ada@example.org', subject: 'With a UUID', text: 'Hello.' });
+  const answer = await binding('shop').fetch('https://sealpost/emails', { method: 'POST', headers: { 'content-type': 'application/json' }, body });
+  assert.match((await answer.json()).id, /^[\da-f-]{36}$/);
+  const heard = await until(async () => {
+    const events = await (await app.fetch('https://app/')).json();
+    return events.length === 2 && events;
+  });
+  assert.deepEqual(new Set(heard), new Set(await Array.fromAsync(client('shop').events())));
+});
+
+test('each mistake in a binding is refused with its cure, while the right one works', async () => {
+  await Promise.all([
+    send('shop'),
+    assert.rejects(send('public'), /401 token_required\n.*"entrypoint": "SealpostBinding"/),
+    assert.rejects(send('unlisted'), /403 door_closed.* to BINDING_APPS.*$/),
+    ...['list', 'none'].map((through) => assert.rejects(send(through), /403 door_closed.*"props".*$/)),
+  ]);
+});
+
+test('what the Worker answers before its router is closed to the binding', async () => {
+  const statusOf = async (through, url) => (await binding(through).fetch(url, { method: 'HEAD', headers: admin })).status;
+  const both = (url) => Promise.all(['public', 'shop'].map((through) => statusOf(through, url)));
+  assert.deepEqual(await both('https://sealpost.internal/deliver-events/0'), [202, 404]);
+  assert.equal(await statusOf('shop', 'https://sealpost/v1/backup/file'), 401);
+});
+
+test('a handler that throws or is missing accepts nothing', async () => {
+  await Promise.all([send('shop', 'throws'), send('empty'), send('text')]);
+  const errors = await until(async () => {
+    const { items } = (await stack.fetch('/v1/webhook/undelivered', { headers: admin })).body;
+    const found = items.flatMap(({ lastError }) => lastError ?? []);
+    return found.length === 3 && found;
+  });
+  assert.deepEqual(errors.sort(), ['handler_failed', 'handler_missing', 'handler_missing']);
+});

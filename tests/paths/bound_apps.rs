@@ -1,0 +1,163 @@
+//! Apps that send through `SealpostBinding`, and get their events through `APP_EVENTS`.
+
+use sealpost::api::{Access, ROUTES};
+use sealpost::operate::catalogue::OPERATIONS;
+use sealpost::ports::webhook::PostError;
+use sealpost_testkit::{
+    MINUTE, OPERATOR, Request, Response, TestWorld, config_with, items, look, notice_with_key, refusal, tokens_of,
+};
+use serde_json::{Value as Json, json};
+
+use crate::deployments::{ask_all, deployed, ids, mails, requests};
+
+/// It brings an admin's token, which must change nothing.
+async fn bound(world: &TestWorld, app: &str, method: &str, path: &str, body: &Json) -> Response {
+    let body = body.to_string();
+    let request = Request {
+        method,
+        path,
+        bound_app: Some(app),
+        authorization: Some(OPERATOR),
+        content_type: Some("application/json"),
+        headers: &[("idempotency-key", path)],
+        body: Some(body.as_bytes()),
+        ..Request::default()
+    };
+    world.ask(&request).await
+}
+
+async fn send(world: &TestWorld, app: &str, key: &str) -> Response {
+    bound(
+        world,
+        app,
+        "POST",
+        "/v1/intents",
+        &json!({ "intents": [notice_with_key(key)] }),
+    )
+    .await
+}
+
+#[tokio::test]
+async fn only_a_listed_name_is_admitted_and_its_rules_hold() {
+    let world = TestWorld::with(config_with(&[
+        ("BINDING_APPS", "shop, desk"),
+        ("PRODUCER_TOKENS", &tokens_of(&["blog"])),
+        ("PRODUCER_RULES", "desk: families=report"),
+    ]))
+    .await;
+    for name in ["", "blog", "Shop", " shop", "shop, desk"] {
+        assert_eq!(refusal(&send(&world, name, "k").await), (403, "door_closed"), "{name}");
+    }
+    assert_eq!(refusal(&send(&world, "desk", "k").await), (403, "not_allowed"));
+    assert_eq!(send(&world, "shop", "k").await.status, 202);
+    assert_eq!(world.get("/v1/events", "Bearer shop").await.status, 401);
+    assert_eq!(
+        look(&world, "/v1/tokens").await.body["bound"][1],
+        json!({ "name": "desk", "rules": "families=report" })
+    );
+}
+
+#[tokio::test]
+async fn it_reaches_only_what_is_for_apps() {
+    let settings = [
+        ("BINDING_APPS", "shop"),
+        ("PRODUCER_TOKENS", ""),
+        ("PRODUCER_RULES", "shop: per_day=5"),
+    ];
+    let world = TestWorld::with(config_with(&settings)).await;
+    world.tick().await;
+    let health = bound(&world, "shop", "GET", "/health", &Json::Null).await;
+    assert_eq!(
+        (health.status, health.body),
+        (200, world.get("/health", None).await.body)
+    );
+    let routes = ROUTES.iter().filter(|one| one.path != "/health");
+    let routes = routes.map(|one| {
+        (
+            one.method,
+            one.path,
+            matches!(one.access, Access::Producer | Access::Form),
+        )
+    });
+    let operations = OPERATIONS.iter().map(|one| (one.method, one.path, one.for_producers));
+    for (method, path, is_open) in routes.chain(operations) {
+        let path = path.replace("{provider}", "resend");
+        let answer = bound(&world, "shop", method.as_str(), &path, &json!({})).await;
+        assert_eq!(answer.status != 403, is_open, "{path}: {}", answer.body);
+    }
+}
+
+#[tokio::test]
+async fn it_keeps_the_duplicates_of_its_removed_token() {
+    for name in [Some("app"), None] {
+        for (before, after) in [
+            ("", "per_day=99"),
+            ("", "mails=own"),
+            ("mails=own", "mails=own"),
+            ("mails=own", "per_day=99"),
+        ] {
+            let mut world = TestWorld::with(deployed(name, before)).await;
+            let (first, count) = (ask_all(&world).await, mails(&world).await);
+            let app = world.config.producers.all()[0].name.clone();
+            let rules = format!("{app}: {after}");
+            world.config = config_with(&[
+                ("BINDING_APPS", &app),
+                ("PRODUCER_TOKENS", ""),
+                ("PRODUCER_RULES", &rules),
+            ]);
+            for ((path, body), first) in requests().iter().zip(first) {
+                let again = bound(&world, &app, "POST", path, body).await;
+                assert_eq!(ids(&again.body), first, "{path}, {before} to {rules}");
+            }
+            assert_eq!(mails(&world).await, count);
+        }
+    }
+}
+
+#[tokio::test]
+async fn its_held_mails_go_out_when_the_limit_is_lifted_and_not_when_it_is_shut_out() {
+    let placeholder = format!("shop:abcdef12{}", "0".repeat(56));
+    for tokens in ["", &placeholder] {
+        let config = |apps, rules| {
+            config_with(&[
+                ("BINDING_APPS", apps),
+                ("PRODUCER_TOKENS", tokens),
+                ("PRODUCER_RULES", rules),
+            ])
+        };
+        let mut world = TestWorld::with(config("shop", "shop: per_day=1")).await;
+        send(&world, "shop", "a").await;
+        send(&world, "shop", "b").await;
+        for (apps, rules, sent) in [
+            ("shop", "shop: per_day=1", 1),
+            ("", "shop: per_day=9", 1),
+            ("", "", 1),
+            ("shop", "", 2),
+        ] {
+            world.config = config(apps, rules);
+            world.run_queue_for(2 * MINUTE, MINUTE).await;
+            assert_eq!(world.mailer.accepted(), sent, "{apps}; {rules}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn events_that_wait_for_a_webhook_go_to_the_handler_that_replaces_it() {
+    for url in ["https://app.example", "shop:https://app.example"] {
+        let mut world = TestWorld::with(config_with(&[("BINDING_APPS", "shop"), ("APP_WEBHOOK_URL", url)])).await;
+        send(&world, "shop", "k").await;
+        world.deliver().await;
+        world.run_webhook().await;
+        world.config = config_with(&[("BINDING_APPS", "shop"), ("APP_EVENTS", "a binding")]);
+        for (answer, waiting) in [(Err(PostError::HandlerFailed), 1), (Ok(200), 0)] {
+            world.app.answers(move |_| answer);
+            world.clock.advance(MINUTE);
+            let posted = world.run_webhook().await;
+            assert_eq!(
+                Vec::from_iter(posted.iter().map(|one| one.binding.as_deref())),
+                [Some("APP_EVENTS")]
+            );
+            assert_eq!(items(&world, "/v1/webhook/undelivered").await.len(), waiting);
+        }
+    }
+}
