@@ -8,7 +8,7 @@ import { Failure, sayPart } from '../lib/say.mjs';
 import { projectConfig, readRawConfig, wranglerProgram } from '../lib/wrangler.mjs';
 import { addedFlags } from './address.ts';
 import { Api } from './api.ts';
-import type { Bucket, Environment } from './environment.ts';
+import type { Bucket, Environment, Service } from './environment.ts';
 import { addedPlacement } from './placement.ts';
 
 /** How much of wrangler's output a failure shows, from its end. */
@@ -49,6 +49,8 @@ export class BucketNotBound extends Failure {}
 export interface Upload {
   secrets?: Record<string, string>;
   vars?: Record<string, string>;
+  /** Each is uploaded as a variable of its name. The Worker takes that for a handler that fails, and so keeps its events. */
+  deferred?: Service[];
 }
 
 interface Result {
@@ -129,19 +131,20 @@ export class Account {
   }
 
   /** Uploads the Worker together with these secrets, so that it never runs without them. Returns the hosts at which it answers. */
-  async upload({ secrets = {}, vars = {} }: Upload, without?: Bucket): Promise<string[]> {
+  async upload({ secrets = {}, vars = {}, deferred = [] }: Upload, without?: Bucket): Promise<string[]> {
     const folder = mkdtempSync(join(stackHome, 'upload-'));
     const [secretsPath, outputPath] = [join(folder, 'secrets.json'), join(folder, 'output.jsonl')];
     // Beside wrangler.toml, because its paths count from there. That file keeps the binding for a later deployment.
     const otherConfig = join(project, `.wrangler-${basename(folder)}.json`);
     try {
-      const changed = this.#changedConfig(without);
+      const changed = this.#changedConfig(without, deferred);
       if (changed) writeFileSync(otherConfig, JSON.stringify(changed));
       writeFileSync(secretsPath, JSON.stringify(secrets), { mode: 0o600 });
       const args = Object.keys(secrets).length > 0 ? ['--secrets-file', secretsPath] : [];
       // With `keep_vars`, a variable that is left out keeps its value. The Worker takes an empty one for unset.
       const unset = this.#environment.config.keep_vars ? ['DATABASE_URL', 'DATABASE_JURISDICTION'].filter((name) => !this.#environment.variable(name)) : [];
       for (const name of [...Object.keys(vars), ...unset]) args.push('--var', `${name}:${vars[name] ?? ''}`);
+      for (const { binding, service } of deferred) args.push('--var', `${binding}:waits for ${service}`);
       const result = await this.#wrangler(['deploy', ...args], { WRANGLER_OUTPUT_FILE_PATH: outputPath }, changed && otherConfig);
       for (const [, warning] of result.said.matchAll(WARNING)) sayPart('wrangler', `warns: ${warning?.trim()}`);
       this.#must('The upload failed.', result, BUCKET_NOT_BOUND.test(result.said) ? BucketNotBound : Failure);
@@ -155,14 +158,15 @@ export class Account {
     }
   }
 
-  /** The configuration without a bucket and preview URLs, and with a placement and flags; nothing where wrangler.toml will do. */
-  #changedConfig(without: Bucket | undefined): object | undefined {
+  /** The configuration without a bucket, deferred bindings and preview URLs, and with a placement and flags; nothing where wrangler.toml will do. */
+  #changedConfig(without: Bucket | undefined, deferred: Service[]): object | undefined {
     const [placement, flags] = [addedPlacement(this.#environment), addedFlags(this.#environment)];
     const { name, config } = this.#environment;
-    if (!without && !placement && !flags && config.preview_urls !== undefined) return undefined;
+    if (!without && deferred.length === 0 && !placement && !flags && config.preview_urls !== undefined) return undefined;
     const raw = readRawConfig();
     const own = name ? raw.env[name] : raw;
     if (without) own.r2_buckets = config.r2_buckets.filter((each) => each.binding !== without.binding);
+    if (deferred.length > 0) own.services = config.services?.filter((each) => !deferred.includes(each));
     if (placement) own.placement = placement;
     if (flags) own.compatibility_flags = flags;
     // At its preview URL, an old version still takes the tokens that have been removed.

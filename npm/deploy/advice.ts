@@ -97,11 +97,22 @@ export async function advice(deployment: Deployment, mail: Mail): Promise<string
 
 /** What to do about an endpoint that has not accepted an event, by the timeline's sentence. */
 export function endpointAdvice(environment: Environment, refusal: string): string {
+  if (refusal.includes('handler_') || environment.endpoints.length === 0) return handlerAdvice(environment, refusal.includes('handler_missing'));
   if (/http_40[013]|secret_missing/.test(refusal)) return `The app must verify events with its secret: APP_WEBHOOK_SECRETS in ${keptPath(environment)}.`;
   const zone =
     'If the app is a Worker of the same zone, wrangler.toml needs compatibility_flags = ["global_fetch_strictly_public"], or a service binding APP_WEBHOOK.';
   const hasFlag = environment.config.compatibility_flags?.includes('global_fetch_strictly_public');
   return `Check APP_WEBHOOK_URL, and that the app is deployed.${hasFlag ? '' : ` ${zone}`}`;
+}
+
+function handlerAdvice(environment: Environment, isMissing: boolean): string {
+  const { handlers, title } = environment;
+  const { service = 'YOUR_APP', entrypoint = 'the entrypoint of its binding' } = (handlers.length === 1 && handlers[0]) || {};
+  const other = isMissing
+    ? `If it does, \`${environment.command('deploy')}\` has not bound it yet: run that.`
+    : `If it does, onEvent threw or took too long, and \`npx wrangler tail ${service}\` shows why. It must also accept events about mails that the app did not send, such as this one.`;
+  return `The deployed Worker ${service} must export ${entrypoint} from its main module, with a method onEvent. ${other}
+Events are tried again for a day; \`npx sealpost retry-events --env ${title}\` sends them at once.`;
 }
 
 /** The pause of one provider alone, as only a deployment with a fallback has. */

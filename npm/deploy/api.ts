@@ -20,6 +20,21 @@ export interface Binding {
   script_name?: string;
   bucket_name?: string;
   jurisdiction?: string;
+  service?: string;
+  entrypoint?: string;
+  props?: { app?: unknown };
+}
+
+/** The deployed version of an app's Worker. */
+export interface Deployed {
+  bindings: Binding[];
+  /** Its named exports; nothing if Cloudflare does not describe its code. */
+  entrypoints: string[] | undefined;
+}
+
+interface Version {
+  bindings?: Binding[];
+  script?: { named_handlers?: { name: string }[] };
 }
 
 interface Queue {
@@ -46,7 +61,7 @@ function untold(what: string): never {
 Your token must be allowed to edit Workers and Queues. If your login reaches several accounts, set account_id in wrangler.toml.`);
 }
 
-/** Where Cloudflare does not tell, `bindings` and `queues` fail, and the others return nothing. */
+/** Where Cloudflare does not tell, `bindings`, `deployed` and `queues` fail, and the others return nothing. */
 export class Api {
   readonly #headers: Record<string, string>;
   #accountId: string | undefined;
@@ -62,12 +77,24 @@ export class Api {
 
   /** The variables and bindings of a Worker's version; nothing if there is no such Worker. */
   async bindings(worker: string, which: 'deployed' | 'newest' = 'deployed'): Promise<Binding[] | undefined> {
-    const [path, what] = [`workers/scripts/${worker}`, `which database the Worker ${worker} has`];
-    const newest = await this.#ofAccount<{ bindings?: Binding[] }>(`${path}/settings`);
-    if (newest === null) return undefined;
+    const version = await this.#version(worker, which);
+    return version === null ? undefined : (version?.bindings ?? untold(`which database the Worker ${worker} has`));
+  }
+
+  /** Null if there is no such Worker. */
+  async deployed(worker: string): Promise<Deployed | null> {
+    const version = await this.#version(worker, 'deployed');
+    if (version === null) return null;
+    const { bindings, script } = version ?? untold(`whether the Worker ${worker} exists`);
+    return { bindings: bindings ?? [], entrypoints: script && (script.named_handlers ?? []).map(({ name }) => name) };
+  }
+
+  async #version(worker: string, which: 'deployed' | 'newest'): Promise<Version | null | undefined> {
+    const path = `workers/scripts/${worker}`;
+    const newest = await this.#ofAccount<Version>(`${path}/settings`);
+    if (newest === null) return null;
     const id = which === 'deployed' && (await this.#deployedVersion(worker));
-    const version = id ? (await this.#ofAccount<{ resources?: typeof newest }>(`${path}/versions/${id}`))?.resources : newest;
-    return version?.bindings ?? untold(what);
+    return id ? ((await this.#ofAccount<{ resources?: Version }>(`${path}/versions/${id}`))?.resources ?? undefined) : newest;
   }
 
   /** Whether the deployed version is known to be the newest, whose secrets an upload keeps. After a rollback it is not. */

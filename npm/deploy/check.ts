@@ -44,6 +44,8 @@ export async function check({ environment: name = '', to, family: wanted, wait =
   const kept = readKept(environment);
   // The kept ones may have been removed from another machine.
   const producerTokens = [kept.producerToken, process.env.SEALPOST_PRODUCER_TOKEN].flatMap((token) => token || []);
+  // The mail's app decides which handler gets its events.
+  if (environment.handlers.length > 0) producerTokens.reverse();
   const operatorTokens = [kept.operatorToken, process.env.SEALPOST_OPERATOR_TOKEN].flatMap((token) => token || []);
   const lacks = (kind: 'producer' | 'operator'): Failure =>
     new Failure(
@@ -70,7 +72,7 @@ export async function check({ environment: name = '', to, family: wanted, wait =
   const id = await record(deployment, producerTokens, family, recipient);
   sayPart('recorded', `${id}, to ${recipient} through ${sender}`);
   await follow(deployment, id, Number(wait) * 1_000);
-  if (environment.endpoints.length > 0) await followEvents(deployment, id, Number(wait) * 1_000);
+  if (environment.endpoints.length + environment.handlers.length > 0) await followEvents(deployment, id, Number(wait) * 1_000);
 
   if (troubles.includes('relay_stopped'))
     throw stop(environment, 'relay', "It has stopped, so mails that must wait are never sent. Look at the Worker's cron triggers in Cloudflare's dashboard.");
@@ -161,6 +163,7 @@ async function sayFallback(deployment: Deployment): Promise<void> {
 
 /** Waits until the app's endpoint has accepted the mail's events. */
 async function followEvents({ environment, url, operatorToken }: Deployment, id: string, waitMs: number): Promise<void> {
+  const untried = environment.handlers.length > 0 ? ", so no handler was tried. An app's own is tried with a token of that app in SEALPOST_PRODUCER_TOKEN" : '';
   for (const started = Date.now(); ; await sleep(POLL_MS)) {
     const { status, body } = await ask<{ timeline: { step: string; outcome?: string; text: string }[] }>(`${url}/v1/intents/${id}/timeline`, operatorToken);
     if (body.timeline?.some(({ step, outcome }) => step === 'app_event' && !outcome))
@@ -172,7 +175,7 @@ async function followEvents({ environment, url, operatorToken }: Deployment, id:
     const textOf = (outcome: string): string | undefined => body.timeline?.findLast((step) => step.outcome === outcome)?.text;
     const refused = textOf('given_up') ?? textOf('refused');
     if (refused) throw stop(environment, 'app', `${refused} ${endpointAdvice(environment, refused)}`);
-    if (status === 200 && !textOf('on_its_way')) return sayPart('app', textOf('accepted') ?? "no endpoint takes this mail's events");
+    if (status === 200 && !textOf('on_its_way')) return sayPart('app', textOf('accepted') ?? `no endpoint takes this mail's events${untried}`);
     if (Date.now() - started > waitMs)
       throw stop(
         environment,

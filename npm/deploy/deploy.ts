@@ -1,5 +1,7 @@
 // `sealpost deploy`: reads the facts, makes a plan, and carries it out. It can be stopped and run again at any point.
 import { randomUUID } from 'node:crypto';
+import { servedWarnings } from '../init/served.ts';
+import { parseSettings } from '../lib/parser.mjs';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { Account } from './account.ts';
 import { checkDomain, lacksAddress } from './address.ts';
@@ -26,9 +28,9 @@ export async function deploy(options: Record<string, string>): Promise<void> {
 
 async function planAndAct({ environment: name = '', wait = '0', ...flags }: Record<string, string>): Promise<void> {
   const environment = findEnvironment(name);
-  for (const warning of loadEnvFiles(environment.name)) sayPart('warning', warning);
+  for (const warning of [...loadEnvFiles(environment.name), ...servedWarnings()]) sayPart('warning', warning);
   const meant = process.env.CLOUDFLARE_ENV?.trim();
-  if (!name && environment.others().some((other) => other.name === meant))
+  if (!name && meant && !(meant === 'production' && environment.isProduction))
     throw new Failure(`CLOUDFLARE_ENV is ${meant}, and this would deploy production. Name the one that you mean, as in \`npx sealpost deploy ${meant}\`.`);
   checkNoneIsPlain(environment);
   checkPlaceholders(environment);
@@ -47,7 +49,9 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   if (flags['dry-run'] === 'true') return say(`Nothing was changed. \`${environment.command('deploy')}${flag ? ` --${flag}` : ''}\` carries it out.`);
   const deploying = { ...facts, ...plan, account, settings, id: randomUUID(), waitMs: Number(wait) * 1_000, url: settings.publicUrl ?? '', left: [] };
   for (const [step] of plan.steps) await STEPS[step](deploying);
-  sayNext(deploying, await untilItWorks(deploying));
+  const troubles = await untilItWorks(deploying);
+  sayPart('worker', `the new version at ${deploying.url} answers, and reaches its database`);
+  sayNext(deploying, troubles);
 }
 
 /** Makes the plan. On a terminal, it asks for each secret that is missing. */
@@ -67,17 +71,17 @@ async function planWithAnswers(facts: Facts): Promise<Plan> {
   }
 }
 
-function sayNext({ environment, secrets, terms, running, shell, url, left }: Deploying, troubles: string[]): void {
+function sayNext({ environment, secrets, terms, running, shell, url, left, due }: Deploying, troubles: string[]): void {
   const [{ kept }, where] = [secrets, `--env ${environment.title}`];
   const hasTokens = kept.producerToken && kept.operatorToken && secrets.origins.PRODUCER_TOKENS !== 'shell';
   for (const trouble of troubles.filter((each) => each.endsWith('_without_token')))
     sayPart('warning', `a name in wrangler.toml has no token (${trouble}). Compare it with \`npx sealpost token list ${where}\``);
-  if (hasTokens)
-    say(`\nThe tokens of your app and of its operators are in ${keptPath(environment)}. Keep a copy in a safe place: Cloudflare does not show them again.`);
+  const bound = parseSettings(environment.config.vars).boundApps.join(', ');
+  const tokens = bound ? "Sealpost's own secrets and tokens" : 'The tokens of your app and of its operators';
+  if (hasTokens) say(`\n${tokens} are in ${keptPath(environment)}. Keep a copy in a safe place: Cloudflare does not show them again.`);
   else if (troubles.includes('producer_door_closed'))
     say(`\nNo app has a token yet. On any machine, run:\n  npx sealpost token add app --app ${where}\n  npx sealpost token add admin --role admin ${where}`);
-  else if (!isCi(shell))
-    say(`\nThe tokens of your app and of its operators are with whoever deployed it first or added them. \`npx sealpost token add ${where}\` makes more.`);
+  else if (!isCi(shell)) say(`\n${tokens} are with whoever deployed it first or added them. \`npx sealpost token add ${where}\` makes more.`);
   for (const steps of left) say(`\nLeft to do at the provider. ${steps}`);
   if (troubles.includes('database_closed') && isBackup(terms.awaited)) {
     const which = isAnyBackup(terms.awaited) ? 'your newest backup' : 'the backup that closed the former database';
@@ -94,7 +98,14 @@ function sayNext({ environment, secrets, terms, running, shell, url, left }: Dep
   const who = whoGetsMail(environment);
   if (who) sayPart('recipients', who);
   const key = hasTokens ? `producerToken of ${keptPath(environment)}` : "the app's token";
-  say(`\nAn app that uses Resend's SDK needs two settings: RESEND_BASE_URL is ${url}, and its RESEND_API_KEY is ${key}.`);
+  if (bound) say(`\nNo token is needed for ${bound}: a binding to ${environment.config.name} is enough to send.`);
+  else say(`\nAn app that uses Resend's SDK needs two settings: RESEND_BASE_URL is ${url}, and its RESEND_API_KEY is ${key}.`);
+  for (const { service, entrypoint = 'the default export' } of environment.handlers)
+    say(`Events go to ${entrypoint} of ${service}, over a binding and without a secret.`);
   for (const endpoint of environment.endpoints) say(`\n${appSteps(environment, endpoint, secrets.knowsEndpoints)}`);
+  if (due)
+    say(
+      `\nLeft to do: the app ${due.worker} ${due.why}. Events that it cannot take are tried again for a day. Deploy it as you usually do, or run:\n  ${due.command}`,
+    );
   say(`\nThen send a first mail through it:\n  ${environment.command('check')}`);
 }

@@ -1,7 +1,8 @@
 // One environment of wrangler.toml.
+import { relative } from 'node:path';
 import { Failure } from '../lib/say.mjs';
 import { endpointsOf } from '../lib/webhook.mjs';
-import { readConfig, readRawConfig, usesObject } from '../lib/wrangler.mjs';
+import { projectConfig, readConfig, readRawConfig, usesObject } from '../lib/wrangler.mjs';
 
 /** The class of the database's Durable Object. */
 export const OBJECT_CLASS = 'SealpostDatabase';
@@ -15,6 +16,17 @@ export interface Bucket {
   jurisdiction?: string;
 }
 
+/** A binding to another Worker. */
+export interface Service {
+  binding: string;
+  service: string;
+  entrypoint?: string;
+  props?: { app?: unknown };
+}
+
+/** Whether a binding of this name leads to an app's `onEvent`. */
+export const isHandler = (binding: string): boolean => /^APP_EVENTS(_|$)/.test(binding);
+
 /** What Sealpost reads of wrangler's configuration. */
 export interface Config {
   name: string;
@@ -22,7 +34,7 @@ export interface Config {
   queues: { producers: { binding: string; queue: string }[]; consumers: { queue: string; max_batch_size?: number }[] };
   r2_buckets: Bucket[];
   send_email: { name: string }[];
-  services?: { binding: string; service: string }[];
+  services?: Service[];
   triggers: { crons?: string[] };
   placement?: object;
   account_id?: string;
@@ -85,6 +97,15 @@ export class Environment {
     return endpointsOf(this.config);
   }
 
+  get handlers(): Service[] {
+    return this.config.services?.filter(({ binding }) => isHandler(binding)) ?? [];
+  }
+
+  /** Whether an app sends or hears over a binding, without a secret. */
+  get usesBindings(): boolean {
+    return this.handlers.length > 0 || Boolean(this.variable('BINDING_APPS')?.trim());
+  }
+
   /** A variable as the Worker reads it. */
   variable(name: string): string | undefined {
     return this.config.vars[name]?.toString();
@@ -102,7 +123,7 @@ export class Environment {
 
   /** A command of wrangler for this environment. Without the two options it would reach an app in a folder above. */
   wrangler(words: string): string {
-    return `npx wrangler ${words} --config wrangler.toml --env=${this.name || '""'}`;
+    return `npx wrangler ${words} --config ${relative('', projectConfig)} --env=${this.name || '""'}`;
   }
 
   /** The other environments of the file. */
@@ -129,7 +150,8 @@ export function findEnvironment(name: string): Environment {
   const known = names();
   if (known.includes(name)) return new Environment(name);
   if (name === 'production') return new Environment('');
-  throw new Failure(`wrangler.toml has no environment "${name}". It has: ${known.map((each) => each || 'production').join(', ')}.`);
+  const titles = known.map((each) => each || 'production').join(', ');
+  throw new Failure(`wrangler.toml has no environment "${name}". It has: ${titles}. \`npx sealpost init --env ${name}\` adds one.`);
 }
 
 function names(): string[] {

@@ -3,6 +3,7 @@ import { endpointsOf } from '../lib/webhook.mjs';
 import type { Account } from './account.ts';
 import { addressOf, lacksAddress } from './address.ts';
 import type { Api, Binding } from './api.ts';
+import { type AppFacts, readAppFacts } from './app/facts.ts';
 import type { Turso } from './database.ts';
 import { databaseName, type Environment, filesAt } from './environment.ts';
 import { adminTokens, type Kept, readKept } from './secrets.ts';
@@ -72,6 +73,7 @@ export interface Facts {
   running: Running | undefined;
   /** That Worker's last upload. It is not the deployed version after a rollback or `wrangler versions upload`. */
   newest: Running | undefined;
+  app: AppFacts;
   /** Its database at Turso, or why that could not be read. */
   turso?: Turso | string | undefined;
 }
@@ -102,7 +104,8 @@ export async function readFacts(environment: Environment, account: Account, flag
   const { bucket_name: bucket, jurisdiction } = environment.bucket ?? {};
   const isOwn = bucket && environment.others().every((other) => other.bucket?.bucket_name !== bucket);
   const hasBucket = isOwn ? await api.hasBucket(bucket, jurisdiction) : false;
-  return { environment, isAddressNew, flag, shell, kept, now: Date.now(), subdomain, queues: names, hasBucket, health, bindings, secretNames, running, newest };
+  const [app, now] = [await readAppFacts(environment, api), Date.now()];
+  return { environment, isAddressNew, flag, shell, kept, now, subdomain, queues: names, hasBucket, health, bindings, secretNames, running, newest, app };
 }
 
 export function runningOf(name: string, bindings: Binding[]): Running {

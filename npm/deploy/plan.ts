@@ -1,6 +1,7 @@
 // Compares what Cloudflare and the running Worker have with the project. The result is a plan or a refusal; nothing is changed here.
 import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
+import { type AppPlan, planApp } from './app/plan.ts';
 import type { Turso } from './database.ts';
 import { type Facts, isSealpost } from './facts.ts';
 import { checkObjectStays, isAddressTaken, isBackup, planTerms, type Terms, versionWithMails } from './move.ts';
@@ -10,9 +11,9 @@ import { keptPath } from './secrets.ts';
 import type { Settings } from './settings.ts';
 import { tokenFindings } from './tokens/findings.ts';
 
-export type Step = 'address' | 'migrate' | 'secrets' | 'queues' | 'retire' | 'upload' | 'events';
+export type Step = 'address' | 'migrate' | 'secrets' | 'queues' | 'retire' | 'upload' | 'events' | 'app' | 'bind' | 'retry';
 
-export interface Plan {
+export interface Plan extends AppPlan {
   /** The version whose mails the new one takes over. */
   running: Facts['running'];
   /** In their order, each with what it does. */
@@ -30,6 +31,7 @@ export function makePlan(read: Facts, settingsWith: (secrets: Record<string, str
   const facts = { ...read, running: versionWithMails(read) };
   const { environment, running, shell, turso, health } = facts;
   checkSubdomain(environment, facts.subdomain);
+  const app = planApp(facts);
   const secrets = new Secrets(facts, settingsWith({}));
   if (typeof turso === 'string') throw new Failure(turso);
   const terms = planTerms(facts, turso);
@@ -40,7 +42,7 @@ export function makePlan(read: Facts, settingsWith: (secrets: Record<string, str
   const secretNames = [...facts.secretNames, ...Object.keys(secrets.upload)];
   const tokens = tokenFindings(environment, { runningVars: running?.vars, secretNames, listing: running?.listing });
   if (tokens.refusals.length > 0) throw new Failure(`${tokens.refusals.join('\n')}\nNothing was uploaded.`);
-  const warnings = [...settingsWith(secrets.upload).warnings, ...tokens.warnings, ...secrets.warnings];
+  const warnings = [...settingsWith(secrets.upload).warnings, ...tokens.warnings, ...secrets.warnings, ...app.warnings];
   const generated = namesFrom(secrets, 'generated');
   if (generated && isWorkersBuilds(shell))
     throw new Failure(`Workers Builds keeps no file, so nobody would have what is generated here: ${generated}. Nothing was uploaded.
@@ -58,7 +60,7 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
   else if (facts.flag && running?.state?.move) warnings.push(`--${facts.flag} has no effect in this run, which only finishes an earlier move`);
   else if (facts.flag && running && running.database !== environment.database && !terms.retire)
     warnings.push(`${running.database} is not closed, so a rollback would send its waiting mails`);
-  return { running, steps: stepsOf(facts, secrets, terms), warnings, secrets, terms, hasFiles };
+  return { ...app, running, steps: stepsOf(facts, secrets, terms, app), warnings, secrets, terms, hasFiles };
 }
 
 /** Fails unless the Worker that wrangler would replace is this environment's own, or there is none. */
@@ -112,7 +114,12 @@ function namesFrom({ origins }: Secrets, origin: string): string {
     .join(', ');
 }
 
-function stepsOf({ environment, isAddressNew, queues, running, secretNames }: Facts, secrets: Secrets, terms: Terms): Plan['steps'] {
+function stepsOf(
+  { environment, isAddressNew, queues, running, secretNames }: Facts,
+  secrets: Secrets,
+  terms: Terms,
+  { deferred, due }: AppPlan,
+): Plan['steps'] {
   const { config, bucket, database } = environment;
   const joined = (parts: unknown[]): string => parts.filter(Boolean).join('; ');
   const origins = { shell: 'from this shell', file: `from ${keptPath(environment)}`, generated: 'newly generated' };
@@ -122,16 +129,19 @@ function stepsOf({ environment, isAddressNew, queues, running, secretNames }: Fa
   const names = [...new Set([...Object.keys(config.vars), ...Object.keys(config.keep_vars ? {} : (running?.vars ?? {}))])];
   const changed = names.filter((name) => !(name in variablesOf(terms, '')) && (running?.vars[name] ?? '') !== (environment.variable(name)?.trim() ?? ''));
   const region = addedPlacement(environment)?.region;
+  const [unbound, missing] = [deferred.map(({ binding }) => binding).join(', '), deferred.map(({ service }) => service).join(', ')];
   const upload = joined([
     `upload the Worker ${config.name}, with its mails in ${database}`,
     bucket?.bucket_name && `with the bucket ${bucket.bucket_name}, which is made if it is missing`,
     region && `placed in ${region}, since wrangler.toml has no [${environment.table('placement')}]`,
+    unbound && `without the binding ${unbound}, since there is no Worker ${missing} yet: its events wait`,
     running && changed.length > 0 && `this changes ${changed.join(', ')}`,
     isBackup(terms.awaited) && terms.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0) && 'it is closed until that database has the backup',
   ]);
   const migrate = !environment.object && `bring the schema of ${database} up to date`;
   // With new tables, the running version would take mail into the emptied database.
   const migratesLast = running?.database === database && isBackup(terms.awaited);
+  const verbs = { run: 'deploy', ask: 'ask you to deploy', say: 'leave it to you to deploy' };
   const steps: [Step, string | false | undefined][] = [
     ['address', isAddressNew && `write ${environment.variable('PUBLIC_URL')} into wrangler.toml as PUBLIC_URL`],
     ['migrate', !migratesLast && migrate],
@@ -141,6 +151,9 @@ function stepsOf({ environment, isAddressNew, queues, running, secretNames }: Fa
     ['upload', upload],
     ['migrate', migratesLast && migrate],
     ['events', "connect the providers' events, unless they are connected"],
+    ['app', due && `${verbs[due.how]} the app ${due.worker}, which ${due.why}, with \`${due.command}\``],
+    ['bind', unbound && `upload ${config.name} again, with ${unbound}, once ${missing} exists`],
+    ['retry', environment.handlers.some(({ binding }) => running?.vars[binding]) && 'send the events that have waited for the app'],
   ];
   return steps.filter((step): step is [Step, string] => Boolean(step[1]));
 }

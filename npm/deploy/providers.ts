@@ -92,7 +92,7 @@ export async function connectCloudflare({ environment, account, settings: { from
 }
 
 /** Without a terminal, nobody has agreed. */
-async function agrees(question: string): Promise<boolean> {
+export async function agrees(question: string): Promise<boolean> {
   if (!process.stdin.isTTY) return false;
   const lines = createInterface({ input: process.stdin, output: process.stdout });
   const answer = await lines.question(`${question} [y/N] `);

@@ -1,8 +1,10 @@
 // The steps of a plan. Each says what a death after it leaves behind.
+import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
 import { writeAddress } from './address.ts';
+import { deployApp } from './app/script.ts';
 import { uploadWithBucket } from './bucket.ts';
 import { migrateTurso } from './database.ts';
 import type { Facts } from './facts.ts';
@@ -23,7 +25,7 @@ const POLL_MS = 2_000;
 export interface Deploying extends Facts, Plan {
   account: Account;
   settings: Settings;
-  /** The `DEPLOYMENT_ID` of its upload. */
+  /** The `DEPLOYMENT_ID` of its latest upload. */
   id: string;
   waitMs: number;
   /** Without `PUBLIC_URL`, it is empty until the upload. */
@@ -62,7 +64,7 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
     const { environment, account, secrets, terms, running, id } = deploying;
     if (!(await isAsRead(deploying)))
       throw new Failure('Somebody has changed the Worker since the plan was made. Nothing was uploaded; run the command again.');
-    const upload = { secrets: secrets.upload, vars: variablesOf(terms, id) };
+    const upload = { secrets: secrets.upload, vars: variablesOf(terms, id), deferred: deploying.deferred };
     const hosts = await uploadWithBucket(account, environment, upload, deploying.hasFiles).catch(async (error) => {
       const tell = (step: string): Promise<unknown> => askAsAdmin(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.kept), { epoch: terms.epoch });
       if (terms.retire && (await isAsRead(deploying).catch(() => false)))
@@ -83,6 +85,36 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
   async events(deploying) {
     for (const { afterUpload } of needsOf(deploying.settings)) deploying.left.push(...[(await afterUpload?.(deploying)) ?? []].flat());
   },
+
+  // The app sends, and its events wait. The next run finds the app, and leaves it alone.
+  async app(deploying) {
+    await untilItWorks(deploying);
+    if (deploying.due && (await deployApp(deploying, deploying.due))) deploying.due = undefined;
+  },
+
+  // Waiting events arrive with their next try.
+  async bind(deploying) {
+    const { environment, account, terms, due, deferred } = deploying;
+    const [api, again] = [await account.api(), environment.command('deploy')];
+    for (const { binding, service } of deferred) {
+      if (await api.deployed(service)) continue;
+      const cure = due?.worker === service ? `Run:\n  ${due.command}` : 'Deploy that app, or correct its name in wrangler.toml. Then run:';
+      throw new Failure(`The Worker was uploaded, but without ${binding}, since Cloudflare has no Worker ${service}. Its events wait. ${cure}\n  ${again}`);
+    }
+    if ((await api.bindings(environment.config.name))?.find(({ name }) => name === 'DEPLOYMENT_ID')?.text !== deploying.id)
+      throw new Failure(`The Worker was uploaded, but somebody has replaced it since. Run \`${again}\` again.`);
+    deploying.id = randomUUID();
+    await uploadWithBucket(account, environment, { vars: variablesOf(terms, deploying.id) }, deploying.hasFiles);
+    sayPart('worker', `uploaded with ${deferred.map(({ binding }) => binding).join(', ')}`);
+    await until(deploying, () => undefined);
+  },
+
+  // The Worker gives an event up after a day. Without this step, its alarm asks a person to do the same.
+  async retry({ environment, url, secrets }) {
+    const { status } = await askAsAdmin(`${url}/v1/webhook/retry`, adminTokens(secrets.kept), { note: 'deploy has bound the app' });
+    const byHand = `those that have waited for more than a day need \`npx sealpost retry-events --env ${environment.title}\``;
+    sayPart('events', status === 200 ? 'any that have waited for the app are on their way' : byHand);
+  },
 };
 
 async function isAsRead({ account, environment, bindings }: Deploying): Promise<boolean> {
@@ -95,7 +127,6 @@ export async function untilItWorks(deploying: Deploying): Promise<string[]> {
   const { url, terms, shell } = deploying;
   const expected = [isBackup(terms.awaited) ? 'database_closed' : '', isWorkersBuilds(shell) ? 'producer_door_closed' : ''];
   const { troubles = [] } = await until(deploying, (health) => faultOf(url, health, ...expected));
-  sayPart('worker', `the new version at ${url} answers, and reaches its database`);
   return troubles;
 }
 

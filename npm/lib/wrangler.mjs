@@ -75,13 +75,18 @@ export function hiddenIn({ lineText = '', column = 0 }) {
   return /^[\u2018-\u201f]/.test(line) ? '\nWrite straight quotation marks.' : '';
 }
 
+/** wrangler as a library. Loading it takes about a second. */
+export function loadWrangler() {
+  return createRequire(import.meta.url)(nodeModule('wrangler', 'wrangler-dist', 'cli.js'));
+}
+
 function read(ask) {
   const [other] = otherConfigs();
   if (other && !existsSync(projectConfig)) {
     throw new Failure(`There is no wrangler.toml in this folder, and Sealpost does not read ${other}. If that is your app's, go to Sealpost's own folder; if it is Sealpost's, write it as wrangler.toml.`);
   }
   if (!existsSync(projectConfig)) throw new Failure('There is no wrangler.toml in this folder: run `npx sealpost init` first, or go to the folder that has it.');
-  const wrangler = createRequire(import.meta.url)(nodeModule('wrangler', 'wrangler-dist', 'cli.js'));
+  const wrangler = loadWrangler();
   try {
     return ask(wrangler);
   } catch ({ message, location }) {

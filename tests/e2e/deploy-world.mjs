@@ -127,6 +127,7 @@ export class World {
       newest,
       health,
       turso,
+      app: { workers: {}, ofProduction: [] },
     };
   }
 

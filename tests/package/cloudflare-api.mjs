@@ -2,12 +2,33 @@
 // a recording.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
 
 const FREE_RETENTION_S = 86_400;
 const VERSION = '11111111-1111-1111-1111-111111111111';
 const ZONE = '2'.repeat(32);
 
 export const API_TOKEN = 'cloudflare-token';
+
+/** Nothing of the real account or deployment of whoever runs the tests may be used. */
+const UNSET = Object.fromEntries(
+  Object.keys(process.env)
+    .filter((name) =>
+      /^(APP_WEBHOOK_|AWS_|CLOUDFLARE_|CF_|SEALPOST_|DATABASE_|RESEND_|SMTP_|WEBHOOK_|KEY_SECRETS|RECIPIENT_SECRET|CI$|GITHUB_ACTIONS|WORKERS_CI|WRANGLER_CI)/.test(
+        name,
+      ),
+    )
+    .map((name) => [name, undefined]),
+);
+
+const HOSTS = join(import.meta.dirname, 'quick', 'hosts.cjs');
+
+/** The variables with which a command reaches only this account, and for each of `hosts` its address on this machine. */
+export function accountEnv(account, home, hosts, nodeOptions = '') {
+  const led = { NODE_OPTIONS: `--require "${HOSTS}" ${nodeOptions}`, SEALPOST_TEST_HOSTS: JSON.stringify(hosts) };
+  return { ...UNSET, ...wranglerEnv(home), ...led, XDG_CONFIG_HOME: home, CLOUDFLARE_API_BASE_URL: account.url, CLOUDFLARE_API_TOKEN: API_TOKEN };
+}
 
 class Refusal extends Error {
   constructor(status, code, message) {
@@ -19,7 +40,7 @@ class Refusal extends Error {
 /**
  * Starts an account and returns it. Tests may change `isFree`, `hasR2`, `mayUseR2` (the token), `accounts` (their number), `subdomain`, `zones`,
  * `sendingDomains` and `failsUploads` at any time, and read `queues`, `buckets`, `workers`, `subscriptions` and `writes` (every request that was no GET).
- * A rollback is a Worker's earlier value in its `rolledBackTo`.
+ * A rollback is a Worker's earlier value in its `rolledBackTo`. Each upload waits for `beforeUpload`.
  */
 export async function startAccount(given = {}) {
   const account = { queues: {}, buckets: [], workers: {}, subscriptions: [], writes: [], zones: [], sendingDomains: [] };
@@ -96,6 +117,8 @@ async function answer(account, method, path, query, body) {
   }
   const [, kind, name, rest] = /^\/workers\/(scripts|services|workers)\/([^/]+)(.*)$/.exec(path) ?? [];
   if (!name) throw new Refusal(404, 7003, `No route for ${method} ${path}`);
+  // Asks for none of an app's static files.
+  if (rest === '/assets-upload-session') return { buckets: [], jwt: 'e30.e30.' };
   const isUpload = `${method} ${rest}` === 'PUT ' || `${method} ${rest}` === 'POST /versions';
   return isUpload ? upload(account, name, await body.formData()) : aboutWorker(account, method, { kind, name, rest }, body);
 }
@@ -135,7 +158,9 @@ async function aboutWorker(account, method, { kind, name, rest }, body) {
   const bindingsOf = (version) => ({ bindings: [...version.metadata.bindings.filter(({ type }) => type !== 'secret_text'), ...secretsOf(version)] });
   if (rest === '/settings' && account.hidesSettings) throw new Refusal(500, 10013, 'An unknown error has occurred');
   if (rest === '/versions') return { items: [{ id: worker.rolledBackTo ? 'newer' : VERSION }] };
-  if (rest === `/versions/${VERSION}`) return { id: VERSION, metadata: {}, resources: bindingsOf(worker.rolledBackTo ?? worker) };
+  const deployed = worker.rolledBackTo ?? worker;
+  const script = { named_handlers: deployed.entrypoints?.map((each) => ({ name: each })) };
+  if (rest === `/versions/${VERSION}`) return { id: VERSION, metadata: {}, resources: { ...bindingsOf(deployed), script } };
   const deployments = account.hidesSettings ? [] : [{ id: 'deployment', versions: [{ version_id: VERSION, percentage: 100 }] }];
   return (
     { '/secrets': secretsOf(worker), '/subdomain': subdomain, '/deployments': { id: 'deployment', deployments }, '/settings': bindingsOf(worker) }[rest] ?? {}
@@ -144,12 +169,20 @@ async function aboutWorker(account, method, { kind, name, rest }, body) {
 
 /** Keeps the modules, their bindings and the secrets. */
 async function upload(account, name, form) {
+  await account.beforeUpload?.(name);
   if (account.failsUploads) throw new Refusal(400, 10013, 'An unknown error has occurred');
   const part = form.get('metadata');
   const metadata = JSON.parse(typeof part === 'string' ? part : await part.text());
   for (const { bucket_name: bucket } of metadata.bindings.filter(({ type }) => type === 'r2_bucket')) {
     if (!account.hasR2 || !account.buckets.includes(bucket)) throw new Refusal(400, 10085, `R2 bucket '${bucket}' not found.`);
   }
+  // An entrypoint is looked for only when it is called.
+  for (const { name: binding, service } of metadata.bindings.filter(({ type }) => type === 'service')) {
+    if (service !== name && !account.workers[service])
+      throw new Refusal(400, 10143, `Service binding '${binding}' references Worker '${service}' which was not found.`);
+  }
+  // A bundler names all exports in one list at the end.
+  const exported = [...(await form.get(metadata.main_module).text()).matchAll(/\bexport ?\{([^}]*)\}/g)].at(-1)?.[1];
   const before = account.workers[name];
   const inherited = (binding) => before?.metadata.bindings.find((old) => old.name === binding.name && old.type !== 'secret_text') ?? binding;
   metadata.bindings = metadata.bindings.map((binding) => (binding.type === 'inherit' ? inherited(binding) : binding));
@@ -163,6 +196,7 @@ async function upload(account, name, form) {
     metadata,
     migrationTag: metadata.migrations?.new_tag ?? before?.migrationTag,
     modules: [...form].filter(([each]) => each !== 'metadata'),
+    entrypoints: exported?.match(/\w+(?=\s*(,|$))/g).filter((each) => each !== 'default'),
     uploaded,
     secrets,
   };

@@ -11,13 +11,19 @@ const MODULE_TYPES = { 'application/javascript+module': 'ESModule', 'application
 
 const TIMEOUT_MS = 60_000;
 
+/** workerd does not start with a binding to a missing entrypoint. At Cloudflare each call fails, as with this one. */
+const PLATFORM = `import { WorkerEntrypoint } from 'cloudflare:workers';
+export default class extends WorkerEntrypoint {
+  constructor() { throw new TypeError('The entrypoint was not found in this worker.'); }
+}`;
+
 /**
  * Gives the Worker `name` an address, which answers 404 until it is uploaded and runs its deployed version, or `lateVersion`. Requests to Resend go to
  * `resendUrl`, and their bodies into `toResend`. Miniflare's `send_email` writes below `sentFolder`. With `isDirect` no request is led anywhere, so that
- * sockets work; every address in the Worker's settings must then be on this machine.
+ * sockets work; every address in the Worker's settings must then be on this machine. The Worker `app` runs beside it, at `appUrl`.
  */
-export async function startEdge({ account, name, home, resendUrl, hosts, isDirect }) {
-  const edge = { toResend: [], sentFolder: mkdtempSync(join(home, 'sent-')) };
+export async function startEdge({ account, name, app, home, resendUrl, hosts, isDirect }) {
+  const edge = { toResend: [], logs: [], sentFolder: mkdtempSync(join(home, 'sent-')) };
   let running;
 
   async function outbound(request) {
@@ -34,18 +40,26 @@ export async function startEdge({ account, name, home, resendUrl, hosts, isDirec
     return new Response(answer.bytes, { status: answer.status });
   }
 
-  async function start(worker) {
+  async function start(worker, appWorker) {
+    const apps = appWorker
+      ? [{ ...(await workerOptions(account, app, appWorker)), outboundService: outbound, unsafeDirectSockets: [{ host: '127.0.0.1' }] }]
+      : [];
     const options = { ...(await workerOptions(account, name, worker)), outboundService: isDirect ? undefined : outbound };
     // Cloudflare's own services write into queues, too.
     const queueProducers = Object.keys(options.queueConsumers);
-    const cloudflare = { name: 'cloudflare', modules: true, script: 'export default {};', compatibilityDate: options.compatibilityDate, queueProducers };
-    const shared = { host: '127.0.0.1', cf: false, logRequests: false, resourceTmpPath: edge.sentFolder, handleStructuredLogs: () => {} };
-    return new Miniflare(convertV4MiniflareOptions({ ...shared, resourcePersistencePath: join(home, `state-${name}`), workers: [options, cloudflare] }));
+    const cloudflare = { name: 'cloudflare', modules: true, script: PLATFORM, compatibilityDate: options.compatibilityDate, queueProducers };
+    const handleStructuredLogs = ({ message }) => edge.logs.push(message);
+    const shared = { host: '127.0.0.1', cf: false, logRequests: false, resourceTmpPath: edge.sentFolder, handleStructuredLogs };
+    return new Miniflare(
+      convertV4MiniflareOptions({ ...shared, resourcePersistencePath: join(home, `state-${name}`), workers: [options, ...apps, cloudflare] }),
+    );
   }
 
   function runtime() {
     const worker = edge.lateVersion ?? account.workers[name]?.rolledBackTo ?? account.workers[name];
-    if (worker && running?.worker !== worker) running = { worker, started: stopRuntime().then(() => start(worker)) };
+    const appWorker = account.workers[app];
+    if (worker && (running?.worker !== worker || running.appWorker !== appWorker))
+      running = { worker, appWorker, started: stopRuntime().then(() => start(worker, appWorker)) };
     return running?.started;
   }
 
@@ -64,6 +78,7 @@ export async function startEdge({ account, name, home, resendUrl, hosts, isDirec
 
   return Object.assign(edge, {
     url: `http://127.0.0.1:${server.address().port}`,
+    appUrl: async () => (await (await runtime()).unsafeGetDirectURL(app)).origin,
     /** Says that a mail was delivered, as Cloudflare Email Service does: to each queue that is subscribed to that. */
     async tellDelivered(messageId, recipient) {
       const event = {
@@ -107,6 +122,9 @@ async function workerOptions(account, name, { metadata, modules, secrets }) {
       files.map(async ([path, file]) => ({ type: MODULE_TYPES[file.type], path: join('/', path), contents: Buffer.from(await file.arrayBuffer()) })),
     ),
     bindings: { ...byName('plain_text', ({ text }) => text), ...byName('json', ({ json }) => json), ...secrets },
+    serviceBindings: byName('service', ({ service, entrypoint, props }) =>
+      !entrypoint || account.workers[service].entrypoints.includes(entrypoint) ? { name: service, entrypoint, props } : 'cloudflare',
+    ),
     ratelimits: byName('ratelimit', ({ namespace_id, simple }) => ({ namespace_id, simple })),
     durableObjects: byName('durable_object_namespace', ({ class_name: className }) => ({ className, useSQLite: true })),
     r2Buckets: byName('r2_bucket', ({ bucket_name }) => bucket_name),

@@ -6,25 +6,11 @@ import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { overlay } from '../../npm/lib/run.mjs';
 import { startDatabase } from '../../npm/lib/stack.mjs';
-import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
 import { startSqld, Unavailable } from '../clients/sqld-server.mjs';
-import { API_TOKEN, startAccount } from './cloudflare-api.mjs';
+import { accountEnv, startAccount } from './cloudflare-api.mjs';
 import { startEdge } from './edge.mjs';
 import { env, folder } from './installed.mjs';
 import { quickWrangler } from './quick/env.ts';
-
-/** Nothing of the real account or deployment of whoever runs the tests may be used. */
-const UNSET = Object.fromEntries(
-  Object.keys(process.env)
-    .filter((name) =>
-      /^(APP_WEBHOOK_|AWS_|CLOUDFLARE_|CF_|SEALPOST_|DATABASE_|RESEND_|SMTP_|WEBHOOK_|KEY_SECRETS|RECIPIENT_SECRET|CI$|GITHUB_ACTIONS|WORKERS_CI|WRANGLER_CI)/.test(
-        name,
-      ),
-    )
-    .map((name) => [name, undefined]),
-);
-
-const HOSTS = join(import.meta.dirname, 'quick', 'hosts.cjs');
 
 /** A new project. `init` is what follows that verb, or false for an empty folder; without it, the project is a copy of the folder `released`. All ends with the test. */
 export async function newProject(context, { init, released = 'released', ...accountOptions }) {
@@ -35,7 +21,6 @@ export async function newProject(context, { init, released = 'released', ...acco
     return part;
   };
   const account = await ending(startAccount(accountOptions));
-  const cloudflare = { ...wranglerEnv(home), XDG_CONFIG_HOME: home, CLOUDFLARE_API_BASE_URL: account.url, CLOUDFLARE_API_TOKEN: API_TOKEN };
   const path = join(home, 'wrangler.toml');
   const project = {
     home,
@@ -49,10 +34,10 @@ export async function newProject(context, { init, released = 'released', ...acco
     /** Runs a line as a shell does; resolves with `{ code, said }`. `hear` gets what was said so far. */
     async sh(line, hear) {
       const quick = project.isQuick ? quickWrangler(path) : {};
-      const hosts = { NODE_OPTIONS: `--require "${HOSTS}" ${quick.NODE_OPTIONS ?? ''}`, SEALPOST_TEST_HOSTS: JSON.stringify(project.hosts) };
+      const cloudflare = accountEnv(account, home, project.hosts, quick.NODE_OPTIONS);
       const child = spawn('sh', ['-c', `exec 2>&1; ${line}`], {
         cwd: home,
-        env: overlay({ ...UNSET, ...env, ...cloudflare, ...quick, ...hosts }),
+        env: overlay({ ...env, ...quick, ...cloudflare }),
         stdio: ['ignore', 'pipe', 'inherit'],
       });
       let said = '';

@@ -1,0 +1,61 @@
+// Reads the app around the project, and what Cloudflare has of the Workers that take events.
+import { readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { readApp } from '../../init/app.ts';
+import { appAround } from '../../lib/folders.mjs';
+import { project } from '../../lib/paths.mjs';
+import { loadWrangler } from '../../lib/wrangler.mjs';
+import type { Api, Deployed } from '../api.ts';
+import type { Config, Environment } from '../environment.ts';
+
+/** One environment of the app's wrangler file; `env` is '' for its top level. */
+export type AppConfig = Pick<Config, 'name' | 'services' | 'account_id' | 'route' | 'routes'> & { env: string };
+
+export interface LocalApp {
+  /** Both as paths from here. */
+  folder: string;
+  file: string;
+  configs: AppConfig[];
+  scripts: Record<string, string>;
+}
+
+export interface AppFacts {
+  /** Why it could not be read, if it is a text. Nothing if the project is in no app. */
+  local: LocalApp | string | undefined;
+  /** The app's Worker and those that take events. Null says that Cloudflare has none of that name. */
+  workers: Record<string, Deployed | null>;
+  accountId: string | undefined;
+  /** The Workers that take production's events, if this is another environment. */
+  ofProduction: string[];
+}
+
+export async function readAppFacts(environment: Environment, api: Api): Promise<AppFacts> {
+  const local = readLocalApp();
+  const config = typeof local === 'object' && environment.usesBindings ? configFor(environment, local) : undefined;
+  const workers: AppFacts['workers'] = {};
+  for (const name of new Set([...environment.handlers.map(({ service }) => service), config?.name ?? []].flat())) workers[name] = await api.deployed(name);
+  const production = environment.others().find((other) => other.isProduction);
+  return { local, workers, accountId: await api.account(), ofProduction: production?.handlers.map(({ service }) => service) ?? [] };
+}
+
+/** The app's environment that goes with ours: the one that gets its events, or else the one of the same name. */
+export function configFor({ name, handlers }: Environment, { configs }: LocalApp): AppConfig | undefined {
+  const hearing = configs.filter((config) => handlers.some(({ service }) => service === config.name));
+  return hearing.find(({ env }) => env === name) ?? hearing[0] ?? configs.find(({ env }) => env === name);
+}
+
+function readLocalApp(): AppFacts['local'] {
+  const { folder } = appAround(project) ?? {};
+  if (!folder || folder === project) return undefined;
+  try {
+    const [config, wrangler] = [readApp(folder)?.wranglerConfig, loadWrangler()];
+    if (!config) return 'its wrangler file was not found';
+    // With a path, wrangler does not follow `.wrangler/deploy/config.json` to the app's last build.
+    const names = ['', ...Object.keys(wrangler.experimental_readRawConfig({ config }).rawConfig.env ?? {})];
+    const configs = names.map((env) => ({ ...wrangler.unstable_readConfig({ config, env }, { hideWarnings: true }), env }));
+    const { scripts } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8').replace(/^\ufeff/, ''));
+    return { folder: relative('', folder), file: relative('', config), configs, scripts: scripts ?? {} };
+  } catch (error) {
+    return (error as Error).message;
+  }
+}

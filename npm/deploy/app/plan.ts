@@ -1,0 +1,126 @@
+// Plans the order of two Workers that bind each other. Cloudflare refuses a binding to a Worker that does not exist, whereas a missing
+// entrypoint fails only when it is called.
+import { parseSettings } from '../../lib/parser.mjs';
+import { Failure } from '../../lib/say.mjs';
+import type { Deployed } from '../api.ts';
+import { isHandler, type Service } from '../environment.ts';
+import type { Facts } from '../facts.ts';
+import { isWorkersBuilds } from '../secret-plan.ts';
+import { type AppConfig, configFor, type LocalApp } from './facts.ts';
+
+const ENTRYPOINT = 'SealpostBinding';
+
+/** A script that builds and deploys the environment in `CLOUDFLARE_ENV`, and does nothing else. */
+const PLAIN_SCRIPT = /^(tsc( -b)? && )?(react-router|vite) build && wrangler deploy$/;
+
+/** An app that is not deployed as the bindings need it. */
+export interface DueApp {
+  worker: string;
+  env: string;
+  folder: string;
+  /** What is wrong, after the Worker's name. */
+  why: string;
+  /** Whether its script is run, or only if a person agrees, or never. */
+  how: 'run' | 'ask' | 'say';
+  /** What a person would run. */
+  command: string;
+}
+
+export interface AppPlan {
+  /** The bindings whose Worker does not exist yet. */
+  deferred: Service[];
+  due?: DueApp | undefined;
+  warnings: string[];
+}
+
+export function planApp(facts: Facts): AppPlan {
+  const [{ environment }, { local, workers }] = [facts, facts.app];
+  const app = typeof local === 'object' ? local : undefined;
+  const config = app && configFor(environment, app);
+  const deferred = environment.handlers.filter(({ service }) => workers[service] === null);
+  const faults = [...handlerFaults(facts, deferred), ...(config ? appFaults(facts, app, config) : [])];
+  if (faults.length > 0) throw new Failure(`${faults.join('\n')}\nNothing was uploaded.`);
+  const warnings = whatEnds(facts);
+  if (typeof local === 'string' && environment.usesBindings) warnings.push(`the app around this project is neither checked nor deployed: ${local}`);
+  return { deferred, due: config && dueApp(facts, app, config), warnings };
+}
+
+const sendersOf = ({ services = [] }: AppConfig): Service[] => services.filter(({ entrypoint }) => entrypoint === ENTRYPOINT);
+
+function handlerFaults({ environment, bindings, app }: Facts, deferred: Service[]): string[] {
+  return environment.handlers.flatMap(({ binding, service }) => {
+    const names = `${binding} under [[${environment.table('services')}]] of wrangler.toml names ${service}`;
+    if (app.ofProduction.includes(service)) return `${names}, which gets the events of production. Name the app's Worker for this environment.`;
+    const present = bindings?.find(({ name }) => name === binding)?.service;
+    if (present && deferred.some((each) => each.binding === binding))
+      return `${names}, which Cloudflare does not have, and the deployed binding to ${present} would be lost. Correct the name, or deploy that app first.`;
+    return [];
+  });
+}
+
+function appFaults({ environment, app: { accountId } }: Facts, { file }: LocalApp, config: AppConfig): string[] {
+  const [{ name, vars }, senders] = [environment.config, sendersOf(config)];
+  const [ours, app] = [senders.filter(({ service }) => service === name), `The app ${config.name} (${file})`];
+  if (!senders[0] || !(ours[0] || environment.usesBindings)) return [];
+  if (!ours[0])
+    return [`${app} sends through ${senders[0].service}, and this would deploy ${name} for it. Correct \`service\` there, or the names in wrangler.toml.`];
+  if (config.account_id && config.account_id !== accountId)
+    return [`${app} has another account_id than ${name}, and a binding stays within one account. Put the same one at the top of wrangler.toml.`];
+  const { boundApps } = parseSettings(vars);
+  return ours.flatMap(({ binding, props }) => {
+    if (typeof props?.app !== 'string') return `${app} needs "props": { "app": "${boundApps[0] ?? config.name}" } in its binding ${binding}.`;
+    if (boundApps.includes(props.app)) return [];
+    return `${app} sends as "${props.app}", which BINDING_APPS under [${environment.table('vars')}] of wrangler.toml lacks, so its mails would be refused. Make the two agree, or remove its binding ${binding}.`;
+  });
+}
+
+/** What the deployed version has for apps, and the project does not. */
+function whatEnds({ environment: { config, handlers }, bindings = [], running }: Facts): string[] {
+  const unbound = bindings.filter(({ name }) => isHandler(name) && !handlers.some(({ binding }) => binding === name));
+  const before = running?.vars.BINDING_APPS ? parseSettings(running.vars).boundApps : [];
+  const shut = before.filter((name) => !parseSettings({ ...(config.keep_vars && running?.vars), ...config.vars }).boundApps.includes(name));
+  return [
+    ...unbound.map(({ name }) => `wrangler.toml lacks the deployed binding ${name}, so that handler gets no more events`),
+    ...shut.map((name) => `BINDING_APPS no longer has ${name}, so its binding is refused`),
+  ];
+}
+
+function dueApp({ environment, shell, app }: Facts, { folder, configs, scripts }: LocalApp, config: AppConfig): DueApp | undefined {
+  const [{ name: worker, env }, deployed] = [config, app.workers[config.name]];
+  const senders = sendersOf(config).filter(({ service }) => service === environment.config.name);
+  const handlers = environment.handlers.filter(({ service }) => service === worker);
+  if (deployed === undefined || senders.length + handlers.length === 0) return undefined;
+  const why = deployed ? whatLacks(deployed, senders, handlers) : 'does not exist yet';
+  if (!why) return undefined;
+  const script = commandsOf(scripts, 'deploy').join(' && ');
+  // Any other script may name another Worker or environment, or migrate production's database.
+  const isPlain = PLAIN_SCRIPT.test(script);
+  const fits = Boolean(scripts.deploy) && (isPlain || (configs.length === 1 && !script.includes('sealpost deploy')));
+  // In Workers Builds, wrangler would upload the app in Sealpost's place.
+  const mayRun = fits && (env || 'production') === environment.title && !isWorkersBuilds(shell);
+  // A new Worker takes its routes from whichever has them now.
+  const mayBeLive = deployed || !isPlain || config.route || config.routes?.length;
+  const builder = Object.values(scripts).join().includes('react-router') ? 'react-router' : 'vite';
+  const run = `${env && `CLOUDFLARE_ENV=${env} `}${fits ? 'npm run deploy' : `npx ${builder} build && npx wrangler deploy`}`;
+  return { worker, env, folder, why, how: !mayRun ? 'say' : mayBeLive ? 'ask' : 'run', command: folder ? `(cd "${folder}" && ${run})` : run };
+}
+
+function whatLacks({ bindings, entrypoints }: Deployed, senders: Service[], handlers: Service[]): string | undefined {
+  // Cloudflare may leave the props out.
+  const has = ({ service, props }: Service): boolean =>
+    bindings.some((its) => its.service === service && its.entrypoint === ENTRYPOINT && (its.props ?? props)?.app === props?.app);
+  const lacking = [
+    ...senders.flatMap((sender) => (has(sender) ? [] : `this binding ${sender.binding}`)),
+    ...handlers.flatMap(({ entrypoint }) => (entrypoint && entrypoint !== 'default' && entrypoints?.includes(entrypoint) === false ? entrypoint : [])),
+  ];
+  return lacking.length > 0 ? `is deployed without ${lacking.join(' and ')}` : undefined;
+}
+
+/** The commands of a script, with those of its hooks and of the scripts that it runs. */
+function commandsOf(scripts: LocalApp['scripts'], name: string): string[] {
+  const commands = [`pre${name}`, name, `post${name}`].flatMap((each) => (scripts[each] ? String(scripts[each]).split('&&') : []));
+  return commands.flatMap((command) => {
+    const [, inner = ''] = /^(?:p?npm|yarn|bun) run (\S+)$/.exec(command.trim()) ?? [];
+    return scripts[inner] ? commandsOf({ ...scripts, [name]: '' }, inner) : command.trim().replace(/^npx /, '');
+  });
+}

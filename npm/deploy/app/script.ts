@@ -1,0 +1,29 @@
+// Deploys the app with its own script.
+import { spawnSync } from 'node:child_process';
+import { resolve } from 'node:path';
+import { settingName } from '../../lib/parser.mjs';
+import { Failure, sayPart } from '../../lib/say.mjs';
+import { agrees } from '../providers.ts';
+import { isCi } from '../secret-plan.ts';
+import type { Deploying } from '../steps.ts';
+import type { DueApp } from './plan.ts';
+
+/** Returns whether the script was run. */
+export async function deployApp({ environment, account, app, shell }: Deploying, { worker, env, folder, why, how, command }: DueApp): Promise<boolean> {
+  const question = `The app ${worker} ${why}. Deploy it from this working copy, with \`${command}\`? That replaces whatever its addresses serve now.`;
+  if (how === 'say' || (how === 'ask' && (isCi(shell) || !(await agrees(question))))) return false;
+  const again = `\`${environment.command('deploy')}\` goes on from here`;
+  if (how === 'run' && (await (await account.api()).deployed(worker)))
+    throw new Failure(`The Worker was uploaded, but somebody has deployed ${worker} since the plan was made, so the app was left alone. ${again}.`);
+  sayPart('app', `running \`${command}\``);
+  // The app's own env files could name another environment or account, where it is live.
+  const variables = { ...withoutSecrets(process.env), CLOUDFLARE_ENV: env, CLOUDFLARE_ACCOUNT_ID: app.accountId };
+  const { status } = spawnSync('npm run deploy', { shell: true, cwd: resolve(folder), env: variables, stdio: 'inherit' });
+  if (status !== 0) throw new Failure(`The Worker was uploaded, but the app's \`${command}\` failed; the reason is above.\nNothing is lost: ${again}.`);
+  return true;
+}
+
+/** A build can put any variable into its bundle. */
+function withoutSecrets(variables: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  return Object.fromEntries(Object.entries(variables).filter(([name]) => !settingName(name).isSecret && !/^SEALPOST_\w*(TOKEN|SECRET)/.test(name)));
+}

@@ -1,0 +1,107 @@
+// The plan of `deploy` for an app with the bindings, in one process.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Api } from '../../npm/deploy/api.ts';
+import { API_TOKEN, startAccount } from '../package/cloudflare-api.mjs';
+import { newMachine, planOf, World } from './deploy-world.mjs';
+
+const EVENTS = { binding: 'APP_EVENTS', service: 'shop', entrypoint: 'MailEvents' };
+const SENDS = { binding: 'SEALPOST', service: 'sealpost', entrypoint: 'SealpostBinding', props: { app: 'shop' } };
+const SCRIPTS = { build: 'react-router build', deploy: 'npm run build && wrangler deploy' };
+const LIVE = { bindings: [SENDS], entrypoints: ['MailEvents'] };
+
+/** The app's top level, for a Sealpost that is staging's. */
+const PRODUCTION = { env: '', name: 'live-shop', services: [{ ...SENDS, service: 'live-sealpost' }] };
+const STAGING = { env: 'staging', others: [PRODUCTION] };
+
+/** The plan for a first deployment with these differences. `deployed` is the `APP_EVENTS` of a Sealpost that runs. */
+function plan({ env = '', config, others = [], scripts, shop = null, events = [EVENTS], vars, shell, deployed, ...app } = {}) {
+  const [world, machine] = [new World(), { ...newMachine({ RESEND_API_KEY: 're_key' }), vars: { BINDING_APPS: 'shop' } }];
+  if (deployed) {
+    world.deploy(machine);
+    world.publish([...world.deployed.bindings, { name: 'APP_EVENTS', ...deployed }]);
+  }
+  const facts = world.facts({ ...machine, shell: { ...machine.shell, ...shell }, vars: vars ?? machine.vars, config: { services: events } });
+  facts.environment.name = env;
+  const configs = [...others, { env, name: 'shop', services: [SENDS], ...config }];
+  const local = { folder: '', file: 'wrangler.jsonc', configs, scripts: { ...SCRIPTS, ...scripts } };
+  return planOf({ ...facts, app: { ...facts.app, local, workers: { shop }, ...app } });
+}
+
+const [WAITS, BOUND] = [
+  { type: 'plain_text', text: 'waits for shop' },
+  { type: 'service', service: 'shop' },
+];
+
+function order(given) {
+  const { steps, deferred, due } = plan(given);
+  const shown = { upload: deferred.length > 0 ? 'unbound' : 'bound', app: due?.how, bind: 'bound', retry: 'retry' };
+  return steps.flatMap(([step]) => shown[step] ?? []).join(' ');
+}
+
+test('a first deployment goes on from wherever it was stopped, and a later one keeps the binding', () => {
+  assert.equal(order(), 'unbound run bound');
+  assert.equal(order({ deployed: WAITS }), 'unbound run bound retry');
+  assert.equal(order({ deployed: WAITS, shop: LIVE }), 'bound retry');
+  assert.equal(order({ deployed: BOUND, shop: LIVE }), 'bound');
+  assert.equal(order({ events: [] }), 'bound run');
+  assert.equal(order({ local: undefined }), 'unbound bound');
+  assert.equal(order(STAGING), 'unbound run bound');
+  assert.equal(plan(STAGING).due.command, 'CLOUDFLARE_ENV=staging npm run deploy');
+});
+
+test('nothing that may be live is replaced unasked', () => {
+  assert.equal(order({ shop: { ...LIVE, entrypoints: [] } }), 'bound ask');
+  assert.equal(order({ shop: { ...LIVE, bindings: [{ ...SENDS, props: { app: 'former' } }] } }), 'bound ask');
+  assert.equal(plan({ shop: { bindings: [], entrypoints: [] } }).due.why, 'is deployed without this binding SEALPOST and MailEvents');
+  assert.equal(order({ ...STAGING, config: { routes: ['shop.example/*'] } }), 'unbound ask bound');
+  assert.equal(order({ env: 'staging', config: { env: '' } }), 'unbound say bound');
+  assert.equal(order({ deployed: WAITS, shell: { WORKERS_CI: '1' } }), 'unbound say bound retry');
+  assert.equal(order({ scripts: { deploy: 'vite build && wrangler deploy --name live' } }), 'unbound ask bound');
+  assert.equal(plan({ scripts: { predeploy: 'npx sealpost deploy' } }).due.command, 'npx react-router build && npx wrangler deploy');
+  for (const scripts of [
+    { deploy: undefined },
+    { deploy: 'wrangler deploy --env=""' },
+    { build: 'CLOUDFLARE_ENV=production vite build' },
+    { prebuild: 'wrangler d1 migrations apply live --remote' },
+    { deploy: 'vite build; ./ship.sh' },
+    { build: 'npm run deploy' },
+    // This uploads the last build, which may be production's.
+    { deploy: 'wrangler deploy' },
+  ]) {
+    const { how, command } = plan({ ...STAGING, scripts }).due;
+    assert.deepEqual([how, command.includes('npm run')], ['say', false], JSON.stringify(scripts));
+  }
+});
+
+test('bindings that do not agree are refused', () => {
+  const sends = (change) => ({ config: { services: [{ ...SENDS, ...change }] } });
+  for (const [given, refusal] of [
+    [sends({ service: 'other' }), /sends through other/],
+    [sends({ props: undefined }), /needs "props": \{ "app": "shop" \}/],
+    [sends({ props: { app: 'Shop' } }), /sends as "Shop", which BINDING_APPS/],
+    [{ vars: {}, events: [] }, /sends as "shop", which BINDING_APPS/],
+    [{ config: { account_id: 'other' } }, /another account_id/],
+    [{ deployed: BOUND }, /the deployed binding to shop would be lost/],
+    [{ ...STAGING, events: [{ ...EVENTS, service: 'live-shop' }] }, /live-shop .* sends through live-sealpost/],
+    [{ ...STAGING, local: undefined, ofProduction: ['shop'] }, /gets the events of production/],
+  ])
+    assert.throws(() => plan(given), refusal);
+});
+
+test('what ends or cannot be read is named, and an app with a token is left alone', () => {
+  const withToken = { vars: {}, events: [], config: { services: [{ binding: 'SEALPOST', service: 'sealpost' }] } };
+  assert.match(plan({ ...withToken, deployed: BOUND }).warnings.join(), /lacks the deployed binding APP_EVENTS.*BINDING_APPS no longer has shop/);
+  assert.match(plan({ local: 'no JSON' }).warnings.join(), /neither checked nor deployed: no JSON/);
+  assert.deepEqual([order(withToken), plan({ ...withToken, local: 'no JSON' }).warnings], ['bound', []]);
+});
+
+test('an app of which Cloudflare says nothing is not taken for missing', async (context) => {
+  const account = await startAccount({ workers: { shop: { metadata: { bindings: [] }, secrets: {} } }, hidesSettings: true });
+  context.after(account.stop);
+  process.env.CLOUDFLARE_API_BASE_URL = account.url;
+  context.after(() => delete process.env.CLOUDFLARE_API_BASE_URL);
+  assert.equal(await new Api({ token: API_TOKEN }, 'id').deployed('other'), null);
+  await assert.rejects(new Api({ token: API_TOKEN }, 'id').deployed('shop'), /did not say/);
+  await assert.rejects(new Api({ token: 'expired' }, 'id').deployed('other'), /did not say/);
+});

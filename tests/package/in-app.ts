@@ -1,0 +1,85 @@
+// The first deployment of an app and its Sealpost, with the real wrangler against the mock of Cloudflare's API. Both uploads run in workerd.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { TestContext } from 'node:test';
+import { run } from '../../npm/lib/run.mjs';
+import { connectWebhook, startProvider } from '../../npm/lib/stack.mjs';
+import { providerControl, request } from '../e2e/control.mjs';
+import { until } from '../e2e/harness.mjs';
+import { accountEnv, startAccount } from './cloudflare-api.mjs';
+import { MAIL_FROM } from './deployed.mjs';
+import { startEdge } from './edge.mjs';
+
+export interface App {
+  /** After `init --in-app`, with Resend and the Durable Object. */
+  folder: string;
+  env: Record<string, string | undefined>;
+  command: string;
+  /** Has the deployed app send a mail. Its static files are not served. */
+  send(url: string): Promise<void>;
+  /** What its handler logs for a bounce. */
+  heard: RegExp;
+}
+
+/** Fails the app's build if it can see one of Sealpost's secrets. */
+const SEES_NO_SECRET = "for (const name of ['RESEND_API_KEY', 'WEBHOOK_SECRETS', 'SEALPOST_OPERATOR_TOKEN']) if (process.env[name]) throw new Error(name);";
+
+export async function deployBoth(context: TestContext, { folder, env, command, send, heard }: App): Promise<void> {
+  const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
+  const edit = (file: string, pattern: RegExp, text: string): void => writeFileSync(join(folder, file), read(file).replace(pattern, text));
+  edit('mail/wrangler.toml', /^MAIL_FROM = .*/m, `MAIL_FROM = "${MAIL_FROM}"`);
+  edit('vite.config.ts', /$/, `\n${SEES_NO_SECRET}\n`);
+  const [name, app] = [/^name = "(.*)"/m, /^service = "(.*)"/m].map((pattern) => pattern.exec(read('mail/wrangler.toml'))?.[1] ?? '');
+
+  const home = mkdtempSync(join(tmpdir(), 'sealpost-both-'));
+  const [account, resend] = [await startAccount(), await startProvider({ home, ratePerSecond: 0 })];
+  const edge = await startEdge({ account, name, app, home, resendUrl: resend.url, hosts: {} });
+  context.after(async () => {
+    for (const part of [edge, resend, account]) await part.stop();
+    rmSync(home, { recursive: true, force: true });
+  });
+  const secret = `whsec_${randomBytes(32).toString('base64')}`;
+  await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret, auto: true });
+  const brought = { RESEND_API_KEY: 're_key', WEBHOOK_SECRETS: secret, SEALPOST_OPERATOR_TOKEN: 'of_another_deployment' };
+  const variables = { ...env, ...accountEnv(account, home, { [`${name}.acme.workers.dev`]: edge.url }), ...brought };
+  const says = async (line: string, wanted: number, pattern: RegExp): Promise<string> => {
+    const { code, stdout } = await run('sh', ['-c', `exec 2>&1; ${line}`], { cwd: folder, env: variables });
+    assert.equal(code, wanted, stdout);
+    assert.match(stdout, pattern);
+    return stdout;
+  };
+
+  // A mail goes out while the app is deployed and not yet bound.
+  const uploads: string[] = [];
+  let early = Promise.resolve('');
+  account.beforeUpload = async (worker: string) => {
+    if (uploads.push(worker) === 3) early = says('npx sealpost check', 1, /stopped at "app".*handler_missing.*has not bound it yet/);
+    await early.catch(() => {});
+  };
+  const said = await says(command, 0, /No token is needed for .*\nEvents go to MailEvents/);
+  assert.deepEqual(uploads, [name, app, name]);
+  assert.doesNotMatch(said, /producerToken|RESEND_BASE_URL|Left to do|^warning/m);
+  const { operatorToken, producerToken, keySecrets, recipientSecret } = JSON.parse(read('mail/.sealpost/deployed.json'));
+  const { metadata, modules } = account.workers[app];
+  const uploaded = JSON.stringify(metadata) + (await Promise.all(modules.map(([, file]: [string, File]) => file.text())));
+  for (const value of [operatorToken, producerToken, keySecrets, recipientSecret, secret]) assert.ok(!(uploaded + said).includes(value), 'a secret is out');
+
+  const ask = async (path: string) => (await request(edge.url + path, { headers: { authorization: `Bearer ${operatorToken}` } })).body;
+  const [, id, retry] = /^recorded +(\w+).*`(npx sealpost retry-events.*?)`/ms.exec(await early) ?? [];
+  await says(`unset SEALPOST_OPERATOR_TOKEN; ${retry} --yes`, 0, /\d/);
+  await says('npx sealpost check', 0, /^app +The app's endpoint accepted/m);
+  await until(async () => {
+    const { timeline } = await ask(`/v1/intents/${id}/timeline`);
+    return timeline.flatMap(({ outcome }: { outcome?: string }) => outcome ?? []).join() === 'accepted,accepted';
+  });
+
+  await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret });
+  await send(await edge.appUrl());
+  const mail = await until(async () => (await ask(`/v1/intents?app=${app}&status=sent`)).items[0]);
+  const { providerMessageId } = await ask(`/v1/intents/${mail.id}`);
+  await providerControl(resend.url).deliver({ id: providerMessageId, type: 'email.bounced' });
+  await until(() => assert.match(edge.logs.join('\n'), heard) ?? true);
+}
