@@ -29,7 +29,7 @@ async function makePackage() {
   const esbuild = ['--bundle', '--platform=node', '--format=esm', '--external:libsql', '--external:sealpost', '--external:./npm/lib/*', '--log-level=warning'];
   // Its `main` loads its other files in a way that no bundler follows.
   esbuild.push('--alias:jsonc-parser=jsonc-parser/lib/esm/main.js');
-  for (const [name, source] of Object.entries({ ...BUNDLES, testing: 'testing/index.ts' })) {
+  for (const [name, source] of Object.entries({ ...BUNDLES, testing: 'testing/index.ts', vite: 'vite/index.ts' })) {
     await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [join(root, 'npm', source), ...esbuild, `--outfile=${join(dist, `${name}.mjs`)}`]);
   }
 
@@ -40,9 +40,9 @@ async function makePackage() {
   cpSync(nodeModule('jsonc-parser', 'LICENSE.md'), join(dist, 'LICENSE-jsonc-parser.txt'));
   cpSync(nodeModule('fflate', 'LICENSE'), join(dist, 'LICENSE-fflate.txt'));
 
-  // From this one file alone, whose exports spell their types out.
+  // From these files alone, whose exports spell their types out.
   const declare = ['--ignoreConfig', '--declaration', '--emitDeclarationOnly', '--noCheck', '--noResolve', '--rootDir', join(root, 'npm'), '--outDir', dist];
-  await mustRun('tsc', pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), ...declare, join(root, 'npm', 'testing', 'index.ts')]);
+  await mustRun('tsc', pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), ...declare, ...['testing', 'vite'].map((name) => join(root, 'npm', name, 'index.ts'))]);
 
   // Each project has families of its own: `sealpost build` declares them.
   change(join(dist, 'client', 'schema.d.ts'), /(export interface Families \{)[^]*?\n\}/, '$1}');

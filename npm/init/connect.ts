@@ -2,11 +2,12 @@
 import { hash } from 'node:crypto';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { firstIn, MAIL_FOLDER } from '../lib/folders.mjs';
+import { firstIn } from '../lib/folders.mjs';
 import { Failure } from '../lib/say.mjs';
 import { type App, readApp, WRANGLER_CONFIGS } from './app.ts';
 import { type Changes, textOf } from './changes.ts';
 import { listLines, parseConfig, readWrangler, type Service, type Written, withItem } from './config.ts';
+import { pluginCall } from './served.ts';
 import { CLOUDFLARE_PLUGIN, hasExport, PLUGIN_IMPORT, withExport, withPlugin } from './source.ts';
 import { eventsBinding, HANDLER_CLASS } from './template.ts';
 
@@ -67,7 +68,7 @@ export const bindingIn = (table: Written | undefined, name: string): Service | u
 /** Gathers what the app lacks to use the project of `folder`. */
 export function connect(app: WorkerApp, folder: string, project: Written, changes: Changes): void {
   const dir = relative(app.folder, folder).replaceAll(sep, '/');
-  const call = `sealpost(${dir === MAIL_FOLDER ? '' : `{ dir: '${dir}' }`})`;
+  const call = pluginCall(app.folder, folder);
   const lines = `${PLUGIN_IMPORT}\nplugins: [${call}, cloudflare(…), …]`;
   if (!app.hasPlugin) changes.add(app.viteConfig, `the plugin ${call}`, lines, (text) => withPlugin(text, call));
   for (const [env, table] of environmentsOf(app.config))

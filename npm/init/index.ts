@@ -16,6 +16,8 @@ import { withEnvironment } from './environment.ts';
 import { asked } from './questions.ts';
 import { type Choices, eventsBinding, HANDLER_CLASS, wranglerToml } from './template.ts';
 
+export { servedWarnings } from './served.ts';
+
 /** What belongs into no repository: what is generated, secrets, and backups with the files that SQLite keeps beside them. */
 const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules', '/.dev.vars', '.env*', '*.db', '*.db-*'];
 

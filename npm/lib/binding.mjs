@@ -7,13 +7,22 @@ const EVENTS_PATH = '/_/events';
 /** Where the Worker says which settings and templates it runs with: their `SETTINGS_STAMP` and the project's stamp. */
 export const STAMP_PATH = '/_/settings';
 
-/** The built Worker as it runs on this machine. This module runs inside it. */
-export function onThisMachine(Worker) {
+/** An entrypoint of the built Worker with those stand-ins. This module runs inside it. */
+export function withLocalEmail(Worker) {
   return class extends Worker {
+    constructor(context, env) {
+      super(context, { ...env, EMAIL: binding(env.PROVIDER_URL), EVENTS_QUEUE_NAME: EVENTS_PATH });
+    }
+  };
+}
+
+/** The same with the stack's own two paths, which an app's binding does not get. */
+export function onThisMachine(Worker) {
+  return class extends withLocalEmail(Worker) {
     #stamp;
 
     constructor(context, env) {
-      super(context, { ...env, EMAIL: binding(env.PROVIDER_URL), EVENTS_QUEUE_NAME: EVENTS_PATH });
+      super(context, env);
       this.#stamp = env.SETTINGS_STAMP;
     }
 

@@ -2,21 +2,23 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, unwatchFile, watchFile } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { exchange } from './http.mjs';
+import { parseSettings } from './parser.mjs';
 import { delay, ensureFreePort } from './part.mjs';
-import { project, stackHome } from './paths.mjs';
+import { bundle, installed, project, stackHome } from './paths.mjs';
 import { projectFamilies, projectModule, projectStamp, QUIET_MS, watchProject } from './project.mjs';
 import { endLeftovers, forgetStack, recordStack } from './record.mjs';
 import { Failure, say, sayPart, seconds } from './say.mjs';
 import { loadSecrets, loadTokens, tokensFolder } from './secrets.mjs';
 import { holdersOf, localRules, projectVariables, providerVariables, readSettings, SES_EVENTS, usesSmtp } from './settings.mjs';
-import { connectWebhook, hasReloaded, migrate, startDatabase, startProvider, startWorker, workerReady, writeWorkerFiles } from './stack.mjs';
+import { connectWebhook, forgetWorker, hasReloaded, migrate, startDatabase, startProvider, startWorker, workerReady, writeWorkerFiles } from './stack.mjs';
 import { untilAskedToStop } from './stop.mjs';
 import { startTicker } from './ticker.mjs';
 import { unreadFiles, unreadSettings } from './unread.mjs';
-import { localEndpoints, webhookVariables } from './webhook.mjs';
-import { printWelcome } from './welcome.mjs';
+import { handlersOf, localEndpoints, webhookVariables } from './webhook.mjs';
+import { printEndpoints, printWelcome } from './welcome.mjs';
 import { devVariablesPath, projectConfig, readConfig, usesObject } from './wrangler.mjs';
 
 /**
@@ -30,6 +32,10 @@ const HEALTH_MS = 15_000;
 
 /** How often the files with settings, tokens and compiled templates are looked at. */
 const WATCH_MS = 200;
+
+/** Whether `sealpost/vite` has started this process. It prints the addresses itself, and no steps. */
+const isInVite = Boolean(process.env.SEALPOST_IN_VITE && process.send);
+const sayStep = isInVite ? () => {} : sayPart;
 
 /** Runs it. `build` brings the Worker up to date; `example` is an app that runs beside it, as `app.mjs` has it. */
 export async function runStack({ build, example }) {
@@ -60,36 +66,42 @@ export async function runStack({ build, example }) {
     for (const warning of [...unreadFiles(''), ...unreadSettings('')]) sayPart('warning', warning);
     if (usesObject(config)) settings.databaseUrl = undefined;
     const exampleUrl = example && !withoutApp ? settings.appUrl + example.WEBHOOK_PATH : undefined;
-    const endpointsOf = (config, tokens) => localEndpoints(config, settings.appPort, settings.webhookUrl || exampleUrl, holdersOf(tokens).app);
+    const appsOf = (config, tokens) => [...holdersOf(tokens).app, ...parseSettings(config.vars).boundApps];
+    const endpointsOf = (config, tokens) => localEndpoints(config, settings.appPort, settings.webhookUrl || exampleUrl, appsOf(config, tokens));
     const variablesOf = (config, tokens) => ({
       ...projectVariables(settings, secrets, config.vars),
-      ...webhookVariables(endpointsOf(config, tokens), secrets.appWebhookSecret, config.vars.APP_WEBHOOK_EVENTS),
+      ...webhookVariables(endpointsOf(config, tokens), secrets.appWebhookSecret, config.vars.APP_WEBHOOK_EVENTS, handlersOf(config)),
       ...localRules(config.vars, holdersOf({ ...projectVariables(settings, secrets, {}), ...tokens }), projectFamilies()),
       ...tokens,
       ENQUEUED_PATIENCE_MS,
       SETTINGS_STAMP: randomUUID(),
     });
-    const endpoints = endpointsOf(config, files.tokens);
+    let endpoints = endpointsOf(config, files.tokens);
+    const tellEndpoints = (config, tokens) => {
+      const before = endpoints;
+      endpoints = endpointsOf(config, tokens);
+      if (!isDeepStrictEqual(endpoints, before)) printEndpoints(endpoints, secrets);
+    };
     const home = stackHome;
     if (settings.databaseUrl) {
       await ensureFreePort(settings.databasePort, 'database', 'SEALPOST_DB_PORT');
       await up(() => startDatabase({ home, port: settings.databasePort, latencyMs: settings.databaseLatencyMs }));
-      sayPart('database', `${settings.databaseUrl} (${home}/outbox.db)`);
-      sayPart('database', await migrate(settings.databaseUrl));
-    } else sayPart('database', `a Durable Object (${home}/wrangler-state)`);
+      sayStep('database', `${settings.databaseUrl} (${home}/outbox.db)`);
+      sayStep('database', await migrate(settings.databaseUrl));
+    } else sayStep('database', `a Durable Object (${home}/wrangler-state)`);
     const more = ['--file', join(home, 'inbox.db'), '--project', project];
     const provider = await up(() => startProvider({ home, port: settings.providerPort, smtpPort: usesSmtp(config.vars) ? settings.smtpPort : undefined, more }));
     // Without a mail server of its own, the stack sends to none: an empty value counts as not set.
     settings.smtpUrl = provider.smtpUrl ?? '';
-    sayPart('provider', `${settings.providerUrl}${provider.smtpUrl ? ` and ${provider.smtpUrl}` : ''} (inbox: ${settings.inboxUrl})`);
+    sayStep('provider', `${settings.providerUrl}${provider.smtpUrl ? ` and ${provider.smtpUrl}` : ''} (inbox: ${settings.inboxUrl})`);
     const variables = variablesOf(config, files.tokens);
     const worker = await up(() => startWorker({ home, port: settings.workerPort, variables, fixed: { ...providerVariables(settings), ...SES_EVENTS } }));
     await refuseWrongSetting(settings.workerUrl);
-    sayPart('worker', `${settings.workerUrl} (log: ${home}/logs/worker.log)`);
+    sayStep('worker', `${settings.workerUrl} (log: ${home}/logs/worker.log)`);
     await connectWebhook(settings.providerUrl, { url: settings.receiptsUrl, secret: secrets.webhookSecret, auto: true });
-    sayPart('provider', `tells the Worker what became of every mail${provider.smtpUrl ? ', except those sent by SMTP' : ''}`);
+    sayStep('provider', `tells the Worker what became of every mail${provider.smtpUrl ? ', except those sent by SMTP' : ''}`);
     ticker = startTicker(settings.workerUrl, settings.tickMs);
-    sayPart('ticker', `fires the schedule every ${seconds(settings.tickMs)}`);
+    sayStep('ticker', `fires the schedule every ${seconds(settings.tickMs)}`);
 
     unwatch = await watchProject();
 
@@ -106,13 +118,20 @@ export async function runStack({ build, example }) {
       if (stop.asked) throw stop.interruption;
       sayPart('worker', `has not taken the change, and is started again (log: ${worker.logPath})`);
       if (!(await worker.restart())) throw stop.interruption;
+      forgetWorker(home);
       record();
       await workerReady(worker);
     };
-    unfollow = followChanges(settings, { files, stamp: variables.SETTINGS_STAMP, variablesOf, restart, stop });
-    printWelcome({ ...settings, appUrl }, secrets, endpoints);
-    say(`up in ${seconds(Date.now() - started)}; Ctrl-C ends it`);
-    say('sealpost ready');
+    unfollow = followChanges(settings, { files, stamp: variables.SETTINGS_STAMP, variablesOf, tellEndpoints, restart, stop });
+    if (!isInVite) printWelcome({ ...settings, appUrl }, secrets);
+    printEndpoints(endpoints, secrets);
+    // The callback takes the error of a closed channel.
+    if (isInVite) process.send('ready', () => {});
+    else {
+      if (installed) await tellOfOwnApp(config);
+      say(`up in ${seconds(Date.now() - started)}; Ctrl-C ends it`);
+      say('sealpost ready');
+    }
     if (app) tellOf(app, example, settings, stop);
 
     const died = await Promise.race([stop.promise, ...others.map((part) => part.ended.then(() => part))]);
@@ -130,7 +149,16 @@ export async function runStack({ build, example }) {
     for (const part of parts.reverse()) await part.stop();
     forgetStack(stackHome);
   }
-  say('\nended; nothing is left running');
+  if (!isInVite) say('\nended; nothing is left running');
+}
+
+/** Says what depends on the plugin in the dev server of a project's app. */
+async function tellOfOwnApp(config) {
+  for (const binding of new Set(handlersOf(config).map((handler) => handler.binding))) {
+    sayPart('events', `${binding} reaches your app while its dev server runs with sealpost/vite; until then its events are tried again`);
+  }
+  const { servedWarnings } = await import(pathToFileURL(bundle('init')).href);
+  for (const warning of servedWarnings()) sayPart('warning', `${warning}\n`);
 }
 
 /** What the files with settings, tokens and templates hold. `sealpost token` copies its tokens into .dev.vars, which is no news. */
@@ -144,7 +172,7 @@ function readFiles() {
  * Gives the Worker each change of the `files` that it started with, or says why not. `stamp` is that of its first settings.
  * Returns what ends that.
  */
-function followChanges(settings, { files, stamp, variablesOf, restart, stop }) {
+function followChanges(settings, { files, stamp, variablesOf, tellEndpoints, restart, stop }) {
   const tell = (text) => sayPart('settings', text);
   let known = files;
   let settingsStamp = stamp;
@@ -162,6 +190,7 @@ function followChanges(settings, { files, stamp, variablesOf, restart, stop }) {
     settingsStamp = variables.SETTINGS_STAMP;
     await reloaded();
     await refuseWrongSetting(settings.workerUrl);
+    tellEndpoints(config, known.tokens);
     return tell(`the Worker has the changed ${what}`);
   };
   const take = async () => {

@@ -38,11 +38,11 @@ export async function endLeftovers(home) {
   if (!pids) return;
   const { supervisor, ...parts } = pids;
   if (await isUp(home)) {
-    throw new Failure(`A local stack is already running in ${home} (process ${supervisor}): end it, or choose another home with SEALPOST_HOME=FOLDER.`);
+    throw new Failure(`A local stack is already running in ${home} (process ${supervisor}), perhaps with your app's dev server: end it, or choose another home with SEALPOST_HOME=FOLDER.`);
   }
   for (const [name, pid] of Object.entries(parts)) {
     // A pid may have been given to somebody else since: only a program of ours in this home is ended.
-    if (groupLives(pid) && ((await runs(pid, home)) || (await runs(pid, join('local', 'main'))) || (await runs(pid, exampleApp)))) {
+    if (groupLives(pid) && (await runs(pid, home, join('local', 'main'), exampleApp))) {
       sayPart(name, `ending process ${pid}, left over from a stack that was killed`);
       await endGroup(pid);
     }
@@ -53,7 +53,7 @@ export async function endLeftovers(home) {
 /** Whether the supervisor that wrote dev.json still runs. */
 export async function isUp(home) {
   const supervisor = readRecord(home)?.pids?.supervisor;
-  return Boolean(supervisor) && ((await runs(supervisor, 'start.mjs')) || (await runs(supervisor, 'sealpost dev')));
+  return Boolean(supervisor) && runs(supervisor, 'start.mjs', 'sealpost dev', 'sealpost.mjs dev');
 }
 
 /** What dev.json has; nothing where no stack is up. */
@@ -67,7 +67,7 @@ export function readRecord(home) {
   }
 }
 
-async function runs(pid, text) {
+async function runs(pid, ...texts) {
   const { code, stdout } = await run('ps', ['-o', 'args=', '-p', String(pid)]);
-  return code === 0 && stdout.includes(text);
+  return code === 0 && texts.some((text) => stdout.includes(text));
 }

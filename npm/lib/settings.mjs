@@ -28,7 +28,10 @@ export function readSettings(env = process.env) {
     throw new Failure('SEALPOST_PORT, SEALPOST_DB_PORT and SEALPOST_PROVIDER_PORT must be three different ports.');
   }
   const appPort = number(env, 'SEALPOST_APP_PORT', 5173, 1, 65_535);
-  if ([workerPort, databasePort, providerPort].includes(appPort)) throw new Failure('SEALPOST_APP_PORT must be a port of its own.');
+  // Not the database's, which a project with the Durable Object leaves free.
+  if ([workerPort, providerPort].includes(appPort)) {
+    throw new Failure(`SEALPOST_APP_PORT must be a port of its own: the app has ${appPort}, so choose another ${appPort === workerPort ? 'SEALPOST_PORT' : 'SEALPOST_PROVIDER_PORT'}.`);
+  }
   return {
     workerPort,
     databasePort,

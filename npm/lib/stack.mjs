@@ -1,5 +1,5 @@
 // The parts of a local stack, for `npm start` and for the end-to-end tests alike.
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -10,7 +10,7 @@ import { Machine, sealpost } from './machine.mjs';
 import { pinnedNode, sealpostCommand } from './paths.mjs';
 import { projectStamp } from './project.mjs';
 import { Failure } from './say.mjs';
-import { prepareLocalConfig, writeEnvFile, wranglerDevArguments, wranglerEnv } from './wrangler.mjs';
+import { prepareLocalConfig, registryOf, writeEnvFile, wranglerDevArguments, wranglerEnv } from './wrangler.mjs';
 
 /** A server listens within a second; a loaded machine may take many. */
 const SERVER_READY_MS = 20_000;
@@ -76,6 +76,7 @@ async function startServer(name, { home, port, env = {} }, options) {
 /** Starts the Worker in `wrangler dev` with these variables laid over wrangler.toml's, and waits for an answer. Nothing overrides the `fixed` ones. */
 export async function startWorker({ home, port, variables, fixed }) {
   const { configPath, envPath } = writeWorkerFiles(home, variables);
+  forgetWorker(home);
   const part = new Part({
     name: 'worker',
     program: pinnedNode,
@@ -85,6 +86,11 @@ export async function startWorker({ home, port, variables, fixed }) {
   });
   part.url = `http://127.0.0.1:${port}`;
   return workerReady(part);
+}
+
+/** A Worker that was killed would keep its name in the registry for 90 s, and the app's binding would lead to it. */
+export function forgetWorker(home) {
+  rmSync(registryOf(home), { recursive: true, force: true, maxRetries: 1 });
 }
 
 /** Waits until a Worker that is starting answers. */

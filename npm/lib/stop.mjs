@@ -1,4 +1,4 @@
-// When the stack is asked to end: Ctrl-C, SIGTERM, a closed terminal, or an npm that is gone.
+// When the stack is asked to end: Ctrl-C, SIGTERM, a closed terminal, or an npm or a Vite that is gone.
 import { endStarting } from './part.mjs';
 import { endRunning } from './run.mjs';
 
@@ -20,6 +20,9 @@ export function untilAskedToStop() {
       resolve(undefined);
     };
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, ask);
+    process.on('disconnect', ask);
+    // The channel may have closed while this program was loaded.
+    if (process.connected === false) ask();
     // A killed npm passes nothing on; its child would run on unseen and keep the ports.
     if (process.env.npm_lifecycle_event) {
       const parent = process.ppid;

@@ -18,6 +18,11 @@ export function endpointsOf({ vars, services = [] }) {
   return parseSettings({ APP_WEBHOOK_URL: vars.APP_WEBHOOK_URL, APP_WEBHOOK }).endpoints.map(({ types, ...endpoint }) => endpoint);
 }
 
+/** The endpoints that an app's `onEvent` serves, which need no address and no secret. */
+export function handlersOf({ vars, services = [] }) {
+  return parseSettings({ ...vars, ...Object.fromEntries(services.map(({ binding }) => [binding, binding])) }).handlers;
+}
+
 /**
  * `APP_WEBHOOK_SECRETS` for these endpoints: the secrets of the `known` list, and a new one for each endpoint that has none.
  * @param {Endpoint[]} endpoints
@@ -53,9 +58,10 @@ export function localEndpoints(config, appPort, given, apps = []) {
  * @param {Endpoint[]} endpoints
  * @param {string} secret
  * @param {unknown} [types] The project's `APP_WEBHOOK_EVENTS`, which may name further endpoints.
+ * @param {Endpoint[]} [handlers] Those of them that stay.
  */
-export function webhookVariables(endpoints, secret, types) {
-  const APP_WEBHOOK_URL = listOf(endpoints.map(({ name, url = BOUND_URL }) => [name, url]));
+export function webhookVariables(endpoints, secret, types, handlers = []) {
+  const APP_WEBHOOK_URL = listOf([...endpoints, ...handlers].map(({ name, url = BOUND_URL }) => [name, url]));
   const wanted = parseSettings({ APP_WEBHOOK_URL, APP_WEBHOOK_EVENTS: types }).endpoints.flatMap((one) => one.types.map((type) => [one.name, type]));
   return {
     // Those of the common endpoint have no name, and so must come first.

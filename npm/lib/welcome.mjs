@@ -2,8 +2,19 @@
 import { installed } from './paths.mjs';
 import { say } from './say.mjs';
 
+/** Where the parts are. @returns {string[]} */
+export function addressLines({ inboxUrl, providerUrl, workerUrl, appUrl }, { operatorToken }) {
+  return [
+    `Inbox      ${inboxUrl}`,
+    `Templates  ${providerUrl}/preview`,
+    `Worker     ${workerUrl}`,
+    ...(appUrl ? [`App        ${appUrl} (in a moment)`] : []),
+    `Dashboard  ${workerUrl}/dashboard (token ${operatorToken})`,
+  ];
+}
+
 /** Prints the addresses and a command that sends the first mail. */
-export function printWelcome(settings, secrets, endpoints) {
+export function printWelcome(settings, secrets) {
   const intent = {
     intents: [
       {
@@ -15,11 +26,7 @@ export function printWelcome(settings, secrets, endpoints) {
     ],
   };
   say('');
-  say(`Inbox      ${settings.inboxUrl}`);
-  say(`Templates  ${settings.providerUrl}/preview`);
-  say(`Worker     ${settings.workerUrl}`);
-  if (settings.appUrl) say(`App        ${settings.appUrl} (in a moment)`);
-  say(`Dashboard  ${settings.workerUrl}/dashboard (token ${secrets.operatorToken})`);
+  for (const line of addressLines(settings, secrets)) say(line);
   say('Send a mail:');
   say('');
   say(`curl -sS ${settings.workerUrl}/v1/intents \\`);
@@ -33,6 +40,10 @@ export function printWelcome(settings, secrets, endpoints) {
   say(`RESEND_BASE_URL=${settings.workerUrl}`);
   say(`RESEND_API_KEY=${secrets.producerToken}`);
   say('');
+}
+
+/** Prints where events are posted, and their secret. */
+export function printEndpoints(endpoints, secrets) {
   if (endpoints.length === 0) return;
   say(`Events go to ${[...new Set(endpoints.map(({ url }) => url))].join(' and ')} (SEALPOST_WEBHOOK_URL changes that). The app verifies them with:`);
   say('');

@@ -94,6 +94,11 @@ function read(ask) {
   }
 }
 
+/** The dev registry in which a stack's Worker is found, and finds those that it binds. */
+export function registryOf(home) {
+  return join(home, 'registry');
+}
+
 /** The environment for every run of wrangler. `home` takes what it would write into the user's own folders. */
 export function wranglerEnv(home) {
   return {
@@ -104,8 +109,8 @@ export function wranglerEnv(home) {
     WRANGLER_LOG_PATH: join(home, 'logs', 'wrangler'),
     WRANGLER_CACHE_DIR: join(home, 'wrangler-cache'),
     // A registry shared between stacks would hand the queue messages of one to another.
-    WRANGLER_REGISTRY_PATH: join(home, 'registry'),
-    CLOUDFLARE_DEV_REGISTRY_PATH: join(home, 'registry'),
+    WRANGLER_REGISTRY_PATH: registryOf(home),
+    CLOUDFLARE_DEV_REGISTRY_PATH: registryOf(home),
     // Request.cf is not used, and its values would be fetched from the internet.
     CLOUDFLARE_CF_FETCH_ENABLED: 'false',
     NO_COLOR: '1',
@@ -118,6 +123,8 @@ export function wranglerDevArguments({ configPath, envPath, home, port, fixed })
   return [
     wranglerProgram,
     'dev',
+    // Whichever binding says `remote = true`.
+    '--local',
     ...['--config', configPath],
     ...['--env-file', envPath],
     // At the shell's wish, wrangler ignores that file or lets the shell's variables win.
@@ -139,9 +146,10 @@ export function prepareLocalConfig(home) {
   const main = join(home, 'worker.mjs');
   const [worker, binding] = [join(buildDir, 'index.js'), join(import.meta.dirname, 'binding.mjs')].map((file) => JSON.stringify(file));
   const text = localConfig(readFileSync(projectConfig, 'utf8'), main);
-  writeChanged(main, `import Worker, { SealpostDatabase as Database } from ${worker};
-import { onThisMachine, withoutWebhookBindings } from ${binding};
+  writeChanged(main, `import Worker, { SealpostBinding as Binding, SealpostDatabase as Database } from ${worker};
+import { onThisMachine, withLocalEmail, withoutWebhookBindings } from ${binding};
 export default withoutWebhookBindings(onThisMachine(Worker));
+export const SealpostBinding = withoutWebhookBindings(withLocalEmail(Binding));
 export const SealpostDatabase = withoutWebhookBindings(onThisMachine(Database));
 `);
   return text;

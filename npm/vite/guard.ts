@@ -1,0 +1,124 @@
+// Keeps secrets and backups from being served or bundled. Vite's `server.fs.deny` would not do: it knows only names, is off without
+// `fs.strict`, and holds neither for public/ nor for imports.
+import { closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
+import { join, posix, relative, resolve, sep } from 'node:path';
+import { unescape as decode } from 'node:querystring';
+import type { Folders } from './stack.ts';
+import type { Config, Middleware, Output } from './vite.ts';
+
+/** In any folder: a stack's home, and a backup that is being written. */
+const PRIVATE_NAME = /[\\/]\.sealpost([\\/]|$)|\.bkp_[^\\/]*\.part$/i;
+
+/** In the project: databases, also packed ones, and the secrets of a plain `wrangler dev`. */
+const PRIVATE_IN_PROJECT = /\.db(\.(gz|zip|zst|xz|bz2))?$|[\\/]\.(dev\.vars|env)(\.[^\\/]*)?$/i;
+
+/** The endings of the files that SQLite keeps beside a database. */
+const BESIDE_DATABASE = /-(wal|shm|journal)$/i;
+
+const SQLITE_HEADER = Buffer.from('SQLite format 3\0');
+
+/** A column of the first table that Sealpost makes, and how far into a file it is looked for. */
+const OWN_COLUMN = 'serves_from';
+const SCHEMA_BYTES = 2 ** 20;
+
+export class Guard {
+  readonly #root: string;
+  readonly #folders: Folders;
+
+  constructor(root: string, folders: Folders) {
+    this.#root = root;
+    this.#folders = folders;
+  }
+
+  middleware({ base, publicDir }: Pick<Config, 'base' | 'publicDir'>): Middleware {
+    return ({ url = '' }, response, next) => {
+      const urls = url.startsWith(base) ? [url, url.slice(base.length - 1)] : [url];
+      if (!this.#privateAmong(urls.flatMap((each) => filesOf(each, [this.#root, publicDir])))) return next();
+      response.writeHead(403, { 'content-type': 'text/plain' }).end("Sealpost's secrets and backups are not served.\n");
+    };
+  }
+
+  /** Every module is loaded through this, whether a page, a Worker or the socket asks for it. */
+  checkModule(id: string): void {
+    refuse(this.#privateAmong(filesOf(id, [this.#root])), 'Remove its import.');
+  }
+
+  /** A build copies this folder as it is, and follows its links. */
+  checkFolder(folder: string, seen = new Set<string>()): void {
+    if (seen.has(real(folder)) || !statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return;
+    seen.add(real(folder));
+    const paths = readdirSync(folder).map((name) => join(folder, name));
+    refuse(this.#privateAmong(paths), 'Move it out of the public folder.');
+    for (const path of paths) this.checkFolder(path, seen);
+  }
+
+  /** What `url()` or `new URL()` names is no module. It becomes a file of its own, or a data URL. */
+  checkBundle(bundle: Record<string, Output>): void {
+    const secrets = [this.#folders.home, this.#folders.project]
+      .flatMap((folder) => (existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : []))
+      .filter((path) => this.#privateAmong([path]))
+      .map((path) => ({ path, stats: statSync(path, { throwIfNoEntry: false }) }))
+      .filter(({ stats }) => stats?.isFile() && stats.size > 0);
+    for (const [name, { code, source }] of Object.entries(bundle)) {
+      const content = code ?? source ?? '';
+      const inlined = typeof content === 'string' ? [...content.matchAll(/;base64,([\w+/]+)/g)].map(([, data = '']) => Buffer.from(data, 'base64')) : [];
+      for (const bytes of [Buffer.from(content), ...inlined]) {
+        const copied = secrets.find(({ path, stats }) => stats?.size === bytes.length && readFileSync(path).equals(bytes))?.path;
+        refuse(copied ?? (isDatabase(bytes) ? name : undefined), 'Remove the URL that names it.');
+      }
+    }
+  }
+
+  /** Links are followed, and letter case does not count. */
+  #privateAmong(paths: string[]): string | undefined {
+    const [home, project] = [real(this.#folders.home), real(this.#folders.project)];
+    const isIn = (folder: string, path: string): boolean => (path + sep).toLowerCase().startsWith((folder + sep).toLowerCase());
+    const byName = (path: string): boolean => PRIVATE_NAME.test(path) || isIn(home, path) || (isIn(project, path) && PRIVATE_IN_PROJECT.test(path));
+    return [...new Set(paths)].find((path) => {
+      const file = real(path);
+      return byName(path) || [...new Set([file, file.replace(BESIDE_DATABASE, '')])].some((each) => byName(each) || isDatabaseFile(each));
+    });
+  }
+}
+
+function refuse(path: string | undefined, cure: string): void {
+  if (path) throw new Error(`${relative('', path)} holds Sealpost's secrets or mails, and must not become part of the app. ${cure}`);
+}
+
+/** Every file that a URL or a module's id may stand for. Vite's handlers differ in how often they decode it, and in when they drop `..`. */
+function filesOf(url: string, folders: string[]): string[] {
+  const parsed = URL.parse(url, 'http://localhost')?.pathname ?? url;
+  const decoded = [url, parsed].flatMap((each) => [withoutQuery(each), decode(withoutQuery(each)), decode(decode(withoutQuery(each)))]);
+  const paths = decoded
+    .flatMap((each) => [each, withoutQuery(each)])
+    .map((each) => each.replaceAll('\\', '/'))
+    .flatMap((each) => [each, posix.normalize(each)])
+    .map((each) => each.replace(/^(\/*@id\/|\/*@fs|__x00__|\0|file:)+/, '').replace(/^\/+(?=[a-z]:)/i, ''))
+    .flatMap((each) => [each, each.replace(/\.map$/, '')]);
+  return [...new Set(paths)].flatMap((path) => [resolve('/', path), ...folders.filter(Boolean).map((folder) => resolve(join(folder, path)))]);
+}
+
+const withoutQuery = (url: string): string => url.replace(/[?#].*/s, '');
+
+const real = (path: string): string => (existsSync(path) ? realpathSync.native(path) : path);
+
+/** A backup may have any name. An app's own SQLite files stay its own. */
+const isDatabase = (bytes: Buffer): boolean => bytes.subarray(0, SQLITE_HEADER.length).equals(SQLITE_HEADER) && bytes.includes(OWN_COLUMN);
+
+function isDatabaseFile(path: string): boolean {
+  try {
+    return existsSync(path) && statSync(path).isFile() && headOf(path, SQLITE_HEADER.length).equals(SQLITE_HEADER) && isDatabase(headOf(path, SCHEMA_BYTES));
+  } catch {
+    // Then Vite cannot read it either.
+    return false;
+  }
+}
+
+function headOf(path: string, length: number): Buffer {
+  const [file, bytes] = [openSync(path, 'r'), Buffer.alloc(length)];
+  try {
+    return bytes.subarray(0, readSync(file, bytes));
+  } finally {
+    closeSync(file);
+  }
+}

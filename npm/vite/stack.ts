@@ -1,0 +1,197 @@
+// The local stack beside a Vite server: `sealpost dev` as a child, unless one runs already. It outlasts Vite's restarts.
+import { type ChildProcess, spawn } from 'node:child_process';
+import { mkdtempSync, rmSync, statSync } from 'node:fs';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import { readWrangler, type Written } from '../init/config.ts';
+import { isProject } from '../lib/folders.mjs';
+import { pinnedNode, sealpostCommand } from '../lib/paths.mjs';
+import { filesIn } from '../lib/project.mjs';
+import { endLeftovers, isUp, readRecord } from '../lib/record.mjs';
+import { addressLines } from '../lib/welcome.mjs';
+import { registryOf } from '../lib/wrangler.mjs';
+import { redirectRegistry, refuseRemote } from './cloudflare.ts';
+import { Registries, workersOf } from './registry.ts';
+import type { Config, Server } from './vite.ts';
+
+export interface Folders {
+  project: string;
+  home: string;
+}
+
+/** What a stack is started with. */
+interface Order extends Folders {
+  appPort: number;
+}
+
+/** What a person edits in a project. */
+export const SOURCES = ['wrangler.toml', 'families.toml', 'templates'];
+
+/** How often the registries and the stack are looked at. */
+const POLL_MS = 100;
+
+/** How long Vite's exit waits for the stack's. */
+const END_MS = 10_000;
+
+export class Stack {
+  readonly #registries: Registries | undefined;
+  #logger: Config['logger'];
+  /** Vite configures a new server before it closes the old one. */
+  #newest: Server['httpServer'] = null;
+  #order: Order | undefined;
+  #child: (ChildProcess & { home: string }) | undefined;
+  #running = Promise.resolve();
+  #isStarting = false;
+  #project = { stamp: '', config: {} as Written };
+
+  constructor(config: Config) {
+    this.#logger = config.logger;
+    const registry = mkdtempSync(join(tmpdir(), 'sealpost-registry-'));
+    const machine = redirectRegistry(config, registry);
+    this.#registries = machine ? new Registries(registry, machine) : undefined;
+    setInterval(() => this.#join(), POLL_MS).unref();
+    process.once('exit', () => {
+      this.#registries?.part();
+      rmSync(registry, { recursive: true, force: true });
+      this.#endNow();
+    });
+  }
+
+  /** Runs while this server listens. Tools that only compile with Vite make servers that never do. */
+  follow({ config, httpServer, middlewares }: Server, folders: Folders): void {
+    if (!isProject(folders.project)) {
+      throw new Error(`There is no Sealpost project in ${folders.project}: run \`npx sealpost init --in-app\`, or name its folder with sealpost({ dir }).`);
+    }
+    refuseRemote(config.root, workersOf(this.#configOf(folders)));
+    this.#newest = httpServer;
+    middlewares.use((_request, _response, next) => void until(() => !this.#isStarting).then(next));
+    httpServer?.once('listening', () => {
+      this.#logger = config.logger;
+      this.#want({ ...folders, appPort: (httpServer.address() as AddressInfo).port });
+      httpServer.once('close', () => this.#newest === httpServer && this.#want(undefined));
+    });
+  }
+
+  #want(order: Order | undefined): void {
+    if (this.#child?.connected && isDeepStrictEqual(order, this.#order)) return;
+    [this.#order, this.#isStarting] = [order, Boolean(order)];
+    if (this.#child?.connected) this.#child.disconnect();
+    if (!order) return;
+    this.#running = this.#running.then(() => this.#run(order)).catch((error) => this.#giveUp(`${error.message} Restart Vite.`));
+  }
+
+  /** Keeps a stack up for as long as this order holds. */
+  async #run(order: Order): Promise<void> {
+    const { project, home } = order;
+    const isOver = (): boolean => this.#order !== order;
+    while (!isOver()) {
+      this.#isStarting = true;
+      const other = supervisorOf(home);
+      if (await isUp(home)) {
+        this.#logger.info(`Sealpost runs already (process ${other}), and the app uses it.`);
+        await this.#announce(home);
+        await until(() => isOver() || supervisorOf(home) !== other || !lives(Number(other)));
+      } else if (!isOver()) {
+        const sources = await this.#runChild(order);
+        if (isOver()) return;
+        // Another one may have started at the same time.
+        if (await isUp(home)) continue;
+        await endLeftovers(home);
+        this.#giveUp(`It starts again when you save a template or a setting in ${relative('', project) || '.'}/, or restart Vite.`);
+        await until(() => isOver() || sourcesStamp(project) !== sources || Boolean(supervisorOf(home)));
+      }
+    }
+  }
+
+  /** Resolves when the child has ended, with the stamp of the last sources that it can have read. */
+  async #runChild({ project, home, appPort }: Order): Promise<string> {
+    const sources = sourcesStamp(project);
+    this.#logger.info('Sealpost is starting; requests wait for it.');
+    const env = { SEALPOST_APP_PORT: String(appPort), ...process.env, SEALPOST_HOME: home, SEALPOST_IN_VITE: 'true', CLOUDFLARE_ENV: undefined };
+    // It ends its parts when the channel closes. In a group of its own, it can still do so when Vite's whole group is killed.
+    const child = spawn(pinnedNode, [sealpostCommand, 'dev'], {
+      cwd: project,
+      env,
+      detached: true,
+      windowsHide: true,
+      stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+    });
+    this.#child = Object.assign(child, { home });
+    child.on('error', (error) => this.#logger.error(error.message));
+    const exited = new Promise((resolve) => child.once('exit', resolve).once('error', resolve));
+    const ended = Promise.all([exited, this.#print(child.stdout, 'info'), this.#print(child.stderr, 'error')]);
+    const isReady = await Promise.race([new Promise((resolve) => child.once('message', () => resolve(true))), ended.then(() => false)]);
+    if (isReady) await this.#announce(home);
+    await ended;
+    this.#child = undefined;
+    return isReady ? sourcesStamp(project) : sources;
+  }
+
+  async #print(input: Readable | null, level: 'info' | 'error'): Promise<void> {
+    if (input) for await (const line of createInterface({ input })) if (line) this.#logger[level](line);
+  }
+
+  async #announce(home: string): Promise<void> {
+    this.#join();
+    // The app's Miniflare reads its registry meanwhile. The client would try again, but a plain `fetch` does not.
+    await sleep(POLL_MS);
+    const record = readRecord(home);
+    if (record) this.#logger.info([...addressLines(record, record), 'sealpost ready'].join('\n'));
+    this.#isStarting = false;
+  }
+
+  #giveUp(advice: string): void {
+    this.#logger.error(`Sealpost is not running, so the app cannot send mail. ${advice}`);
+    this.#isStarting = false;
+  }
+
+  #join(): void {
+    if (this.#order) this.#registries?.join(registryOf(this.#order.home), this.#configOf(this.#order));
+    else this.#registries?.part();
+  }
+
+  #configOf({ project }: Folders): Written {
+    const path = join(project, 'wrangler.toml');
+    const stamp = stampOf(path);
+    try {
+      if (stamp !== this.#project.stamp) this.#project = { stamp, config: readWrangler(path) };
+    } catch {
+      // The stack names the mistake, and its Worker stays as it is.
+    }
+    return this.#project.config;
+  }
+
+  /** Blocks, so that the ports are free when the prompt is back. The stack removes its record last. */
+  #endNow(): void {
+    const [child, deadline] = [this.#child, Date.now() + END_MS];
+    // On Windows a signal would leave it no time for its parts.
+    if (process.platform === 'win32' || !child?.kill()) return;
+    while (supervisorOf(child.home) === child.pid && Date.now() < deadline) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_MS);
+  }
+}
+
+const supervisorOf = (home: string): number | undefined => readRecord(home)?.pids?.supervisor;
+
+const stampOf = (path: string): string => `${path} ${statSync(path, { throwIfNoEntry: false })?.ctimeMs}`;
+
+function sourcesStamp(project: string): string {
+  const templates: string[] = filesIn(join(project, 'templates'));
+  return [...SOURCES, ...templates.map((file) => `templates/${file}`)].map((name) => stampOf(join(project, name))).join();
+}
+
+function lives(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch {
+    return false;
+  }
+}
+
+async function until(isSo: () => boolean): Promise<void> {
+  while (!isSo()) await sleep(POLL_MS, undefined, { ref: false });
+}
