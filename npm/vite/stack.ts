@@ -67,7 +67,7 @@ export class Stack {
     if (!isProject(folders.project)) {
       throw new Error(`There is no Sealpost project in ${folders.project}: run \`npx sealpost init --in-app\`, or name its folder with sealpost({ dir }).`);
     }
-    refuseRemote(config.root, workersOf(this.#configOf(folders)));
+    refuseRemote(config.root, workersOf(this.#configIn(folders.project)));
     this.#newest = httpServer;
     middlewares.use((_request, _response, next) => void until(() => !this.#isStarting).then(next));
     httpServer?.once('listening', () => {
@@ -151,12 +151,13 @@ export class Stack {
   }
 
   #join(): void {
-    if (this.#order) this.#registries?.join(registryOf(this.#order.home), this.#configOf(this.#order));
+    if (this.#order) this.#registries?.join(registryOf(this.#order.home), this.#configIn(this.#order.home));
     else this.#registries?.part();
   }
 
-  #configOf({ project }: Folders): Written {
-    const path = join(project, 'wrangler.toml');
+  /** The project's wrangler.toml, or the stack's copy of it, with which its Worker runs. */
+  #configIn(folder: string): Written {
+    const path = join(folder, 'wrangler.toml');
     const stamp = stampOf(path);
     try {
       if (stamp !== this.#project.stamp) this.#project = { stamp, config: readWrangler(path) };
@@ -177,7 +178,10 @@ export class Stack {
 
 const supervisorOf = (home: string): number | undefined => readRecord(home)?.pids?.supervisor;
 
-const stampOf = (path: string): string => `${path} ${statSync(path, { throwIfNoEntry: false })?.ctimeMs}`;
+const stampOf = (path: string): string => {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  return `${path} ${stats?.ctimeMs} ${stats?.size}`;
+};
 
 function sourcesStamp(project: string): string {
   const templates: string[] = filesIn(join(project, 'templates'));
