@@ -1,4 +1,4 @@
-// The wrangler.toml of a new project. tests/scripts/init.test.mjs compares it with the repository's.
+// The wrangler.toml of a new project. tests/e2e/init.test.mjs compares it with the repository's.
 import { crc32 } from 'node:zlib';
 
 export type Choices = Partial<Record<'database' | 'provider' | 'from' | 'jurisdiction' | 'region', string>>;
