@@ -14,9 +14,6 @@ import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
 /** Vite listens after 2 to 4 s on a quiet machine of 2 cores, and after several times that while something compiles. */
 const APP_READY_MS = 90_000;
 
-/** Where the app takes events, below its address. */
-export const WEBHOOK_PATH = 'webhooks/sealpost';
-
 const reactRouter = join(exampleApp, 'node_modules', '@react-router', 'dev', 'bin.cjs');
 
 /** What the build depends on. */
@@ -38,18 +35,13 @@ export async function prepareApp(port) {
   }
 }
 
-/** What the app is told on this machine: where the Worker is, its secrets, and that there is no sign-in. */
-function appVariables(workerUrl, { producerToken, appWebhookSecret }) {
-  return { SEALPOST_URL: workerUrl, SEALPOST_TOKEN: producerToken, SEALPOST_WEBHOOK_SECRET: appWebhookSecret, OPEN_MANAGERS_PAGES: 'yes' };
-}
-
-/** Starts the app from its sources: what is changed there shows at once. It is there when `untilAppListens` returns. */
-export function startApp({ home, port, workerUrl, secrets }) {
+/** Starts the app from its sources: its Vite plugin joins the running stack. It is there when `untilAppListens` returns. */
+export function startApp({ home, port }) {
   return new Part({
     name: 'app',
     program: pinnedNode,
     args: [reactRouter, 'dev', exampleApp, '--host', '127.0.0.1', '--port', String(port), '--strictPort'],
-    env: { ...wranglerEnv(home), ...appVariables(workerUrl, secrets) },
+    env: { ...wranglerEnv(home), SEALPOST_HOME: home },
     logPath: join(home, 'logs', 'app.log'),
   });
 }

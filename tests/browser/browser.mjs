@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, afterEach } from 'node:test';
 import { chromium } from 'playwright-core';
-import { WEBHOOK_PATH, buildApp } from '../../scripts/lib/app.mjs';
+import { buildApp } from '../../scripts/lib/app.mjs';
 import { findChromium } from '../../scripts/lib/chromium.mjs';
 import { exampleApp, nativeTargetDir } from '../../npm/lib/paths.mjs';
 import { buildUsual } from '../contract/builds.mjs';
@@ -35,11 +35,10 @@ class Pages {
 
   async start() {
     await buildApp();
-    const port = await freePort();
-    this.stack = await startStack({ vars: STEADY, build: buildUsual(), webhookUrl: `http://127.0.0.1:${port}/${WEBHOOK_PATH}` });
+    const services = { APP_EVENTS: { name: 'app', entrypoint: 'MailEvents' } };
+    this.stack = await startStack({ vars: { ...STEADY, BINDING_APPS: 'app' }, build: buildUsual(), services });
     await this.stack.webhooks({ auto: true });
-    const variables = { SEALPOST_URL: this.stack.settings.workerUrl, OPEN_MANAGERS_PAGES: 'yes' };
-    this.app = await startBuiltApp(this.stack, 'app', variables, port);
+    this.app = await startBuiltApp(this.stack, 'app', { OPEN_MANAGERS_PAGES: 'yes' });
     return this;
   }
 
@@ -91,18 +90,11 @@ class Pages {
   }
 }
 
-/** Starts the built app beside a stack. Without a `SEALPOST_URL` it reaches the Worker by its service binding. */
-export async function startBuiltApp({ home, secrets }, name, variables = {}, port = undefined) {
+/** Starts the built app beside a stack, whose Worker it reaches by its service binding. */
+export async function startBuiltApp({ home }, name, variables) {
   const server = join(exampleApp, 'build', 'server');
-  port ??= await freePort();
-  const app = await startRuntime({
-    home,
-    name,
-    config: join(server, 'wrangler.json'),
-    main: join(server, 'index.js'),
-    port,
-    variables: { SEALPOST_TOKEN: secrets.producerToken, SEALPOST_WEBHOOK_SECRET: secrets.appWebhookSecret, ...variables },
-  });
+  const port = await freePort();
+  const app = await startRuntime({ home, name, config: join(server, 'wrangler.json'), main: join(server, 'index.js'), port, variables });
   return { ...app, url: `http://127.0.0.1:${port}` };
 }
 

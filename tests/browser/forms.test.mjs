@@ -150,13 +150,6 @@ test('where something before the app answers with an error page, the form stays,
   await pages.settledWith('gateway@demo.example', 1);
 });
 
-test('whoever relays forms to the outbox by HTTP counts visitors too', async () => {
-  const answers = new Set();
-  // The limit is 20 in a minute; the minute may end once meanwhile.
-  for (let count = 0; count < 41 && !answers.has(429); count += 1) answers.add((await pages.send('/apply', { id: 'short' }, { headers: { 'cf-connecting-ip': '192.0.2.1' } })).status);
-  assert.deepEqual(answers, new Set([422, 429]));
-});
-
 test('many forms with one address make few mails, and the last visitor is told', async () => {
   for (let count = 0; count < 5; count += 1) {
     const { status } = await pages.send('/demo', { id: `flood-${count}-form`, name: 'Ada', email: `fl.ood+${count}@demo.example` });

@@ -151,7 +151,7 @@ test('a hundred colleagues are followed with one request at a time, which ends w
   await pages.settledWith('@many.example', 100);
 });
 
-test('an open page shows a late bounce, of which the app hears by its webhook', async () => {
+test('an open page shows a late bounce, of which the app hears in its handler', async () => {
   const page = await pages.visit('/invitations');
   await page.getByLabel('Your name').fill('Grace Hopper');
   await page.getByLabel('Colleagues').fill('gone@late.example');
@@ -164,9 +164,7 @@ test('an open page shows a late bounce, of which the app hears by its webhook', 
   await look(page, 'bounced');
 });
 
-test('the app takes no event without a signature, and gives its news to no other site', async () => {
-  const unsigned = await request(`${pages.app.url}/webhooks/sealpost`, { method: 'POST', body: { type: 'email.bounced', data: { email_id: 'inv_1' } } });
-  assert.deepEqual([unsigned.status, /lacks svix-id/.test(unsigned.body)], [400, true]);
+test('the app gives its news to no other site', async () => {
   const headers = { connection: 'upgrade', upgrade: 'websocket', 'sec-websocket-version': '13', 'sec-websocket-key': btoa('sixteen  letters') };
   assert.equal((await request(`${pages.app.url}/news`, { headers: { ...headers, origin: 'http://127.0.0.1:1' } })).status, 403);
 });

@@ -1,11 +1,15 @@
-// Events leave the Worker in workerd by themselves: no test here fires the schedule. Resend's own SDK verifies them.
+// Events leave the Worker in workerd by themselves: no test here fires the schedule. Resend's own SDK verifies them, and so
+// does the client in an app's Worker.
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { suite, test } from 'node:test';
 import { Resend } from 'resend';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { buildClient, clientModule } from '../../scripts/lib/client-build.mjs';
 import { STEADY } from './checks.mjs';
 import { startStack, until } from './harness.mjs';
+import { freePort } from './ports.mjs';
+import { startRuntime } from './runtime.mjs';
 
 await buildClient();
 const { createClient } = await import(clientModule);
@@ -29,6 +33,17 @@ const WAYS = {
   },
 };
 
+const TOKEN_APP = join(import.meta.dirname, 'token-app');
+
+/** Starts that app as a part of a stack, and returns what posts to it. */
+async function startApp({ home, secrets, parts }) {
+  const port = await freePort();
+  const modules = { config: join(TOKEN_APP, 'wrangler.toml'), main: clientModule, front: join(TOKEN_APP, 'index.mjs') };
+  const variables = { SEALPOST_TOKEN: secrets.producerToken, SEALPOST_WEBHOOK_SECRET: secrets.appWebhookSecret };
+  parts.unshift(await startRuntime({ home, name: 'app', ...modules, port, variables }));
+  return async (path, body, headers) => (await fetch(`http://127.0.0.1:${port}${path}`, { method: 'POST', body, headers })).json();
+}
+
 suite('an app hears of its mails', { concurrency: 2 }, () => {
   for (const [way, connect] of Object.entries(WAYS)) {
     test(`${way}, and the feed has the same events`, async (context) => {
@@ -37,21 +52,26 @@ suite('an app hears of its mails', { concurrency: 2 }, () => {
       const stack = await startStack({ vars: STEADY, ...options });
       context.after(() => stack.stop());
       const sealpost = createClient({ url: stack.settings.workerUrl, token: stack.secrets.producerToken });
+      const toApp = await startApp(stack);
       const heard = async (type) => {
         const call = await until(() => calls.find(({ payload }) => JSON.parse(payload).type === type), { what: `the app hears ${type}` });
         const headers = Object.fromEntries(['id', 'timestamp', 'signature'].map((name) => [name, call.headers.get(`svix-${name}`)]));
         const event = new Resend('re_unused').webhooks.verify({ payload: call.payload, headers, webhookSecret: stack.secrets.appWebhookSecret });
         assert.deepEqual([call.path, headers.id], ['/', event.id]);
         assert.match(call.headers.get('user-agent'), /^sealpost\//);
+        const signature = [...call.headers].filter(([name]) => name.startsWith('svix-'));
+        assert.deepEqual(await toApp('/webhook', call.payload, signature), event);
+        assert.match(await toApp('/webhook', call.payload), /lacks svix-id/);
         return event;
       };
 
       // Each is caused in another handler: the queue's, the provider's webhook, and an app's request.
       const notice = { family: 'notice', to: 'ada@example.org', tags: { plan: 'pro' }, content: { subject: 'Grüße', text: 'Hello.' } };
-      const [mail, later] = await sealpost.recordIntents([
+      const intents = [
         { ...notice, idempotencyKey: 'now' },
         { ...notice, idempotencyKey: 'later', delay: 3_600_000 },
-      ]);
+      ];
+      const [mail, later] = await toApp('/send', JSON.stringify(intents));
       const sent = await heard('email.sent');
       assert.deepEqual([sent.data.email_id, sent.data.to, sent.data.subject, sent.data.tags], [mail.id, [notice.to], 'Grüße', notice.tags]);
 

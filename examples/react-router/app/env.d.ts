@@ -3,17 +3,13 @@ declare module 'cloudflare:workers' {
   export const env: {
     /** The service binding to the outbox. */
     SEALPOST: { fetch: typeof fetch };
-    /** A producer token of the outbox. It stays on the server. */
-    SEALPOST_TOKEN: string;
-    /** What signs the outbox's events for this app. */
-    SEALPOST_WEBHOOK_SECRET: string;
     NEWS: { getByName(name: string): { fetch(request: Request): Promise<Response>; tell(mailId: string): Promise<void> } };
-    /** Where the outbox is reached by HTTP instead: on a developer's machine. */
-    SEALPOST_URL?: string;
-    /** "yes" opens the managers' pages to everybody: on a developer's machine. */
+    /** "yes" opens the managers' pages of the built app to everybody: for tests and previews. */
     OPEN_MANAGERS_PAGES?: string;
     FORM_LIMITER?: { limit(visitor: { key: string }): Promise<{ success: boolean }> };
   };
+
+  export class WorkerEntrypoint {}
 
   export class DurableObject {
     protected ctx: { acceptWebSocket(socket: WebSocket): void; getWebSockets(): WebSocket[] };

@@ -7,7 +7,6 @@ export default [
   route('apply', 'routes/apply.tsx'),
   route('apply/thanks', 'routes/apply-thanks.tsx'),
   route('invitations/:id', 'routes/invitation.tsx'),
-  route('webhooks/sealpost', 'routes/webhook.ts'),
   // Everything in here is for managers: see routes/managers.tsx.
   layout('routes/managers.tsx', [
     route('invitations', 'routes/invitations.tsx'),

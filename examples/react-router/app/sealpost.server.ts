@@ -1,14 +1,9 @@
-// The app's endpoint to its outbox. This file runs on the server alone, so that the token never reaches a browser.
+// The app's client of its outbox. This file runs on the server alone.
 import { env } from 'cloudflare:workers';
 import { type Options, SealpostError, createClient } from 'sealpost';
 import type { Mail } from './mails';
 
-/** In production the binding leads to the outbox, whatever the host is called; a developer's machine reaches it by HTTP. */
-export const sealpost = createClient({
-  url: env.SEALPOST_URL || undefined,
-  token: env.SEALPOST_TOKEN,
-  fetcher: env.SEALPOST_URL ? undefined : env.SEALPOST,
-});
+export const sealpost = createClient({ fetcher: env.SEALPOST });
 
 /** How long a page waits for what it can do without. */
 const GLANCE = { tries: 2, tryMs: 2_000, callMs: 3_000 };

@@ -1,6 +1,7 @@
 import { createRequestHandler } from 'react-router';
 import { isFromOurPages, withHeaders } from './guard';
 
+export { MailEvents } from './mail-events';
 export { News } from './news';
 
 const answer = createRequestHandler(() => import('virtual:react-router/server-build'), import.meta.env.MODE);

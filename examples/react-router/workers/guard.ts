@@ -2,13 +2,12 @@
 
 /**
  * Whether a request that changes something comes from a page of this app. Browsers name the origin of every POST; another
- * site can make a browser send one, with its cookies, and cannot change that name. The same holds for a WebSocket. The
- * webhook is no page's: it checks a signature.
+ * site can make a browser send one, with its cookies, and cannot change that name. The same holds for a WebSocket.
  */
 export function isFromOurPages(request: Request): boolean {
-  const { origin, pathname } = new URL(request.url);
+  const { origin } = new URL(request.url);
   const onlyReads = (request.method === 'GET' || request.method === 'HEAD') && !request.headers.has('upgrade');
-  return onlyReads || pathname === '/webhooks/sealpost' || request.headers.get('origin') === origin;
+  return onlyReads || request.headers.get('origin') === origin;
 }
 
 const HEADERS = {

@@ -10,7 +10,7 @@ import type { Route } from './+types/managers';
  */
 export const middleware: Route.MiddlewareFunction[] = [
   () => {
-    if (env.OPEN_MANAGERS_PAGES === 'yes') return;
+    if (import.meta.env.DEV || env.OPEN_MANAGERS_PAGES === 'yes') return;
     throw data('These pages are for managers, and this app has no sign-in yet. Its README says where to put one.', { status: 403 });
   },
 ];
