@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync, unwatchFile, watchFile } from 'nod
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
+import { withExample } from './example.mjs';
 import { exchange } from './http.mjs';
 import { parseSettings } from './parser.mjs';
 import { delay, ensureFreePort } from './part.mjs';
@@ -62,13 +63,15 @@ export async function runStack({ build, example }) {
     const withoutApp = await example?.prepareApp(settings.appPort);
     const secrets = loadSecrets(stackHome);
     const files = readFiles();
-    const config = readConfig('');
+    const exampleGetsEvents = (example ? !withoutApp : isInVite) && !settings.webhookUrl;
+    const configNow = () => (installed ? readConfig('') : withExample(readConfig(''), exampleGetsEvents));
+    const config = configNow();
     for (const warning of [...unreadFiles(''), ...unreadSettings('')]) sayPart('warning', warning);
     if (usesObject(config)) settings.databaseUrl = undefined;
-    const exampleUrl = example && !withoutApp ? settings.appUrl + example.WEBHOOK_PATH : undefined;
     const appsOf = (config, tokens) => [...holdersOf(tokens).app, ...parseSettings(config.vars).boundApps];
-    const endpointsOf = (config, tokens) => localEndpoints(config, settings.appPort, settings.webhookUrl || exampleUrl, appsOf(config, tokens));
+    const endpointsOf = (config, tokens) => localEndpoints(config, settings.appPort, settings.webhookUrl, appsOf(config, tokens));
     const variablesOf = (config, tokens) => ({
+      ...config.added?.vars,
       ...projectVariables(settings, secrets, config.vars),
       ...webhookVariables(endpointsOf(config, tokens), secrets.appWebhookSecret, config.vars.APP_WEBHOOK_EVENTS, handlersOf(config)),
       ...localRules(config.vars, holdersOf({ ...projectVariables(settings, secrets, {}), ...tokens }), projectFamilies()),
@@ -95,7 +98,7 @@ export async function runStack({ build, example }) {
     settings.smtpUrl = provider.smtpUrl ?? '';
     sayStep('provider', `${settings.providerUrl}${provider.smtpUrl ? ` and ${provider.smtpUrl}` : ''} (inbox: ${settings.inboxUrl})`);
     const variables = variablesOf(config, files.tokens);
-    const worker = await up(() => startWorker({ home, port: settings.workerPort, variables, fixed: { ...providerVariables(settings), ...SES_EVENTS } }));
+    const worker = await up(() => startWorker({ home, port: settings.workerPort, variables, tables: config.added?.tables, fixed: { ...providerVariables(settings), ...SES_EVENTS } }));
     await refuseWrongSetting(settings.workerUrl);
     sayStep('worker', `${settings.workerUrl} (log: ${home}/logs/worker.log)`);
     await connectWebhook(settings.providerUrl, { url: settings.receiptsUrl, secret: secrets.webhookSecret, auto: true });
@@ -106,7 +109,7 @@ export async function runStack({ build, example }) {
     unwatch = await watchProject();
 
     // The app is an example beside the stack. Nobody waits for it, and the others outlive it.
-    const app = !example || withoutApp ? undefined : example.startApp({ home, port: settings.appPort, workerUrl: settings.workerUrl, secrets });
+    const app = !example || withoutApp ? undefined : example.startApp({ home, port: settings.appPort });
     const others = [...parts];
     if (app) parts.push(app);
     else if (example) sayPart('app', `not started. ${withoutApp}`);
@@ -122,7 +125,7 @@ export async function runStack({ build, example }) {
       record();
       await workerReady(worker);
     };
-    unfollow = followChanges(settings, { files, stamp: variables.SETTINGS_STAMP, variablesOf, tellEndpoints, restart, stop });
+    unfollow = followChanges(settings, { files, stamp: variables.SETTINGS_STAMP, configNow, variablesOf, tellEndpoints, restart, stop });
     if (!isInVite) printWelcome({ ...settings, appUrl }, secrets);
     printEndpoints(endpoints, secrets);
     // The callback takes the error of a closed channel.
@@ -172,7 +175,7 @@ function readFiles() {
  * Gives the Worker each change of the `files` that it started with, or says why not. `stamp` is that of its first settings.
  * Returns what ends that.
  */
-function followChanges(settings, { files, stamp, variablesOf, tellEndpoints, restart, stop }) {
+function followChanges(settings, { files, stamp, configNow, variablesOf, tellEndpoints, restart, stop }) {
   const tell = (text) => sayPart('settings', text);
   let known = files;
   let settingsStamp = stamp;
@@ -181,12 +184,12 @@ function followChanges(settings, { files, stamp, variablesOf, tellEndpoints, res
     if (!(await hasReloaded(settings.workerUrl, settingsStamp))) await restart();
   };
   const takeSettings = async (what) => {
-    const config = readConfig('');
+    const config = configNow();
     for (const warning of unreadSettings('')) sayPart('warning', warning);
     if (usesObject(config) === Boolean(settings.databaseUrl)) return tell('another database needs a restart; until then the Worker stays as it is');
     if (usesSmtp(config.vars) && !settings.smtpUrl) return tell('sending by SMTP needs a restart; until then the Worker stays as it is');
     const variables = variablesOf(config, known.tokens);
-    writeWorkerFiles(stackHome, variables);
+    writeWorkerFiles(stackHome, variables, config.added?.tables);
     settingsStamp = variables.SETTINGS_STAMP;
     await reloaded();
     await refuseWrongSetting(settings.workerUrl);

@@ -74,8 +74,8 @@ async function startServer(name, { home, port, env = {} }, options) {
 }
 
 /** Starts the Worker in `wrangler dev` with these variables laid over wrangler.toml's, and waits for an answer. Nothing overrides the `fixed` ones. */
-export async function startWorker({ home, port, variables, fixed }) {
-  const { configPath, envPath } = writeWorkerFiles(home, variables);
+export async function startWorker({ home, port, variables, tables, fixed }) {
+  const { configPath, envPath } = writeWorkerFiles(home, variables, tables);
   forgetWorker(home);
   const part = new Part({
     name: 'worker',
@@ -113,13 +113,13 @@ export async function hasReloaded(workerUrl, settingsStamp) {
   return false;
 }
 
-/** Gives the Worker wrangler.toml as it is now, and these variables. */
-export function writeWorkerFiles(home, variables) {
+/** Gives the Worker wrangler.toml as it is now with further `tables`, and these variables. */
+export function writeWorkerFiles(home, variables, tables = '') {
   const [configPath, envPath] = [join(home, 'wrangler.toml'), join(home, 'worker.env')];
   const config = prepareLocalConfig(home);
   // In this order: wrangler watches only its configuration, and reads both when that is written.
   writeEnvFile(envPath, variables);
-  writeFileSync(configPath, config);
+  writeFileSync(configPath, config + tables);
   return { configPath, envPath };
 }
 

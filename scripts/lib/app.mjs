@@ -41,7 +41,8 @@ export function startApp({ home, port }) {
     name: 'app',
     program: pinnedNode,
     args: [reactRouter, 'dev', exampleApp, '--host', '127.0.0.1', '--port', String(port), '--strictPort'],
-    env: { ...wranglerEnv(home), SEALPOST_HOME: home },
+    // Not the stack's own folder, whose registry the plugin would take for the machine's.
+    env: { ...wranglerEnv(join(home, 'app')), SEALPOST_HOME: home },
     logPath: join(home, 'logs', 'app.log'),
   });
 }

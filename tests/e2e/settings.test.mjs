@@ -3,8 +3,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { tokenFindings } from '../../npm/deploy/tokens/findings.ts';
 import { listingFrom, secretStem, sha256 } from '../../npm/deploy/tokens/token.ts';
+import { withExample } from '../../npm/lib/example.mjs';
 import { localRules } from '../../npm/lib/settings.mjs';
-import { endpointsOf, localEndpoints, webhookVariables, withSecrets } from '../../npm/lib/webhook.mjs';
+import { endpointsOf, handlersOf, localEndpoints, webhookVariables, withSecrets } from '../../npm/lib/webhook.mjs';
 
 test('events go to the app on this machine, and never to a real host', () => {
   const local = (APP_WEBHOOK_URL, { given, services } = {}) =>
@@ -112,4 +113,14 @@ test('each restriction that an upload drops is named', () => {
     [/raises help-desk from viewer to support/, 'ci', 'OPERATOR_RULES', 'help-desk: role=viewer', 'help-desk: role=support'],
   ])
     assert.match(found(...row), expected, String(row));
+});
+
+test("a clone's stack binds the example app, which takes the events only when it is to, and leaves other bound apps alone", () => {
+  const hooked = { vars: { APP_WEBHOOK_URL: 'app:https://real.example/' }, services: [{ binding: 'APP_WEBHOOK' }] };
+  const ways = (config) => [config.added.vars.BINDING_APPS, endpointsOf(config).length, handlersOf(config).length, Boolean(config.added.tables)];
+  assert.deepEqual(ways(withExample(hooked, true)), ['app', 0, 2, true]);
+  assert.deepEqual(ways(withExample(hooked, false)), ['app', 2, 0, false]);
+  assert.deepEqual(ways(withExample({ vars: {}, services: [{ binding: 'APP_EVENTS' }] }, true)), ['app', 0, 2, false]);
+  const own = { vars: { BINDING_APPS: 'shop' } };
+  assert.equal(withExample(own, true), own);
 });
