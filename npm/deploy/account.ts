@@ -1,4 +1,5 @@
 // The Cloudflare account, through wrangler.
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -14,9 +15,11 @@ import { addedPlacement } from './placement.ts';
 /** How much of wrangler's output a failure shows, from its end. */
 const SHOWN_CHARS = 2_000;
 
+const NO_LOGIN = /"loggedIn": ?false/;
+
 /** What wrangler prints where a first deployment stops, and what that means. The first that fits counts. */
 const CAUSES: [RegExp, string][] = [
-  [/"loggedIn": ?false/, 'Nobody is logged in at Cloudflare: run `npx wrangler login`.'],
+  [NO_LOGIN, 'Nobody is logged in at Cloudflare: run `npx wrangler login`.'],
   [
     /More than one account/,
     'Your login reaches several Cloudflare accounts: put account_id = "…" at the top of wrangler.toml, or set CLOUDFLARE_ACCOUNT_ID. `npx wrangler whoami` lists them.',
@@ -71,9 +74,14 @@ export class Account {
     this.#isDeploying = isDeploying;
   }
 
-  /** Fails unless Cloudflare takes the login. */
-  async checkLogin(): Promise<void> {
-    this.#must('Cloudflare does not say who is logged in.', await this.#wrangler(['whoami', '--json']));
+  /** Fails unless Cloudflare takes the login. If there is none, `mayAsk` lets a person log in first. */
+  async checkLogin(mayAsk: boolean): Promise<void> {
+    const result = await this.#wrangler(['whoami', '--json']);
+    if (mayAsk && NO_LOGIN.test(result.said)) {
+      spawnSync(process.execPath, [wranglerProgram, 'login', `--config=${projectConfig}`], { cwd: project, stdio: 'inherit' });
+      return this.checkLogin(false);
+    }
+    this.#must('Cloudflare does not say who is logged in.', result);
   }
 
   async api(): Promise<Api> {

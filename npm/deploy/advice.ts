@@ -112,7 +112,7 @@ function handlerAdvice(environment: Environment, isMissing: boolean): string {
     ? `If it does, \`${environment.command('deploy')}\` has not bound it yet: run that.`
     : `If it does, onEvent threw or took too long, and \`npx wrangler tail ${service}\` shows why. It must also accept events about mails that the app did not send, such as this one.`;
   return `The deployed Worker ${service} must export ${entrypoint} from its main module, with a method onEvent. ${other}
-Events are tried again for a day; \`npx sealpost retry-events --env ${title}\` sends them at once.`;
+After that, \`npx sealpost retry-events --env ${title}\` sends the waiting events at once.`;
 }
 
 /** The pause of one provider alone, as only a deployment with a fallback has. */

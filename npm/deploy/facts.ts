@@ -6,6 +6,7 @@ import type { Api, Binding } from './api.ts';
 import { type AppFacts, readAppFacts } from './app/facts.ts';
 import type { Turso } from './database.ts';
 import { databaseName, type Environment, filesAt } from './environment.ts';
+import { isCi } from './secret-plan.ts';
 import { adminTokens, type Kept, readKept } from './secrets.ts';
 import type { Listing } from './tokens/token.ts';
 import { type Answer, ask, askAsAdmin, type Health } from './worker.ts';
@@ -81,7 +82,7 @@ export interface Facts {
 export const isSealpost = (bindings: Binding[]): boolean => bindings.some(({ name }) => name === 'DEAD_LETTER_QUEUE_NAME');
 
 export async function readFacts(environment: Environment, account: Account, flag: Facts['flag']): Promise<Facts> {
-  await account.checkLogin();
+  await account.checkLogin(process.stdin.isTTY && !isCi(process.env));
   // wrangler also has the advice for a login that reaches several accounts.
   const secretNames = await account.secretNames();
   const [api, kept, { config }, isAddressNew] = [await account.api(), readKept(environment), environment, lacksAddress(environment)];
