@@ -92,6 +92,12 @@ suite('sealpost token', { concurrency: 2 }, () => {
     assert.doesNotMatch(await says(token('list'), 0, /shop\.removed admits nobody.* mails=own/), /\bvic\b/);
     await says(token('remove shop.removed'), 0, /from other apps.*token add shop --app --rules 'mails=own' --env staging.*Removed from/s);
 
+    await add(project, token('add blog --app --rules families=notice'));
+    project.edit(`\n[${STAGING}]`, `\n[${STAGING}]\nBINDING_APPS = "blog"`);
+    await says('npx sealpost deploy staging', 0);
+    await says(token('remove blog'), 0, /can still send through its service binding/);
+    await says(token('list'), 0, /binding +blog +families=notice$/m);
+
     const families = join(project.home, 'families.toml');
     writeFileSync(families, readFileSync(families, 'utf8').replace('[family.welcome]', '$&\nsensitive = true'));
     await says('npx sealpost token add desk --role support', 0, /can read and redirect: .*receipt.*emails\. Closed to it: welcome\./);

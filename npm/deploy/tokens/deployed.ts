@@ -41,7 +41,7 @@ export async function deployedPlace(environment: Environment): Promise<Place> {
     async list() {
       if (!url) return `The Worker's address is not known: set PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml.`;
       const { status, body, error } = await askAsAdmin<Listing>(`${url}/v1/tokens`, admins);
-      if (body.items) return { items: body.items, broken: body.broken ?? [] };
+      if (body.items) return { items: body.items, bound: body.bound ?? [], broken: body.broken ?? [] };
       if (status === 404 && body.code) return tooOld;
       if (status !== 401 && status !== 403) return `The Worker does not list its tokens (${body.code ?? error ?? status}): see ${url}/health.`;
       return `The Worker at ${url} lists its tokens only to an admin, and neither ${keptPath(environment)} nor SEALPOST_OPERATOR_TOKEN has an admin's token.
