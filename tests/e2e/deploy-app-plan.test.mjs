@@ -89,9 +89,15 @@ test('bindings that do not agree are refused', () => {
     assert.throws(() => plan(given), refusal);
 });
 
+test('a second app does not take the handler from the first', () => {
+  const both = { deployed: BOUND, shop: LIVE, vars: { BINDING_APPS: 'shop, blog' } };
+  assert.throws(() => plan(both), /add a copy of it named APP_EVENTS_SHOP/);
+  assert.equal(order({ ...both, events: [EVENTS, { ...EVENTS, binding: 'APP_EVENTS_SHOP' }] }), 'bound');
+});
+
 test('what ends or cannot be read is named, and an app with a token is left alone', () => {
   const withToken = { vars: {}, events: [], config: { services: [{ binding: 'SEALPOST', service: 'sealpost' }] } };
-  assert.match(plan({ ...withToken, deployed: BOUND }).warnings.join(), /lacks the deployed binding APP_EVENTS.*BINDING_APPS no longer has shop/);
+  assert.match(plan({ ...withToken, deployed: BOUND }).warnings.join(), /APP_EVENTS no longer gets the events of shop.*BINDING_APPS no longer has shop/);
   assert.match(plan({ local: 'no JSON' }).warnings.join(), /neither checked nor deployed: no JSON/);
   assert.deepEqual([order(withToken), plan({ ...withToken, local: 'no JSON' }).warnings], ['bound', []]);
 });

@@ -78,8 +78,9 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
 
   await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret });
   await send(await edge.appUrl());
-  const mail = await until(async () => (await ask(`/v1/intents?app=${app}&status=sent`)).items[0]);
-  const { providerMessageId } = await ask(`/v1/intents/${mail.id}`);
-  await providerControl(resend.url).deliver({ id: providerMessageId, type: 'email.bounced' });
+  // The first two are those of `check`.
+  const provider = providerControl(resend.url);
+  const mail = await until(async () => (await provider.accepted())[2]);
+  await provider.deliver({ id: mail.id, type: 'email.bounced', data: { bounce: { type: 'Permanent', subType: 'General', message: 'No such mailbox.' } } });
   await until(() => assert.match(edge.logs.join('\n'), heard) ?? true);
 }

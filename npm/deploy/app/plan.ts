@@ -74,14 +74,23 @@ function appFaults({ environment, app: { accountId } }: Facts, { file }: LocalAp
   });
 }
 
-/** What the deployed version has for apps, and the project does not. */
-function whatEnds({ environment: { config, handlers }, bindings = [], running }: Facts): string[] {
-  const unbound = bindings.filter(({ name }) => isHandler(name) && !handlers.some(({ binding }) => binding === name));
-  const before = running?.vars.BINDING_APPS ? parseSettings(running.vars).boundApps : [];
-  const shut = before.filter((name) => !parseSettings({ ...(config.keep_vars && running?.vars), ...config.vars }).boundApps.includes(name));
+/** Names what the deployed version has for apps, and the project does not. Fails where an app loses its handler as a side effect. */
+function whatEnds({ environment: { config }, bindings = [], running }: Facts): string[] {
+  const [former, next] = [bindings.flatMap(({ name, service }) => (service ? name : [])), config.services?.map(({ binding }) => binding) ?? []];
+  if (!running?.vars.BINDING_APPS && !former.some(isHandler)) return [];
+  const read = (vars: object | undefined, names: string[]) => parseSettings({ ...vars, ...Object.fromEntries(names.map((name) => [name, name])) });
+  const [before, after] = [read(running?.vars, former), read({ ...(config.keep_vars && running?.vars), ...config.vars }, next)];
+  // A waiting event belongs to the name of its endpoint.
+  const ended = before.handlers.filter(({ name }) => ![...after.handlers, ...after.endpoints].some((each) => each.name === name));
+  const lost = ended.find(({ name, binding }) => after.boundApps.includes(name) && next.includes(binding));
+  if (lost)
+    throw new Failure(`With several apps in BINDING_APPS, ${lost.binding} is only the shared handler, and ${lost.name} would lose events. Nothing was uploaded.
+Keep that binding in wrangler.toml, and add a copy of it named APP_EVENTS_${lost.name.toUpperCase().replaceAll('-', '_')}.`);
   return [
-    ...unbound.map(({ name }) => `wrangler.toml lacks the deployed binding ${name}, so that handler gets no more events`),
-    ...shut.map((name) => `BINDING_APPS no longer has ${name}, so its binding is refused`),
+    ...ended.map(
+      ({ name, binding }) => `${binding} no longer gets the events of ${name || 'the shared endpoint'}, and any that still wait for it stay only in the feed`,
+    ),
+    ...before.boundApps.flatMap((name) => (after.boundApps.includes(name) ? [] : `BINDING_APPS no longer has ${name}, so its binding is refused`)),
   ];
 }
 
