@@ -26,6 +26,7 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
     name: 'sealpost',
     enforce: 'pre',
     load: first((id: string) => guard.checkModule(id)),
+    transform: { order: 'post', handler: (code: string, id: string) => (code.includes(';base64,') ? guard.checkBundle({ [id]: { code } }) : undefined) },
     generateBundle: { order: 'post', handler: (_: unknown, bundle: Record<string, Output>) => guard.checkBundle(bundle) },
   };
 

@@ -1,0 +1,26 @@
+// A small app with Cloudflare's Vite plugin and the packed package. Its other packages are links to those that are there.
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { exampleApp, nodeModule } from '../../npm/lib/paths.mjs';
+import { pack, unpack } from '../package/tarball.ts';
+
+/** `SEALPOST_TEST_APP` names a folder with other versions of Vite and of Cloudflare's plugin. */
+const appModules = join(process.env.SEALPOST_TEST_APP ?? exampleApp, 'node_modules');
+
+export async function newApp(files) {
+  const outer = realpathSync(mkdtempSync(join(tmpdir(), 'sealpost-vite-')));
+  process.once('exit', () => rmSync(outer, { recursive: true, force: true }));
+  const folder = join(outer, 'shop');
+  const path = (name) => join(folder, name);
+  const write = (name, content) => {
+    mkdirSync(dirname(path(name)), { recursive: true });
+    writeFileSync(path(name), content);
+  };
+  await unpack(await pack(outer), path('node_modules'));
+  for (const name of ['vite', '@cloudflare']) symlinkSync(join(appModules, name), path(`node_modules/${name}`));
+  for (const name of ['wrangler', 'chokidar', 'libsql']) symlinkSync(nodeModule(name), path(`node_modules/${name}`));
+  for (const [name, content] of Object.entries({ 'package.json': '{ "type": "module" }', ...files })) write(name, content);
+  const read = (name) => readFileSync(path(name), 'utf8');
+  return { outer, folder, path, read, write, edit: (name, text, replacement) => write(name, read(name).replace(text, replacement)) };
+}

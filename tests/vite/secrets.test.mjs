@@ -1,0 +1,121 @@
+// What `sealpost/vite` keeps from being served and bundled. No stack runs here.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { copyFileSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { createServer, get } from 'node:http';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { test } from 'node:test';
+import { BackupFile } from '../../npm/backup/file.ts';
+import { root } from '../../npm/lib/paths.mjs';
+import { newApp } from './app.mjs';
+
+const SECRET = 'a-secret-of-production';
+const KEPT = 'mail/.sealpost/deployed.json';
+const app = await newApp({
+  [KEPT]: JSON.stringify({ SECRET }),
+  'mail/.dev.vars': `KEY=${SECRET}`,
+  'mail/old.db.gz': SECRET,
+  'mail/families.toml': '',
+  'public/open.txt': 'open',
+  'open.json': '"open"',
+  '.env': 'OWN=1',
+});
+const vite = await import(app.path('node_modules/vite/dist/node/index.js'));
+const { sealpost } = await import(app.path('node_modules/sealpost/dist/vite.mjs'));
+const configWith = (more) => ({ root: app.folder, configFile: false, logLevel: 'silent', plugins: [sealpost()], ...more });
+
+const names = readdirSync(join(root, 'migrations')).filter((name) => /^\d/.test(name));
+const scripts = [...names, 'schema.sql'].map((name) => readFileSync(join(root, 'migrations', name), 'utf8'));
+const backup = new BackupFile(app.path('monday'));
+backup.begin([/CREATE TABLE schema_migrations.*?;/s.exec(scripts.pop())[0], ...scripts]);
+backup.finish({ id: SECRET }, '{}');
+backup.close();
+app.write('monday-wal', SECRET);
+new BackupFile(app.path('public/own.db')).run('CREATE TABLE cities (name)');
+symlinkSync(app.path(KEPT), app.path('link.json'));
+symlinkSync(app.path('mail/.sealpost'), app.path('linked'));
+const FILES = [KEPT, 'mail/.dev.vars', 'mail/old.db.gz', 'monday', 'monday-wal', 'link.json', 'linked/deployed.json'];
+
+async function serve(context, { base, fs, ...more }) {
+  const server = await vite.createServer(configWith({ base, server: { middlewareMode: true, ws: false, watch: null, fs }, ...more }));
+  const http = createServer(server.middlewares).listen(0, '127.0.0.1');
+  await once(http, 'listening');
+  context.after(() => Promise.all([server.close(), http.close()]));
+  const ask = async (path) => {
+    const [response] = await once(get({ host: '127.0.0.1', port: http.address().port, path }), 'response');
+    const body = await text(response);
+    const inlined = Buffer.from(/;base64,([\w+/]+)/.exec(body)?.[1] ?? '', 'base64');
+    return { status: response.statusCode, tells: `${body}${inlined}`.includes(SECRET) };
+  };
+  return { server, ask };
+}
+
+/** URLs that spell the files' paths in many ways, the same ones in each run. */
+function spellings(count) {
+  let seed = 1;
+  const pick = (...choices) => {
+    seed = (seed * 48_271) % 2_147_483_647;
+    return choices[seed % choices.length];
+  };
+  const starts = ['', '', '/@id', '/@id/', ...['', '/@fs', '/@fs/', '/@id/', '/@id/file://', '/@id/__x00__', '/@id//@fs'].map((start) => start + app.folder)];
+  return Array.from({ length: count }, () => {
+    const path = `/${pick(...FILES)}`.replace(/./g, (each) => {
+      const encoded = `%${each.charCodeAt(0).toString(16)}`;
+      if (each === '/') return pick('/', '/', '/', '/', '//', '/./', '/x/../', '/x/%2e%2e/', '\\', encoded);
+      return pick(...each.repeat(60), encoded, encoded, encoded, encodeURI(encoded), each.toUpperCase());
+    });
+    const query = pick('', '', '?raw', '?import', '?import&raw', '?url', '?import&inline', '?import&raw??', '?.svg?.wasm?init', '#x', '%3Fraw');
+    return `${pick(...starts)}${path}${pick('', '', '', '', '/', '/.', '.map', '%20')}${query}`.replace(/^(?!\/)/, '/');
+  });
+}
+
+test('no URL gives a secret or a backup, also without fs.strict and below a base', async (context) => {
+  const urls = spellings(1_000);
+  const told = async ({ ask }, base = '') => {
+    const found = [];
+    for (const url of urls) if ((await ask(base + url)).tells) found.push(url);
+    return found;
+  };
+  const fs = { strict: false };
+  assert.ok((await told(await serve(context, { fs, plugins: [] }))).length > 50, 'without the plugin, many do');
+  assert.deepEqual(await told(await serve(context, { fs })), []);
+  assert.deepEqual(await told(await serve(context, { fs, base: '/shop/' }), '/shop'), []);
+});
+
+test("the app's own files and Vite's own denials stay, and no module has a secret", async (context) => {
+  const { server, ask } = await serve(context, {});
+  for (const url of ['/open.json', '/open.txt', '/own.db', '/open.json?next=/.sealpost/']) assert.equal((await ask(url)).status, 200, url);
+  for (const file of [...FILES, '.env', 'MAIL/.SEALPOST/deployed.json']) assert.equal((await ask(`/${file}`)).status, 403, file);
+  for (const url of ['/%', '/%00', '/open.json/x', `/${'x'.repeat(5_000)}`]) assert.notEqual((await ask(url)).status, 403, url);
+  // The socket's fetchModule passes no middleware.
+  for (const environment of Object.values(server.environments)) {
+    for (const file of FILES) await assert.rejects(environment.fetchModule(`file://${app.path(file)}?raw`), /holds Sealpost's secrets/, file);
+  }
+  app.write('style.css', `a { background: url(./${KEPT}?inline) }`);
+  assert.equal((await ask('/style.css')).tells, false);
+  assert.ok(!existsSync(app.path('mail/build')), 'a server that does not listen starts no stack');
+});
+
+test('a build fails where it would hold one of them', async (context) => {
+  const build = (code, input = 'main.js') => {
+    app.write(input, code);
+    return vite.build(configWith({ build: { write: false, rollupOptions: { input: app.path(input) } } }));
+  };
+  const imported = (source) => `import value from './${source}'; console.log(value);`;
+  await build(imported('open.json'));
+  app.write('thread.js', imported(KEPT));
+  for (const code of [
+    ...[KEPT, `${KEPT}?raw`, 'linked/deployed', 'monday?url', 'monday?inline', 'thread.js?worker'].map(imported),
+    ...[KEPT, 'monday'].map((file) => `console.log(new URL('./${file}', import.meta.url));`),
+    "console.log(import.meta.glob('./mail/**/*.json', { eager: true, exhaustive: true }));",
+  ]) {
+    await assert.rejects(build(code), /holds Sealpost's secrets/, code);
+  }
+  await assert.rejects(build(`a { background: url(./${KEPT}) }`, 'style.css'), /holds Sealpost's secrets/);
+
+  copyFileSync(app.path('monday'), app.path('public/copy.bin'));
+  context.after(() => rmSync(app.path('public/copy.bin')));
+  await assert.rejects(build(''), /copy\.bin .* Move it out of the public folder/);
+  assert.equal((await (await serve(context, {})).ask('/copy.bin')).status, 403);
+});

@@ -1,0 +1,142 @@
+// The local stack beside an app's Vite server, from a failed start to a killed Vite. The tests follow each other.
+import assert from 'node:assert/strict';
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { delay, groupLives, Part } from '../../npm/lib/part.mjs';
+import { pinnedNode } from '../../npm/lib/paths.mjs';
+import { mustRun, run } from '../../npm/lib/run.mjs';
+import { registryOf, wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
+import { freePort } from '../e2e/ports.mjs';
+import { newApp } from './app.mjs';
+
+/** How long anything may take, and how often it is looked at. */
+const WAIT_MS_MAX = 120_000;
+const POLL_MS = 50;
+
+const worker = (name, other, more) =>
+  JSON.stringify({ name, main: 'main.js', compatibility_date: '2026-03-01', services: [{ binding: 'OTHER', service: other }], ...more });
+const app = await newApp({
+  'vite.config.js': `import { cloudflare } from '@cloudflare/vite-plugin';
+export default { plugins: [cloudflare({ inspectorPort: false })] };`,
+  'wrangler.json': worker('shop', 'stock', { env: { staging: {} } }),
+  'main.js': `import { createClient } from 'sealpost';
+export default {
+  async fetch(request, env) {
+    const [, verb, name] = new URL(request.url).pathname.split('/');
+    if (verb === 'stock') return env.OTHER.fetch('http://stock/');
+    if (verb !== 'send') return new Response('shop');
+    const intent = { family: 'notice', idempotencyKey: name, to: 'bounced+' + name + '@resend.dev', content: { subject: name, text: name } };
+    return Response.json(await createClient({ fetcher: env.SEALPOST }).recordIntents([intent]));
+  },
+};`,
+  '../stock/wrangler.json': worker('stock', 'shop'),
+  '../stock/main.js': "export default { fetch: async (_, env) => new Response('stock of ' + (await (await env.OTHER.fetch('http://localhost/')).text())) };",
+});
+const [SEALPOST, VITE] = ['.bin/sealpost', 'vite/bin/vite.js'].map((name) => app.path(`node_modules/${name}`));
+const port = await freePort();
+const env = {
+  ...wranglerEnv(app.outer),
+  MINIFLARE_REGISTRY_PATH: registryOf(app.outer),
+  SEALPOST_PORT: await freePort(),
+  SEALPOST_PROVIDER_PORT: await freePort(),
+};
+const inApp = { cwd: app.folder, env };
+await mustRun('init', pinnedNode, [SEALPOST, 'init', '--in-app', '--env', 'staging', '--provider', 'cloudflare'], inApp);
+
+const parts = [];
+after(() => Promise.all(parts.map((part) => part.stop())));
+let vite;
+
+function start(name, words, more) {
+  const args = ['-c', 'cd "$0" && exec "$@"', app.folder, pinnedNode, ...words];
+  parts.push(new Part({ name, program: 'sh', args, env: { ...env, ...more }, logPath: join(app.outer, `${name}.log`) }));
+  return parts.at(-1);
+}
+const startVite = (verb, more) => start('vite', [VITE, verb, '--host', '127.0.0.1', '--port', port, '--strictPort'], more);
+
+async function until(isSo, part = vite) {
+  for (const deadline = Date.now() + WAIT_MS_MAX; !(await isSo()); await delay(POLL_MS)) assert.ok(Date.now() < deadline, part.tail);
+}
+const says = (text, part = vite) => until(() => part.tail.includes(text) || (part.how && assert.fail(part.tail)), part);
+const page = async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).text();
+const record = () => JSON.parse(app.read('mail/.sealpost/dev.json'));
+
+async function sendsAndHears(name) {
+  vite.tail = '';
+  assert.match(await page(`send/${name}`), /"id":/);
+  await says('A mail bounced:');
+}
+
+test('a binding to the deployed Sealpost is refused', async () => {
+  const config = app.read('wrangler.json');
+  app.edit('wrangler.json', '"entrypoint"', '"remote": true, "entrypoint"');
+  const { stderr } = await run(pinnedNode, [VITE], { ...inApp, env: { ...env, CLOUDFLARE_VITE_FORCE_LOCAL: 'true' } });
+  app.write('wrangler.json', config);
+  assert.match(stderr, /remove `remote` from the binding SEALPOST/);
+});
+
+test('a mistake at the start leaves the app running; after a save, a request waits for the stack', async () => {
+  app.edit('mail/families.toml', /^/, '[broken\n');
+  vite = startVite('dev');
+  await says('Sealpost is not running');
+  assert.match(vite.tail, /families\.toml/);
+  assert.equal(await page(''), 'shop');
+  vite.tail = '';
+  app.edit('mail/families.toml', '[broken\n', '');
+  await says('Sealpost is starting');
+  await sendsAndHears('first');
+  assert.match(vite.tail, /Inbox +http.*Dashboard +http.*sealpost ready/s);
+});
+
+test('the app and another local Worker still reach each other', async () => {
+  const stock = start('stock', [wranglerProgram, 'dev', '--config', '../stock/wrangler.json', '--port', await freePort(), '--inspector-port', '0']);
+  await until(async () => (await page('stock')) === 'stock of shop', stock);
+  await stock.stop();
+});
+
+test("both bindings outlast a new setting and Vite's restart, with one stack", async () => {
+  const { pids, appWebhookSecret } = record();
+  vite.tail = '';
+  app.edit('mail/wrangler.toml', '\n[vars]\n', '$&APP_WEBHOOK_URL = "https://shop.invalid/hook"\n');
+  await says('the Worker has the changed wrangler.toml');
+  for (const text of [`http://localhost:${port}/hook`, `SEALPOST_WEBHOOK_SECRET=${appWebhookSecret}`]) assert.ok(vite.tail.includes(text), vite.tail);
+  assert.doesNotMatch(vite.tail, /reload|restart/);
+  app.edit('vite.config.js', /$/, '\n');
+  await says('server restarted');
+  await sendsAndHears('second');
+  assert.deepEqual(record().pids, pids);
+  assert.match((await run(pinnedNode, [SEALPOST, 'dev'], inApp)).stderr, /already running/);
+});
+
+test('after Ctrl-C, nothing is left', async () => {
+  const { supervisor, ...others } = record().pids;
+  await vite.kill('SIGINT');
+  assert.deepEqual(Object.values(others).filter(groupLives), []);
+  assert.ok(!readdirSync(registryOf(app.outer)).some((name) => name.startsWith('shop')));
+  await until(() => !groupLives(supervisor));
+});
+
+test('`dev` warns without the plugin; with it, the preview of another environment uses that stack, and then starts its own', async () => {
+  await mustRun('vite build', pinnedNode, [VITE, 'build'], { ...inApp, env: { ...env, CLOUDFLARE_ENV: 'staging' } });
+  assert.ok(!existsSync(app.path('mail/.sealpost/dev.json')));
+  const config = app.read('vite.config.js');
+  app.edit('vite.config.js', /sealpost\(\),/, '');
+  const dev = start('dev', [SEALPOST, 'dev']);
+  await says('sealpost ready', dev);
+  assert.match(dev.tail, /warning .* hands out the secrets in mail\/\.sealpost\/.*'sealpost\/vite'.*sealpost\(\)/s);
+  app.write('vite.config.js', config);
+
+  vite = startVite('preview', { CLOUDFLARE_ENV: 'staging' });
+  await says('Sealpost runs already');
+  await sendsAndHears('third');
+  await dev.stop();
+  await says('Sealpost is starting');
+  await sendsAndHears('fourth');
+});
+
+test('a killed Vite leaves no process', async () => {
+  const { pids } = record();
+  await vite.kill();
+  await until(() => !Object.values(pids).some(groupLives));
+});
