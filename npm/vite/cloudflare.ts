@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { readApp } from '../init/app.ts';
 import { readWrangler } from '../init/config.ts';
+import { environmentsOf } from '../init/connect.ts';
 import { CLOUDFLARE_PLUGIN } from '../init/source.ts';
 import type { Config } from './vite.ts';
 
@@ -32,8 +33,8 @@ export function redirectRegistry({ root, logger }: Config, folder: string): stri
 export function refuseRemote(root: string, workers: string[]): void {
   const path = readApp(root)?.wranglerConfig;
   if (!path) return;
-  const config = readWrangler(path);
-  const { services = [] } = config.env?.[process.env.CLOUDFLARE_ENV ?? ''] ?? config;
+  // A preview runs whichever environment was built.
+  const services = environmentsOf(readWrangler(path)).flatMap(([, table]) => table.services ?? []);
   const remote = services.find((each) => 'remote' in each && each.remote && (workers.includes(each.service) || each.entrypoint === 'SealpostBinding'));
   if (remote) throw new Error(`${relative('', path)}: remove \`remote\` from the binding ${remote.binding}. With it, the dev server would send real mail.`);
 }

@@ -30,14 +30,15 @@ export class Registries {
     this.#machine = machine;
   }
 
-  /** Brings the copies up to date. `stack` is the registry of the stack that runs `project`. */
-  join(stack: string, project: Written): void {
+  /** Brings the copies up to date. `stack` is the registry of the stack that runs `project`. Returns a warning for each handler that is not found. */
+  join(stack: string, project: Written): string[] {
     const [own, machine, names] = [this.#originals(this.#app), this.#originals(this.#machine), workersOf(project)];
     for (const name of own.keys()) this.#appNames.add(name);
     const others = new Map([...machine].filter(([name]) => this.#appNames.size > 0 && !this.#appNames.has(name) && !names.includes(name)));
     const worker = this.#originals(stack).get(workerOf(project, ''));
     const sealpost = worker ? names.filter((name) => !this.#appNames.has(name)).map((name) => [name, worker] as const) : [];
 
+    const warnings: string[] = [];
     const wanted = new Map<string, Entry>();
     for (const [name, entry] of [...others, ...sealpost]) wanted.set(join(this.#app, name), entry);
     for (const [name, entry] of [...own, ...sealpost]) if (!machine.has(name)) wanted.set(join(this.#machine, name), entry);
@@ -46,8 +47,12 @@ export class Registries {
       const targets = environmentsOf(project).map(([, table]) => bindingIn(table, binding)?.service ?? '');
       const entry = [own, others].flatMap((entries) => targets.flatMap((name) => entries.get(name) ?? []))[0];
       if (entry) wanted.set(join(stack, String(service)), entry);
+      else if (/^APP_EVENTS/.test(binding) && own.size > 0) {
+        warnings.push(`${binding} names the Worker ${service}, which does not run here, so its events wait. Vite runs ${[...own.keys()].join(', ')}.`);
+      }
     }
     this.#keep(wanted);
+    return warnings;
   }
 
   /** Removes the copies. Those of a killed process go stale. */

@@ -137,7 +137,7 @@ export class Stack {
   }
 
   async #announce(home: string): Promise<void> {
-    this.#join();
+    for (const warning of this.#join()) this.#logger.warn(warning);
     // The app's Miniflare reads its registry meanwhile. The client would try again, but a plain `fetch` does not.
     await sleep(POLL_MS);
     const record = readRecord(home);
@@ -150,9 +150,10 @@ export class Stack {
     this.#isStarting = false;
   }
 
-  #join(): void {
-    if (this.#order) this.#registries?.join(registryOf(this.#order.home), this.#configIn(this.#order.home));
-    else this.#registries?.part();
+  #join(): string[] {
+    if (this.#order) return this.#registries?.join(registryOf(this.#order.home), this.#configIn(this.#order.home)) ?? [];
+    this.#registries?.part();
+    return [];
   }
 
   /** The project's wrangler.toml, or the stack's copy of it, with which its Worker runs. */

@@ -70,6 +70,7 @@ export const stages = [
 
     { name: 'browser', lane: 'browser', needs: ['pack'], after: 'lints-wasm', run: browser },
     ifChanged(GUIDE_INPUTS, { name: 'guide', lane: 'browser', needs: ['pack'], after: 'lints-wasm', run: guide }),
+    ifChanged([...TOOLS, 'examples/react-router/package-lock.json', 'tests/vite'], { name: 'vite', lane: 'browser', needs: ['pack'], run: vitePlugin }),
 
     { name: 'e2e', lane: 'worker', needs: ['build'], after: 'lints-wasm', run: () => nodeTests('e2e') },
     { name: 'providers', lane: 'worker', needs: ['build'], run: () => nodeTests('providers', ONE_PROCESS, (name) => name !== POSTFIX) },
@@ -201,6 +202,11 @@ async function guide() {
   await ensureAppModules();
   const missing = await ensureChromium();
   return missing ? { skipped: missing } : nodeTests('guide', ONE_PROCESS, (name) => name === GUIDE, 'browser');
+}
+
+async function vitePlugin() {
+  await ensureAppModules();
+  return nodeTests('vite');
 }
 
 function packageTests() {

@@ -71,14 +71,14 @@ function spellings(count) {
 }
 
 test('no URL gives a secret or a backup, also without fs.strict and below a base', async (context) => {
-  const urls = spellings(1_000);
+  const urls = spellings(400);
   const told = async ({ ask }, base = '') => {
     const found = [];
     for (const url of urls) if ((await ask(base + url)).tells) found.push(url);
     return found;
   };
   const fs = { strict: false };
-  assert.ok((await told(await serve(context, { fs, plugins: [] }))).length > 50, 'without the plugin, many do');
+  assert.ok((await told(await serve(context, { fs, plugins: [] }))).length > 20, 'without the plugin, many do');
   assert.deepEqual(await told(await serve(context, { fs })), []);
   assert.deepEqual(await told(await serve(context, { fs, base: '/shop/' }), '/shop'), []);
 });

@@ -48,12 +48,12 @@ const parts = [];
 after(() => Promise.all(parts.map((part) => part.stop())));
 let vite;
 
-function start(name, words, more) {
+function start(name, words) {
   const args = ['-c', 'cd "$0" && exec "$@"', app.folder, pinnedNode, ...words];
-  parts.push(new Part({ name, program: 'sh', args, env: { ...env, ...more }, logPath: join(app.outer, `${name}.log`) }));
+  parts.push(new Part({ name, program: 'sh', args, env, logPath: join(app.outer, `${name}.log`) }));
   return parts.at(-1);
 }
-const startVite = (verb, more) => start('vite', [VITE, verb, '--host', '127.0.0.1', '--port', port, '--strictPort'], more);
+const startVite = (verb) => start('vite', [VITE, verb, '--host', '127.0.0.1', '--port', port, '--strictPort']);
 
 async function until(isSo, part = vite) {
   for (const deadline = Date.now() + WAIT_MS_MAX; !(await isSo()); await delay(POLL_MS)) assert.ok(Date.now() < deadline, part.tail);
@@ -87,6 +87,7 @@ test('a mistake at the start leaves the app running; after a save, a request wai
   await says('Sealpost is starting');
   await sendsAndHears('first');
   assert.match(vite.tail, /Inbox +http.*Dashboard +http.*sealpost ready/s);
+  assert.doesNotMatch(vite.tail, /does not run here/);
 });
 
 test('the app and another local Worker still reach each other', async () => {
@@ -127,12 +128,16 @@ test('`dev` warns without the plugin; with it, the preview of another environmen
   assert.match(dev.tail, /warning .* hands out the secrets in mail\/\.sealpost\/.*'sealpost\/vite'.*sealpost\(\)/s);
   app.write('vite.config.js', config);
 
-  vite = startVite('preview', { CLOUDFLARE_ENV: 'staging' });
+  vite = startVite('preview');
   await says('Sealpost runs already');
   await sendsAndHears('third');
+  app.edit('mail/wrangler.toml', 'BINDING_APPS = "shop"', 'BINDING_APPS = "shop, blog"');
+  app.edit('mail/wrangler.toml', /^APP_WEBHOOK_URL.*/m, '');
+  app.edit('mail/wrangler.toml', '[[services]]', '$&\nbinding = "APP_EVENTS_BLOG"\nservice = "blog"\n$&');
   await dev.stop();
   await says('Sealpost is starting');
   await sendsAndHears('fourth');
+  assert.match(vite.tail, /APP_EVENTS_BLOG names the Worker blog, which does not run here/);
 });
 
 test('a killed Vite leaves no process', async () => {
