@@ -38,6 +38,9 @@ const WATCH_MS = 200;
 const isInVite = Boolean(process.env.SEALPOST_IN_VITE && process.send);
 const sayStep = isInVite ? () => {} : sayPart;
 
+/** The plugin holds the app's requests unless the Worker is `ready`. The callback takes the error of a closed channel. */
+const tellVite = (state) => isInVite && process.send(state, () => {});
+
 /** Runs it. `build` brings the Worker up to date; `example` is an app that runs beside it, as `app.mjs` has it. */
 export async function runStack({ build, example }) {
   const started = Date.now();
@@ -128,9 +131,8 @@ export async function runStack({ build, example }) {
     unfollow = followChanges(settings, { files, stamp: variables.SETTINGS_STAMP, configNow, variablesOf, tellEndpoints, restart, stop });
     if (!isInVite) printWelcome({ ...settings, appUrl }, secrets);
     printEndpoints(endpoints, secrets);
-    // The callback takes the error of a closed channel.
-    if (isInVite) process.send('ready', () => {});
-    else {
+    tellVite('ready');
+    if (!isInVite) {
       if (installed) await tellOfOwnApp(config);
       say(`up in ${seconds(Date.now() - started)}; Ctrl-C ends it`);
       say('sealpost ready');
@@ -181,7 +183,12 @@ function followChanges(settings, { files, stamp, configNow, variablesOf, tellEnd
   let settingsStamp = stamp;
   // Wrangler reloads at a port that it has just given up, and hangs without a word if another program has taken it meanwhile.
   const reloaded = async () => {
-    if (!(await hasReloaded(settings.workerUrl, settingsStamp))) await restart();
+    tellVite('reloading');
+    try {
+      if (!(await hasReloaded(settings.workerUrl, settingsStamp))) await restart();
+    } finally {
+      tellVite('ready');
+    }
   };
   const takeSettings = async (what) => {
     const config = configNow();

@@ -81,7 +81,8 @@ export async function startWorker({ home, port, variables, tables, fixed }) {
     name: 'worker',
     program: pinnedNode,
     args: wranglerDevArguments({ configPath, envPath, home, port, fixed }),
-    env: wranglerEnv(home),
+    // With its explorer, that of the app's dev server would show this Worker's database.
+    env: { ...wranglerEnv(home), X_LOCAL_EXPLORER: 'false' },
     logPath: join(home, 'logs', 'worker.log'),
   });
   part.url = `http://127.0.0.1:${port}`;

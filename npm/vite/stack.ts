@@ -127,6 +127,10 @@ export class Stack {
     const ended = Promise.all([exited, this.#print(child.stdout, 'info'), this.#print(child.stderr, 'error')]);
     const isReady = await Promise.race([new Promise((resolve) => child.once('message', () => resolve(true))), ended.then(() => false)]);
     if (isReady) await this.#announce(home);
+    child.on('message', (state) => {
+      this.#join();
+      this.#isStarting = state !== 'ready';
+    });
     await ended;
     this.#child = undefined;
     return isReady ? sourcesStamp(project) : sources;

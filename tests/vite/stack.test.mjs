@@ -88,6 +88,7 @@ test('a mistake at the start leaves the app running; after a save, a request wai
   await sendsAndHears('first');
   assert.match(vite.tail, /Inbox +http.*Dashboard +http.*sealpost ready/s);
   assert.doesNotMatch(vite.tail, /does not run here/);
+  assert.doesNotMatch(await page('cdn-cgi/local/explorer/api/local/workers'), /SealpostDatabase/);
 });
 
 test('the app and another local Worker still reach each other', async () => {
