@@ -96,9 +96,9 @@ impl Shape {
                 return format!("ReadonlyArray<{item}>");
             }
             _ if !self.members.is_empty() => {
-                // `object` takes interfaces, and the record takes literals with further members.
+                // Only with `any` does an index signature take interfaces.
                 return format!(
-                    "{{ {} }} & (object | Record<string, unknown>)",
+                    "{{ {}, [other: string]: any }}",
                     self.declarations(Self::member_type).join(", ")
                 );
             }

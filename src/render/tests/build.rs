@@ -21,15 +21,15 @@ fn the_types_say_what_a_template_needs() {
         ),
         (
             "{% for item in items|sort %}{{ item.name }}{{ item.note or '' }}{% endfor %}{{ items|sum(attribute='cents')|money(currency) }}",
-            "data: { currency: string; items: ReadonlyArray<{ cents: number, name: Word, note?: Word | null } & (object | Record<string, unknown>)> }",
+            "data: { currency: string; items: ReadonlyArray<{ cents: number, name: Word, note?: Word | null, [other: string]: any }> }",
         ),
         (
             "{% for a in some|default([]) %}{{ a.b }}{% endfor %}{% for a in all|selectattr('b') %}{{ a.c }}{% endfor %}",
-            "data: { all: ReadonlyArray<{ c?: Word | null } & (object | Record<string, unknown>)>; some?: ReadonlyArray<{ b: Word } & (object | Record<string, unknown>)> }",
+            "data: { all: ReadonlyArray<{ c?: Word | null, [other: string]: any }>; some?: ReadonlyArray<{ b: Word, [other: string]: any }> }",
         ),
         (
             "{{ pot.size }}",
-            "data: { pot: { size: Word } & (object | Record<string, unknown>) | Record<string, unknown> }",
+            "data: { pot: { size: Word, [other: string]: any } | Record<string, unknown> }",
         ),
         (
             "{% macro button(url) %}{{ url|link }}{% endmacro %}{{ button(secret.url) }}{{ secret.code|default('') }}{{ 'a' if secret.asked }}",
