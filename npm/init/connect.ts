@@ -9,7 +9,7 @@ import { type Changes, textOf } from './changes.ts';
 import { listLines, parseConfig, readWrangler, type Service, type Written, withItem } from './config.ts';
 import { pluginCall } from './served.ts';
 import { CLOUDFLARE_PLUGIN, hasExport, PLUGIN_IMPORT, withExport, withPlugin } from './source.ts';
-import { eventsBinding, HANDLER_CLASS } from './template.ts';
+import { HANDLER_CLASS } from './template.ts';
 
 /** The longest name of an app at Sealpost. */
 const NAME_CHARS_MAX = 32;
@@ -95,9 +95,9 @@ function bind(app: WorkerApp, env: string, present: Service | undefined, project
     const table = own ? prefix : [];
     changes.leave(
       `The app${where} needs its token, as before. To do without, add this to ${projectFile}. "app" must be the token's name in \`npx sealpost token list --env ${env || 'production'}\`, or a repeated request could be a second mail:`,
-      `# under [${[...table, 'vars'].join('.')}]\nBINDING_APPS = "app"\n# at the end, if events shall come without a secret, in place of APP_WEBHOOK_URL\n${listLines('.toml', [...table, 'services'], eventsBinding(workerOf(app.config, env)))}`,
+      `# under [${[...table, 'vars'].join('.')}]\nBINDING_APPS = "app"`,
     );
-    changes.leave(`Then give ${file} this binding${where}, run this command again, and use createClient({ fetcher: env.SEALPOST }):`, lines);
+    changes.leave(`Deploy Sealpost. Then give ${file} this binding${where}, and use createClient({ fetcher: env.SEALPOST }). A webhook keeps working:`, lines);
   } else if (present || !own || !path || allowed.length > 1) {
     changes.leave(
       `To send through ${binding.service} without a token, ${file} needs this binding${where}${present ? ', in place of its SEALPOST' : ''}:`,
