@@ -1,193 +1,192 @@
-// docs/first-app.md, followed line by line: its commands are run with the package as `npm pack` makes it, its files are written as
-// they stand there, and in the end the mail is in the inbox. What comes from a registry is linked from packages that are there.
+// docs/first-app.md, followed line by line with the packed package. The tests are its steps, and build on each other.
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join, resolve } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { Part } from '../../npm/lib/part.mjs';
-import { exampleApp, nodeModule, pinnedNode } from '../../npm/lib/paths.mjs';
-import { mustRun } from '../../npm/lib/run.mjs';
+import { chromium } from 'playwright-core';
+import { pinnedNode, root } from '../../npm/lib/paths.mjs';
+import { listens } from '../../npm/lib/stack.mjs';
 import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
+import { findChromium } from '../../scripts/lib/chromium.mjs';
+import { request } from '../e2e/control.mjs';
+import { until } from '../e2e/harness.mjs';
 import { freePort } from '../e2e/ports.mjs';
-import { pack, unpack } from '../package/tarball.ts';
-import { pages, ready } from './browser.mjs';
+import { deployBoth } from '../package/in-app.ts';
+import { pack } from '../package/tarball.ts';
+import { Reader, stepsOf, TEMPLATE } from './guide/reader.ts';
 
-/** How long a program may take to say that it is ready. */
-const PRINTED_MS_MAX = 90_000;
-
-/** What `npm create` would have written, as far as the guide counts on it. */
-const NEW_APP = {
-  'package.json': JSON.stringify({ name: 'my-app', private: true, type: 'module', scripts: { dev: 'react-router dev', typecheck: 'react-router typegen && tsc' }, dependencies: { isbot: '5' } }),
-  'wrangler.jsonc': '{ "name": "my-app", "main": "./workers/app.ts", "compatibility_date": "2026-11-01" }',
-  'vite.config.ts': `import { cloudflare } from '@cloudflare/vite-plugin';
-import { reactRouter } from '@react-router/dev/vite';
-export default {
-  plugins: [cloudflare({ viteEnvironment: { name: 'ssr' } }), reactRouter()],
-  // The packages are links into the example app here.
-  server: { fs: { allow: ['.', ${JSON.stringify(exampleApp)}] } },
-};`,
-  'tsconfig.json': JSON.stringify({
-    include: ['.react-router/types/**/*', 'app/**/*', 'worker-configuration.d.ts'],
-    compilerOptions: {
-      strict: true,
-      lib: ['DOM', 'DOM.Iterable', 'ES2022'],
-      types: ['vite/client'],
-      target: 'ES2022',
-      module: 'ES2022',
-      moduleResolution: 'bundler',
-      jsx: 'react-jsx',
-      rootDirs: ['.', './.react-router/types'],
-      verbatimModuleSyntax: true,
-      skipLibCheck: true,
-      noEmit: true,
-    },
-  }),
-  'worker-configuration.d.ts': "declare module 'cloudflare:workers' { export const env: { VALUE_FROM_CLOUDFLARE: string } }",
-  'workers/app.ts': `import { createRequestHandler } from 'react-router';
-const answer = createRequestHandler(() => import('virtual:react-router/server-build'), import.meta.env.MODE);
-export default { fetch: (request) => answer(request) };`,
-  'app/root.tsx': `import { Outlet, Scripts } from 'react-router';
-export default () => <html lang="en"><head><title>My app</title></head><body><Outlet /><Scripts /></body></html>;`,
-  'app/routes/home.tsx': 'export default () => <h1>My app</h1>;',
-};
+const COMMANDS_MAX = 7;
+const SHOWN_MS_MAX = 120_000;
+/** The starter's `max_per_recipient`. */
+const CODES_MAX = 10;
+const ADA = 'ada@guide.example';
 
 const folder = mkdtempSync(join(tmpdir(), 'sealpost-guide-'));
-const myApp = join(folder, 'my-app');
-const env = { ...wranglerEnv(folder), PATH: dirname(pinnedNode) + delimiter + process.env.PATH, WRANGLER_LOG: 'log' };
-/** Where the commands are run. */
-let current = folder;
-let sealpost, app;
+const env = {
+  ...wranglerEnv(folder),
+  PATH: dirname(pinnedNode) + delimiter + process.env.PATH,
+  WRANGLER_LOG: 'log',
+  BETTER_AUTH_TELEMETRY: '0',
+  npm_config_prefer_offline: 'true',
+};
+const [reader, former] = ['my-app', 'former-app'].map((name) => new Reader(join(folder, name), env));
+const steps = stepsOf(new URL('../../docs/first-app.md', import.meta.url));
+let browser, page, printed, stack;
+let visitors = 0;
 
 before(async () => {
   for (const name of ['PORT', 'DB_PORT', 'PROVIDER_PORT']) env[`SEALPOST_${name}`] = String(await freePort());
   await pack(folder);
+  browser = await chromium.launch({ executablePath: findChromium() });
 });
 after(async () => {
-  await app?.stop();
-  // Ctrl-C ends the rest of it, too.
-  sealpost?.signal('SIGINT');
-  await sealpost?.ended;
-  await sealpost?.stop();
+  await browser?.close();
+  for (const each of [reader, former]) console.log(await each.stop());
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** The blocks of the guide in their order: `{ commands }`, or `{ file, text }` with the file that the text before it names. */
-function blocks() {
-  const guide = readFileSync(new URL('../../docs/first-app.md', import.meta.url), 'utf8');
-  return [...guide.matchAll(/([^\n]*)\n\n```(\w+)\n(.*?)```/gs)].map(([, before, kind, text]) => {
-    if (kind === 'sh') return { commands: text.trim().split('\n') };
-    const file = before.match(/`((?:app|mail)\/[^`]+)`[^`]*$/)?.[1];
-    assert.ok(file, `the guide says where this belongs:\n${text}`);
-    return { file, text };
-  });
-}
-
-function write(file, text) {
-  mkdirSync(dirname(join(myApp, file)), { recursive: true });
-  writeFileSync(join(myApp, file), text);
-}
-
-/** What a person would do at each command. */
-async function follow(command) {
-  const [, entered] = command.match(/^cd (\S+)$/) ?? [];
-  const [, tarball] = command.match(/^npm install (\S+\.tgz)$/) ?? [];
-  if (entered) current = join(current, entered);
-  else if (command.startsWith('npm create ')) makeApp();
-  else if (tarball) await install(resolve(current, tarball));
-  else if (command === 'npx sealpost dev') {
-    sealpost = await start('sealpost', command, /^sealpost ready$/m);
-    // The guide goes on in another terminal.
-    current = myApp;
-  } else if (command === 'npm run dev') app = await start('app', command, /Local: +http/);
-  else await mustRun(command, 'sh', ['-c', command], { cwd: current, env });
-}
-
-function makeApp() {
-  for (const [file, text] of Object.entries(NEW_APP)) write(file, text);
-  linkAll(join(exampleApp, 'node_modules'), join(myApp, 'node_modules'), ['.bin', '.vite', '.vite-temp', 'sealpost']);
-  linkAll(join(exampleApp, 'node_modules', '.bin'), join(myApp, 'node_modules', '.bin'));
-}
-
-function linkAll(from, to, except = []) {
-  mkdirSync(to);
-  for (const name of readdirSync(from).filter((entry) => !except.includes(entry))) symlinkSync(join(from, name), join(to, name));
-}
-
-async function install(tarball) {
-  await unpack(tarball, join(myApp, 'node_modules'));
-  symlinkSync(nodeModule('libsql'), join(myApp, 'node_modules', 'libsql'));
-}
-
-/** Starts what runs until somebody ends it, and waits until it says that it is ready. */
-async function start(name, command, said) {
-  const part = new Part({ name, program: 'sh', args: ['-c', `cd "$0" && exec ${command}`, current], env, logPath: join(folder, `${name}.log`) });
-  return part.ready(() => said.test(part.tail), PRINTED_MS_MAX);
-}
-
-/** What stands at a place of the page once it is there; where it never is, what the page and the app say instead. */
-async function said(page, place) {
-  try {
-    await place.waitFor();
-  } catch (error) {
-    throw new Error(`${error.message}\nThe page says: ${await page.locator('body').innerText()}\nThe app says: ${app.tail}`, { cause: error });
+/** Follows the page up to this command, and returns it. */
+async function followUpTo(command) {
+  for (let step = steps.shift(); step.text !== command; step = steps.shift()) {
+    if (step.file) reader.write(step);
+    else if (step.text.startsWith('npm create cloudflare@latest -- my-app ')) await reader.create();
+    else if (step.text !== 'cd my-app') await reader.run(step.text);
   }
-  return place.innerText();
+  return command;
 }
 
-/** Fills in the form and sends it. */
-async function send(page, name, email) {
-  await page.getByLabel('Name').fill(name);
+async function open(url) {
+  const opened = await browser.newPage();
+  opened.setDefaultTimeout(SHOWN_MS_MAX);
+  // Vite learns at the first visit what a page needs, and may then load it anew.
+  await opened.goto(url, { waitUntil: 'networkidle' });
+  return opened;
+}
+
+const hydrated = () => page.waitForFunction(() => Object.keys(document.querySelector('form') ?? {}).some((key) => key.startsWith('__reactProps')));
+const asOperator = async (path) => (await request(stack.workerUrl + path, { headers: { authorization: `Bearer ${stack.operatorToken}` } })).body;
+const recorded = async (family) => (await asOperator(`/v1/intents?family=${family}`)).items;
+
+/** Opens the newest mail with this subject in the inbox, once there are `count`, and returns its text part. */
+async function inInbox(subject, count = 1) {
+  const inbox = await browser.newPage();
+  await inbox.goto(stack.inboxUrl);
+  const rows = inbox.getByRole('listitem').filter({ hasText: ADA }).filter({ hasText: subject });
+  await until(async () => (await rows.count()) === count, { what: `${count} of "${subject}" in the inbox` });
+  await inbox.close();
+  const { id } = (await request(`${stack.providerUrl}/_/accepted`)).body.findLast((mail) => mail.subject.includes(subject));
+  const { providerKey } = JSON.parse(reader.read('mail/.sealpost/secrets.json'));
+  return (await request(`${stack.providerUrl}/emails/${id}`, { headers: { authorization: `Bearer ${providerKey}` } })).body.text;
+}
+
+async function askForCode(email, answer) {
+  // Each time as another visitor, so that Better Auth's own limit plays no part.
+  await page.setExtraHTTPHeaders({ 'cf-connecting-ip': `192.0.2.${++visitors}` });
+  await hydrated();
   await page.getByLabel('Email').fill(email);
-  await page.getByRole('button').click();
+  await Promise.all([page.waitForResponse(/send-verification-otp/), page.getByRole('button', { name: 'Send a code' }).click()]);
+  await page.getByText(answer).waitFor();
 }
 
-test('whoever follows the guide has a form, its mail in the inbox, and a text of their own', async () => {
-  const steps = blocks();
-  assert.ok(steps.length >= 8, 'the guide has its commands and files');
-  const ownText = steps.pop();
-  for (const { commands, file, text } of steps) {
-    if (file) write(file, text);
-    for (const command of commands ?? []) await follow(command);
-  }
-  const [, address] = app.tail.match(/Local: +(http\S+)/);
-  const form = new URL('/signup', address).href;
-  const page = await pages.visit(form);
-  // A development server learns at the first visit what a page needs, and may load it anew under somebody's fingers.
-  await page.waitForLoadState('networkidle');
-  const open = async () => {
-    await page.goto(form);
-    await ready(page);
-  };
-  await open();
-  // Browsers take this for an address.
-  await send(page, 'Ada Lovelace', 'ada@guide');
-  assert.equal(await said(page, page.getByRole('alert')), 'Enter a complete email address.');
-  const id = await page.locator('[name=id]').inputValue();
-  await send(page, 'Ada Lovelace', 'ada@guide.example');
-  await said(page, page.getByRole('heading', { name: 'Thank you' }));
-
-  const { inboxUrl } = JSON.parse(readFileSync(join(myApp, 'mail', '.sealpost', 'dev.json'), 'utf8'));
-  const arrived = async (email, subject) => {
-    await page.goto(inboxUrl);
-    await page.getByRole('listitem').filter({ hasText: email }).filter({ hasText: subject }).getByText('delivered').waitFor();
-  };
-  await arrived('ada@guide.example', 'Welcome to My app, Ada Lovelace');
-
-  // The same form with other words, as after the browser's way back.
-  await open();
-  await page.locator('[name=id]').evaluate((field, known) => (field.value = known), id);
-  await send(page, 'Grace Hopper', 'grace@guide.example');
-  assert.match(await said(page, page.getByRole('alert')), /^This form was sent before\./);
-
-  write(ownText.file, ownText.text);
-  await sealpost.ready(() => /^templates +the Worker has them/m.test(sealpost.tail), PRINTED_MS_MAX);
-  // Two clicks are one mail: `arrived` fails where there are two.
-  await page.getByRole('button').dblclick();
-  await said(page, page.getByRole('heading', { name: 'Thank you' }));
-  await arrived('grace@guide.example', ownText.text.trim().replace('{{ name }}', 'Grace Hopper'));
+test('the page has at most seven commands, and no `any`', () => {
+  assert.ok(steps.filter(({ file }) => !file).length <= COMMANDS_MAX);
+  for (const { file, text } of steps) assert.doesNotMatch(text, file ? /\bany\b|@ts-/ : /[;&|>]/);
 });
 
-test('what the guide writes has the right types', async () => {
-  await mustRun('npm run typecheck', 'npm', ['run', 'typecheck'], { cwd: myApp, env });
+test('one terminal runs the app and Sealpost, and the app has no secret', async () => {
+  printed = reader.start(await followUpTo('npm run dev'));
+  await printed(/sealpost ready/);
+  stack = JSON.parse(reader.read('mail/.sealpost/dev.json'));
+  page = await open((await printed(/Local: +(http\S+)/))[1]);
+  for (const file of ['.dev.vars', '.env']) assert.ok(!existsSync(join(reader.app, file)), file);
+});
+
+test('the lock of the template has all that the page installs', () => {
+  const [locked, installed] = [TEMPLATE, reader.app].map((each) => JSON.parse(readFileSync(join(each, 'package-lock.json'), 'utf8')).packages);
+  const added = Object.keys(installed).filter((path) => installed[path].version !== locked[path]?.version);
+  assert.deepEqual(added, ['node_modules/sealpost']);
+});
+
+test('a code is resent, is hidden from operators, and still signs in once the recipient is at the limit', async () => {
+  for (let count = 0; count < CODES_MAX; count++) await askForCode(ADA, 'Your code is on its way.');
+  const [code] = /\b\d{6}\b/.exec(await inInbox('Your sign-in code', CODES_MAX));
+  const shown = JSON.stringify(await asOperator(`/v1/intents/${(await recorded('sign_in_code'))[0].id}/message`));
+  assert.match(shown, /Enter this code/);
+  assert.doesNotMatch(shown, new RegExp(`\\b${code}\\b`));
+
+  await askForCode(ADA, 'Too many codes.');
+  await page.getByLabel('Code').fill(code);
+  await page.getByRole('button', { name: 'Sign in' }).click();
+  await page.getByRole('button', { name: `Order as ${ADA}` }).waitFor();
+});
+
+test('a bounce reaches the handler', async () => {
+  await askForCode('bounced@resend.dev', 'Your code is on its way.');
+  await printed(/Bounced: \w+/);
+});
+
+test('an order has one receipt, also in new wording, and a different order has its own', async () => {
+  const button = page.getByRole('button', { name: 'Order as' });
+  const orderId = await button.getAttribute('value');
+  await button.click();
+  assert.equal(await inInbox('Your receipt'), `Thank you. You paid $19.00 for order ${orderId}.`);
+
+  const repeat = async () => (await page.request.post(`${page.url()}?index`, { form: { orderId }, failOnStatusCode: true })).text();
+  reader.edit('app/mail.server.tsx', 'Thank you.', 'Many thanks.');
+  // Shows when the server has both edits.
+  reader.edit('app/routes/home.tsx', 'Your receipt is on its way.', 'Ordered anew.');
+  await until(async () => (await repeat()).includes('Ordered anew.'));
+  assert.equal((await recorded('receipt')).length, 1);
+
+  reader.edit('app/routes/home.tsx', 'cents: 1900', 'cents: 2900');
+  await until(async () => (await repeat()) && (await recorded('receipt')).length === 2);
+  assert.equal(await inInbox('Your receipt', 2), `Many thanks. You paid $29.00 for order ${orderId}.`);
+});
+
+test("after Ctrl-C, the page's test and the template's typecheck pass", async () => {
+  await page?.close();
+  console.log(await reader.stop());
+  await until(async () => !(await listens(Number(env.SEALPOST_PORT))));
+  assert.match(await reader.run(await followUpTo('npx vitest run')), /Tests +1 passed/);
+  await reader.run('npm run typecheck');
+});
+
+test('both uploaded Workers sign somebody in, send and hear a bounce', async (context) => {
+  const command = await followUpTo('npx sealpost deploy');
+  assert.deepEqual(steps, []);
+  async function send(url, sent) {
+    const headers = { origin: url, 'content-type': 'application/json', 'cf-connecting-ip': '192.0.2.1' };
+    const auth = (path, body) => fetch(`${url}/api/auth/${path}`, { method: 'POST', headers, body: JSON.stringify({ email: ADA, ...body }) });
+    const order = (cookie) =>
+      fetch(`${url}/?index`, { method: 'POST', headers: { origin: url, cookie }, body: new URLSearchParams({ orderId: 'A-1' }), redirect: 'manual' });
+    const arrived = (pattern) => until(() => sent.flat().flatMap(({ to, text }) => (String(to) === ADA && pattern.exec(text)) || [])[0]);
+
+    for (const status of [200, 200, 200, 429]) assert.equal((await auth('email-otp/send-verification-otp', { type: 'sign-in' })).status, status);
+    const signedIn = await auth('sign-in/email-otp', { otp: await arrived(/\b\d{6}\b/) });
+    assert.equal((await order('')).status, 302);
+    assert.equal((await order(signedIn.headers.get('set-cookie').split(';')[0])).status, 200);
+    await arrived(/for order A-1/);
+  }
+  await deployBoth(context, { folder: reader.app, env, command, send, heard: /Bounced: \w+/ });
+});
+
+test('an app that followed the guide of 0.4.0 works unchanged', async () => {
+  mkdirSync(former.app);
+  renameSync(join(reader.app, 'node_modules'), join(former.app, 'node_modules'));
+  await former.create();
+  former.edit('app/routes/home.tsx', /.*/s, 'export default () => null;');
+  cpSync(join(root, 'tests/package/released-12fdd94'), join(former.app, 'mail'), { recursive: true });
+  const recordedSteps = stepsOf(new URL('guide/released-12fdd94.txt', import.meta.url));
+  for (const step of recordedSteps.filter(({ file }) => file)) former.write(step);
+  const [dev, connect, appDev] = recordedSteps.flatMap(({ file, text }) => (file ? [] : [text])).slice(-3);
+  await former.start(dev, 'mail')(/sealpost ready/);
+  await former.run(connect);
+  const [, url] = await former.start(appDev)(/Local: +(http\S+)/);
+
+  const answer = await fetch(`${url}signup`, { method: 'POST', body: new URLSearchParams({ id: 'form-1', name: 'Ada', email: ADA }) });
+  assert.match(await answer.text(), /Thank you/);
+  const { providerUrl } = JSON.parse(former.read('mail/.sealpost/dev.json'));
+  await until(async () => (await request(`${providerUrl}/_/accepted`)).body.some(({ subject }) => subject === 'Ada, your account is ready'));
+  await former.run('npm run typecheck');
 });
