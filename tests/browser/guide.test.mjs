@@ -65,7 +65,8 @@ async function open(url) {
 }
 
 const hydrated = () => page.waitForFunction(() => Object.keys(document.querySelector('form') ?? {}).some((key) => key.startsWith('__reactProps')));
-const asOperator = async (path) => (await request(stack.workerUrl + path, { headers: { authorization: `Bearer ${stack.operatorToken}` } })).body;
+const asOperator = async (path, body) =>
+  (await request(stack.workerUrl + path, { method: body && 'POST', body, headers: { authorization: `Bearer ${stack.operatorToken}` } })).body;
 const recorded = async (family) => (await asOperator(`/v1/intents?family=${family}`)).items;
 
 /** Opens the newest mail with this subject in the inbox, once there are `count`, and returns its text part. */
@@ -111,7 +112,7 @@ test('the lock of the template has all that the page installs', () => {
 test('a code is resent, is hidden from operators, and still signs in once the recipient is at the limit', async () => {
   for (let count = 0; count < CODES_MAX; count++) await askForCode(ADA, 'Your code is on its way.');
   const [code] = /\b\d{6}\b/.exec(await inInbox('Your sign-in code', CODES_MAX));
-  const shown = JSON.stringify(await asOperator(`/v1/intents/${(await recorded('sign_in_code'))[0].id}/message`));
+  const shown = JSON.stringify(await asOperator(`/v1/intents/${(await recorded('sign_in_code'))[0].id}/message`, {}));
   assert.match(shown, /Enter this code/);
   assert.doesNotMatch(shown, new RegExp(`\\b${code}\\b`));
 

@@ -103,11 +103,16 @@ async function answer(account, method, path, query, body) {
     case `POST /zones/${ZONE}/email/sending/subdomains`:
       account.sendingDomains.push((await body.json()).name);
       return { name: account.sendingDomains.at(-1), enabled: true };
+    case 'GET /d1/database':
+      return [];
+    case 'POST /d1/database':
+      return { uuid: `id-${(await body.json()).name}` };
     case 'GET /workers/subdomain':
       if (!account.subdomain) throw new Refusal(404, 10007, 'This account has no workers.dev subdomain');
       return { subdomain: account.subdomain };
   }
   if (method === 'PATCH' && path.startsWith('/event_subscriptions/')) return Object.assign(account.subscriptions[path.split('/')[3]], await body.json());
+  if (path.startsWith('/d1/database/')) throw new Refusal(404, 7404, 'The database could not be found');
   if (path.startsWith('/r2/buckets')) return aboutBucket(account, method, path.split('/')[3], body);
   const [, queue] = /^\/queues\/id-([^/]+)\/consumers/.exec(path) ?? [];
   if (queue && method !== 'GET') {

@@ -18,8 +18,8 @@ export interface App {
   folder: string;
   env: Record<string, string | undefined>;
   command: string;
-  /** Has the deployed app send a mail. Its static files are not served. */
-  send(url: string): Promise<void>;
+  /** Has the deployed app send a mail. Its static files are not served. `sent` gets each request to the provider. */
+  send(url: string, sent: unknown[]): Promise<void>;
   /** What its handler logs for a bounce. */
   heard: RegExp;
 }
@@ -77,7 +77,7 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
   });
 
   await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret });
-  await send(await edge.appUrl());
+  await send(await edge.appUrl(), edge.toResend);
   // The first two are those of `check`.
   const provider = providerControl(resend.url);
   const mail = await until(async () => (await provider.accepted())[2]);
