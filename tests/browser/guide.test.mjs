@@ -69,16 +69,14 @@ const asOperator = async (path, body) =>
   (await request(stack.workerUrl + path, { method: body && 'POST', body, headers: { authorization: `Bearer ${stack.operatorToken}` } })).body;
 const recorded = async (family) => (await asOperator(`/v1/intents?family=${family}`)).items;
 
-/** Opens the newest mail with this subject in the inbox, once there are `count`, and returns its text part. */
+/** Waits until the inbox shows `count` mails with this subject, and returns the text part of the newest. */
 async function inInbox(subject, count = 1) {
   const inbox = await browser.newPage();
   await inbox.goto(stack.inboxUrl);
   const rows = inbox.getByRole('listitem').filter({ hasText: ADA }).filter({ hasText: subject });
   await until(async () => (await rows.count()) === count, { what: `${count} of "${subject}" in the inbox` });
   await inbox.close();
-  const { id } = (await request(`${stack.providerUrl}/_/accepted`)).body.findLast((mail) => mail.subject.includes(subject));
-  const { providerKey } = JSON.parse(reader.read('mail/.sealpost/secrets.json'));
-  return (await request(`${stack.providerUrl}/emails/${id}`, { headers: { authorization: `Bearer ${providerKey}` } })).body.text;
+  return (await request(`${stack.providerUrl}/_/mails?${new URLSearchParams({ to: ADA, subject })}`)).body[0].text;
 }
 
 async function askForCode(email, answer) {

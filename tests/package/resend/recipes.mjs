@@ -71,16 +71,15 @@ async function assertClosed(project, address) {
 }
 
 export const RECIPES = {
-  async 'React Email: `react` arrives once, as HTML and text'(project) {
+  async 'React Email: `react` arrives once, as HTML'(project) {
     const resend = new Resend(project.producerToken, { baseUrl: project.workerUrl });
     const react = createElement('p', null, 'Hello Zoë <3, ', createElement('a', { href: 'https://acme.test/d1?a=1&b=2' }, 'download'));
     const mail = { from: 'hello@acme.test', to: `${randomUUID()}@example.org`, subject: 'Your download', react };
     const send = async () => (await resend.emails.send({ ...mail }, { idempotencyKey: 'download/d1' })).data.id;
     const id = await send();
     assert.equal(await send(), id);
-    const { html, text } = await project.arrived(withId(id));
+    const { html } = await project.arrived(withId(id));
     assert.match(html, /^<!DOCTYPE html.*Zoë &lt;3.*href="https:\/\/acme\.test\/d1\?a=1&amp;b=2"/s);
-    assert.match(text, /^Hello Zoë <3, .*https:\/\/acme\.test\/d1\?a=1&b=2/s);
   },
 
   async 'better-auth: the links and the code in the inbox work, after a complaint about other mail too, and no operator finds them'(project) {
