@@ -40,7 +40,7 @@ const OBJECT_INPUTS = [
   ...['src/db', 'src/pipeline', 'src/cloudflare', 'migrations', 'npm/backup'],
   ...['src/api', 'src/config', 'crates/command', 'package-lock.json', 'tests/object', 'tests/stored', 'tests/contract', 'tests/e2e'],
 ];
-const GUIDE_INPUTS = [...TOOLS, 'docs/first-app.md', 'client/src', 'tests/browser'];
+const GUIDE_INPUTS = [...TOOLS, 'docs/first-app.md', 'docs/events.md', 'client/src', 'tests/browser'];
 
 /**
  * The gate. The tests on Node wait for much, so the longest have a lane each and start once everything is compiled: beside a compiler

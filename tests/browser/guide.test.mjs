@@ -97,7 +97,10 @@ test('one terminal runs the app and Sealpost, and the app has no secret', async 
   printed = reader.start(await followUpTo('npm run dev'));
   await printed(/sealpost ready/);
   stack = JSON.parse(reader.read('mail/.sealpost/dev.json'));
-  page = await open((await printed(/Local: +(http\S+)/))[1]);
+  const [, url] = await printed(/Local: +(http\S+)/);
+  // Each of the first requests finds an empty database.
+  for (const { status } of await Promise.all([url, url, url].map((each) => fetch(each)))) assert.equal(status, 200);
+  page = await open(url);
   for (const file of ['.dev.vars', '.env']) assert.ok(!existsSync(join(reader.app, file)), file);
 });
 
@@ -118,6 +121,11 @@ test('a code is resent, is hidden from operators, and still signs in once the re
   await page.getByLabel('Code').fill(code);
   await page.getByRole('button', { name: 'Sign in' }).click();
   await page.getByRole('button', { name: `Order as ${ADA}` }).waitFor();
+});
+
+test('the page says so when Sealpost refuses a code', async () => {
+  await askForCode(`${'a'.repeat(65)}@guide.example`, 'That did not work.');
+  await printed(/SealpostError/);
 });
 
 test('a bounce reaches the handler', async () => {
@@ -143,11 +151,14 @@ test('an order has one receipt, also in new wording, and a different order has i
   assert.equal(await inInbox('Your receipt', 2), `Many thanks. You paid $29.00 for order ${orderId}.`);
 });
 
-test("after Ctrl-C, the page's test and the template's typecheck pass", async () => {
+test("after Ctrl-C, the page's test passes, and so does the typecheck, with the handlers of events.md", async () => {
   await page?.close();
   console.log(await reader.stop());
   await until(async () => !(await listens(Number(env.SEALPOST_PORT))));
   assert.match(await reader.run(await followUpTo('npx vitest run')), /Tests +1 passed/);
+  const handlers = [...readFileSync(join(root, 'docs/events.md'), 'utf8').matchAll(/```ts\n(.*?)```/gs)];
+  assert.equal(handlers.length, 2);
+  for (const [at, [, text]] of handlers.entries()) reader.write({ kind: 'ts', text, file: `app/events-${at}.ts` });
   await reader.run('npm run typecheck');
 });
 
