@@ -24,8 +24,8 @@ WITH found (code, figure) AS MATERIALIZED (
     WHERE status = 'dead_letter' AND seq > 0 LIMIT 1000))
   UNION ALL SELECT 'mails_dropped', (SELECT count(*) FROM (SELECT 1 FROM unreached_mails
     WHERE delivery = 'failed' AND settled_at > :told_since LIMIT 1000))
-  UNION ALL SELECT * FROM (SELECT 'database_full', :is_full UNION ALL {limited_families} UNION ALL SELECT 'webhook_fails',
-    (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
+  UNION ALL SELECT * FROM (SELECT 'database_full', :is_full UNION ALL {limited_families}
+  UNION ALL SELECT 'webhook_fails', (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
   UNION ALL SELECT 'mails_expired', (SELECT count(*) FROM ({expired_after_error} LIMIT 1000))
   UNION ALL SELECT 'rows_missing', (SELECT max(0, recorded - counted - coalesce((SELECT accepted FROM reconciliations
     WHERE accepted IS NOT NULL ORDER BY day DESC LIMIT 1), 0)) FROM reconciliations ORDER BY day DESC LIMIT 1)))))
