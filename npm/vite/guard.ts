@@ -3,6 +3,7 @@
 import { closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
 import { join, posix, relative, resolve, sep } from 'node:path';
 import { unescape as decode } from 'node:querystring';
+import { constants, gunzipSync } from 'node:zlib';
 import type { Folders } from './stack.ts';
 import type { Config, Middleware, Output } from './vite.ts';
 
@@ -16,10 +17,12 @@ const PRIVATE_IN_PROJECT = /\.db(\.(gz|zip|zst|xz|bz2))?$|[\\/]\.(dev\.vars|env)
 const BESIDE_DATABASE = /-(wal|shm|journal)$/i;
 
 const SQLITE_HEADER = Buffer.from('SQLite format 3\0');
+const GZIP_HEADER = Buffer.of(0x1f, 0x8b);
 
 /** A column of the first table that Sealpost makes, and how far into a file it is looked for. */
 const OWN_COLUMN = 'serves_from';
 const SCHEMA_BYTES = 2 ** 20;
+const PACKED_SCHEMA_BYTES = 2 ** 17;
 
 export class Guard {
   readonly #root: string;
@@ -103,11 +106,22 @@ const withoutQuery = (url: string): string => url.replace(/[?#].*/s, '');
 const real = (path: string): string => (existsSync(path) ? realpathSync.native(path) : path);
 
 /** A backup may have any name. An app's own SQLite files stay its own. */
-const isDatabase = (bytes: Buffer): boolean => bytes.subarray(0, SQLITE_HEADER.length).equals(SQLITE_HEADER) && bytes.includes(OWN_COLUMN);
+function isDatabase(bytes: Buffer): boolean {
+  try {
+    const plain = begins(bytes, GZIP_HEADER) ? gunzipSync(bytes.subarray(0, PACKED_SCHEMA_BYTES), { finishFlush: constants.Z_SYNC_FLUSH }) : bytes;
+    return begins(plain, SQLITE_HEADER) && plain.includes(OWN_COLUMN);
+  } catch {
+    return false;
+  }
+}
+
+const begins = (bytes: Buffer, header: Buffer): boolean => bytes.subarray(0, header.length).equals(header);
 
 function isDatabaseFile(path: string): boolean {
   try {
-    return existsSync(path) && statSync(path).isFile() && headOf(path, SQLITE_HEADER.length).equals(SQLITE_HEADER) && isDatabase(headOf(path, SCHEMA_BYTES));
+    if (!existsSync(path) || !statSync(path).isFile()) return false;
+    const head = headOf(path, SQLITE_HEADER.length);
+    return (begins(head, SQLITE_HEADER) || begins(head, GZIP_HEADER)) && isDatabase(headOf(path, SCHEMA_BYTES));
   } catch {
     // Then Vite cannot read it either.
     return false;

@@ -1,12 +1,12 @@
 // `sealpost/vite`: runs the local stack with an app's dev server, and keeps its secrets out of what Vite serves and bundles.
 import { join, resolve, sep } from 'node:path';
-import { MAIL_FOLDER } from '../lib/folders.mjs';
+import { isProject, MAIL_FOLDER } from '../lib/folders.mjs';
 import { Guard } from './guard.ts';
 import { type Folders, SOURCES, Stack } from './stack.ts';
 import type { Config, Output, Server } from './vite.ts';
 
 export interface Options {
-  /** The folder of the Sealpost project, from Vite's root. The default is `mail`. */
+  /** The folder of the Sealpost project, from Vite's root or else from the current folder. The default is `mail`. */
   dir?: string;
 }
 
@@ -44,7 +44,7 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
   const plugin = {
     ...guarding,
     config({ root = '', server }: { root?: string; server?: { watch?: unknown } }) {
-      const project = resolve(root, dir);
+      const project = [resolve(root, dir), resolve(dir)].find(isProject) ?? resolve(root, dir);
       folders = { project, home: resolve(process.env.SEALPOST_HOME || join(project, '.sealpost')) };
       guard = new Guard(resolve(root), folders);
       // Tailwind reads every file of an app, and reloads the page when one changes.

@@ -6,7 +6,9 @@ import { createServer, get } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
+import { gzipSync } from 'node:zlib';
 import { BackupFile } from '../../npm/backup/file.ts';
+import { servedWarnings } from '../../npm/init/served.ts';
 import { root } from '../../npm/lib/paths.mjs';
 import { newApp } from './app.mjs';
 
@@ -31,11 +33,12 @@ const backup = new BackupFile(app.path('monday'));
 backup.begin([/CREATE TABLE schema_migrations.*?;/s.exec(scripts.pop())[0], ...scripts]);
 backup.finish({ id: SECRET }, '{}');
 backup.close();
+app.write('monday.gz', gzipSync(readFileSync(app.path('monday'))));
 app.write('monday-wal', SECRET);
 new BackupFile(app.path('public/own.db')).run('CREATE TABLE cities (name)');
 symlinkSync(app.path(KEPT), app.path('link.json'));
 symlinkSync(app.path('mail/.sealpost'), app.path('linked'));
-const FILES = [KEPT, 'mail/.dev.vars', 'mail/old.db.gz', 'monday', 'monday-wal', 'link.json', 'linked/deployed.json'];
+const FILES = [KEPT, 'mail/.dev.vars', 'mail/old.db.gz', 'monday', 'monday.gz', 'monday-wal', 'link.json', 'linked/deployed.json'];
 
 async function serve(context, { base, fs, ...more }) {
   const server = await vite.createServer(configWith({ base, server: { middlewareMode: true, ws: false, watch: null, fs }, ...more }));
@@ -118,4 +121,14 @@ test('a build fails where it would hold one of them', async (context) => {
   context.after(() => rmSync(app.path('public/copy.bin')));
   await assert.rejects(build(''), /copy\.bin .* Move it out of the public folder/);
   assert.equal((await (await serve(context, {})).ask('/copy.bin')).status, 403);
+});
+
+test('an app beside the project is warned of only in a workspace, until it has the plugin', () => {
+  const warnings = () => servedWarnings(app.path('mail'), app.path('mail/.sealpost'));
+  for (const name of ['vite.config.ts', 'wrangler.jsonc']) app.write(`../apps/web/${name}`, '');
+  assert.deepEqual(warnings(), []);
+  app.write('../pnpm-workspace.yaml', '');
+  assert.match(warnings().join(), /Install the package.*sealpost\(\{ dir: '..\/..\/shop\/mail' \}\)/s);
+  app.write('../apps/web/vite.config.ts', "import { sealpost } from 'sealpost/vite'; export default { plugins: [sealpost()] };");
+  assert.deepEqual(warnings(), []);
 });
