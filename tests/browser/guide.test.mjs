@@ -66,8 +66,8 @@ async function open(url) {
 
 const hydrated = () => page.waitForFunction(() => Object.keys(document.querySelector('form') ?? {}).some((key) => key.startsWith('__reactProps')));
 const asOperator = async (path, body) =>
-  (await request(stack.workerUrl + path, { method: body && 'POST', body, headers: { authorization: `Bearer ${stack.operatorToken}` } })).body;
-const recorded = async (family) => (await asOperator(`/v1/intents?family=${family}`)).items;
+  (await request(stack.workerUrl + path, { method: 'POST', body, headers: { authorization: `Bearer ${stack.operatorToken}` } })).body;
+const recorded = async (family) => (await asOperator('/v1/mails/search', { family })).items;
 
 /** Waits until the inbox shows `count` mails with this subject, and returns the text part of the newest. */
 async function inInbox(subject, count = 1) {
@@ -139,7 +139,7 @@ test('an order has one receipt, also in new wording, and a different order has i
   await button.click();
   assert.equal(await inInbox('Your receipt'), `Thank you. You paid $19.00 for order ${orderId}.`);
 
-  const repeat = async () => (await page.request.post(`${page.url()}?index`, { form: { orderId }, failOnStatusCode: true })).text();
+  const repeat = async () => (await page.request.post(new URL('/?index', page.url()).href, { form: { orderId }, failOnStatusCode: true })).text();
   reader.edit('app/mail.server.tsx', 'Thank you.', 'Many thanks.');
   // Shows when the server has both edits.
   reader.edit('app/routes/home.tsx', 'Your receipt is on its way.', 'Ordered anew.');
