@@ -97,7 +97,10 @@ function bind(app: WorkerApp, env: string, present: Service | undefined, project
       `The app${where} needs its token, as before. To do without, add this to ${projectFile}. "app" must be the token's name in \`npx sealpost token list --env ${env || 'production'}\`, or a repeated request could be a second mail:`,
       `# under [${[...table, 'vars'].join('.')}]\nBINDING_APPS = "app"`,
     );
-    changes.leave(`Deploy Sealpost. Then give ${file} this binding${where}, and use createClient({ fetcher: env.SEALPOST }). A webhook keeps working:`, lines);
+    changes.leave(
+      `Deploy Sealpost. Then give ${file} this binding${where}${present ? ' in place of its SEALPOST' : ''}, and use createClient({ fetcher: env.SEALPOST }). A webhook keeps working:`,
+      lines,
+    );
   } else if (present || !own || !path || allowed.length > 1) {
     changes.leave(
       `To send through ${binding.service} without a token, ${file} needs this binding${where}${present ? ', in place of its SEALPOST' : ''}:`,

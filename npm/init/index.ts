@@ -1,5 +1,5 @@
 // `sealpost init`: writes a project, adds an environment to one, and connects an app to it. Every refusal comes before the first write.
-import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { senderFault } from '../deploy/settings.ts';
 import { appAround, isProject, MAIL_FOLDER } from '../lib/folders.mjs';
@@ -20,6 +20,9 @@ export { servedWarnings } from './served.ts';
 
 /** What belongs into no repository: what is generated, secrets, and backups with the files that SQLite keeps beside them. */
 const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules', '/.dev.vars', '.env*', '*.db', '*.db-*'];
+
+/** Where an app has its variables. */
+const SETTINGS_FILE = /^(\.dev\.vars|\.env|wrangler\.)/;
 
 /** How long `wrangler types` may take. */
 const TYPES_MS_MAX = 60_000;
@@ -116,6 +119,13 @@ function checkApp(app: WorkerApp, folder: string, worker: string): void {
   if (existsSync(folder) && !(statSync(folder).isDirectory() && readdirSync(folder).every((name) => name.startsWith('.')))) {
     throw new Failure(
       `${relative('', folder)} is there, and is no Sealpost project. Nothing was written. Move it away, or take another folder: SEALPOST_PROJECT=outbox npx sealpost init --in-app`,
+    );
+  }
+  const settings = readdirSync(app.folder, { withFileTypes: true }).filter((entry) => entry.isFile() && SETTINGS_FILE.test(entry.name));
+  const naming = settings.find(({ name }) => /\bSEALPOST_(URL|TOKEN)\b/.test(readFileSync(join(app.folder, name), 'utf8')));
+  if (naming) {
+    throw new Failure(
+      `${naming.name} has SEALPOST_URL or SEALPOST_TOKEN, and a new project would not know that Sealpost's mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or remove the setting if it is not in use.`,
     );
   }
   for (const [env, table] of environmentsOf(app.config)) {

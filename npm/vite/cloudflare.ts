@@ -2,10 +2,11 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
-import { readApp } from '../init/app.ts';
+import { readApp, WRANGLER_CONFIGS } from '../init/app.ts';
 import { readWrangler } from '../init/config.ts';
 import { environmentsOf } from '../init/connect.ts';
 import { CLOUDFLARE_PLUGIN } from '../init/source.ts';
+import { firstIn } from '../lib/folders.mjs';
 import type { Config } from './vite.ts';
 
 /** The oldest version whose Workers were seen to reach the stack's, with `props`. */
@@ -31,7 +32,7 @@ export function redirectRegistry({ root, logger }: Config, folder: string): stri
 
 /** Fails where the app would call one of these deployed Workers. */
 export function refuseRemote(root: string, workers: string[]): void {
-  const path = readApp(root)?.wranglerConfig;
+  const path = readApp(root)?.wranglerConfig ?? firstIn(root, WRANGLER_CONFIGS);
   if (!path) return;
   // A preview runs whichever environment was built.
   const services = environmentsOf(readWrangler(path)).flatMap(([, table]) => table.services ?? []);

@@ -57,6 +57,9 @@ test('a project that the app reaches with a token is kept', async (context) => {
 
 test("what is somebody else's, or not understood, is left to a person", async (context) => {
   const { read, write, says, changesNothing } = await newApp(context);
+  write('.dev.vars', 'SEALPOST_URL=http://127.0.0.1:8787');
+  await changesNothing(INIT, 1, /\.dev\.vars has SEALPOST_URL/);
+  write('.dev.vars', '');
   write('mail/send.js', '');
   await changesNothing(INIT, 1, /mail is there, and is no Sealpost project/);
   await changesNothing(`cd src; ${INIT}`, 1, /needs the folder of an app/);

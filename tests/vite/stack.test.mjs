@@ -48,12 +48,14 @@ const parts = [];
 after(() => Promise.all(parts.map((part) => part.stop())));
 let vite;
 
-function start(name, words) {
+function start(name, words, more = {}) {
   const args = ['-c', 'cd "$0" && exec "$@"', app.folder, pinnedNode, ...words];
-  parts.push(new Part({ name, program: 'sh', args, env, logPath: join(app.outer, `${name}.log`) }));
+  parts.push(new Part({ name, program: 'sh', args, env: { ...env, ...more }, logPath: join(app.outer, `${name}.log`) }));
   return parts.at(-1);
 }
-const startVite = (verb) => start('vite', [VITE, verb, '--host', '127.0.0.1', '--port', port, '--strictPort']);
+/** The app's own variables must not reach the stack's Worker. */
+const OF_APP = { CLOUDFLARE_INCLUDE_PROCESS_ENV: 'true', DATABASE_URL: 'file:app.db' };
+const startVite = (verb) => start('vite', [VITE, verb, '--host', '127.0.0.1', '--port', port, '--strictPort'], OF_APP);
 
 async function until(isSo, part = vite) {
   for (const deadline = Date.now() + WAIT_MS_MAX; !(await isSo()); await delay(POLL_MS)) assert.ok(Date.now() < deadline, part.tail);
