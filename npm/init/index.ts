@@ -122,10 +122,10 @@ function checkApp(app: WorkerApp, folder: string, worker: string): void {
     );
   }
   const settings = readdirSync(app.folder, { withFileTypes: true }).filter((entry) => entry.isFile() && SETTINGS_FILE.test(entry.name));
-  const naming = settings.find(({ name }) => /\bSEALPOST_(URL|TOKEN)\b/.test(readFileSync(join(app.folder, name), 'utf8')));
+  const naming = settings.find(({ name }) => /\b(SEALPOST_URL|SEALPOST_TOKEN|RESEND_BASE_URL)\b/.test(readFileSync(join(app.folder, name), 'utf8')));
   if (naming) {
     throw new Failure(
-      `${naming.name} has SEALPOST_URL or SEALPOST_TOKEN, and a new project would not know that Sealpost's mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or remove the setting if it is not in use.`,
+      `${naming.name} has SEALPOST_URL, SEALPOST_TOKEN or RESEND_BASE_URL. If that leads to a Sealpost, a new project would not know its mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or else take the setting out while you run this command.`,
     );
   }
   for (const [env, table] of environmentsOf(app.config)) {

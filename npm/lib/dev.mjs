@@ -13,7 +13,7 @@ import { projectFamilies, projectModule, projectStamp, QUIET_MS, watchProject } 
 import { endLeftovers, forgetStack, recordStack } from './record.mjs';
 import { Failure, say, sayPart, seconds } from './say.mjs';
 import { loadSecrets, loadTokens, tokensFolder } from './secrets.mjs';
-import { holdersOf, localRules, projectVariables, providerVariables, readSettings, SES_EVENTS, usesSmtp } from './settings.mjs';
+import { holdersOf, localRules, projectVariables, readSettings, usesSmtp } from './settings.mjs';
 import { connectWebhook, forgetWorker, hasReloaded, migrate, startDatabase, startProvider, startWorker, workerReady, writeWorkerFiles } from './stack.mjs';
 import { untilAskedToStop } from './stop.mjs';
 import { startTicker } from './ticker.mjs';
@@ -101,7 +101,7 @@ export async function runStack({ build, example }) {
     settings.smtpUrl = provider.smtpUrl ?? '';
     sayStep('provider', `${settings.providerUrl}${provider.smtpUrl ? ` and ${provider.smtpUrl}` : ''} (inbox: ${settings.inboxUrl})`);
     const variables = variablesOf(config, files.tokens);
-    const worker = await up(() => startWorker({ home, port: settings.workerPort, variables, tables: config.added?.tables, fixed: { ...providerVariables(settings), ...SES_EVENTS } }));
+    const worker = await up(() => startWorker({ home, port: settings.workerPort, variables, tables: config.added?.tables }));
     await refuseWrongSetting(settings.workerUrl);
     sayStep('worker', `${settings.workerUrl} (log: ${home}/logs/worker.log)`);
     await connectWebhook(settings.providerUrl, { url: settings.receiptsUrl, secret: secrets.webhookSecret, auto: true });

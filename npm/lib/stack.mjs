@@ -73,16 +73,17 @@ async function startServer(name, { home, port, env = {} }, options) {
   return part;
 }
 
-/** Starts the Worker in `wrangler dev` with these variables laid over wrangler.toml's, and waits for an answer. Nothing overrides the `fixed` ones. */
-export async function startWorker({ home, port, variables, tables, fixed }) {
+/** Starts the Worker in `wrangler dev` with these variables laid over wrangler.toml's, and waits for an answer. */
+export async function startWorker({ home, port, variables, tables }) {
   const { configPath, envPath } = writeWorkerFiles(home, variables, tables);
   forgetWorker(home);
   const part = new Part({
     name: 'worker',
     program: pinnedNode,
-    args: wranglerDevArguments({ configPath, envPath, home, port, fixed }),
-    // With its explorer, that of the app's dev server would show this Worker's database.
-    env: { ...wranglerEnv(home), X_LOCAL_EXPLORER: 'false' },
+    args: wranglerDevArguments({ configPath, envPath, home, port }),
+    // With its explorer, that of the app's dev server would show this Worker's database. With other values of the last two,
+    // wrangler would let the shell's variables win, or ignore the env file.
+    env: { ...wranglerEnv(home), X_LOCAL_EXPLORER: 'false', CLOUDFLARE_INCLUDE_PROCESS_ENV: 'false', CLOUDFLARE_LOAD_DEV_VARS_FROM_DOT_ENV: 'true' },
     logPath: join(home, 'logs', 'worker.log'),
   });
   part.url = `http://127.0.0.1:${port}`;

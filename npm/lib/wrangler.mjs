@@ -119,7 +119,7 @@ export function wranglerEnv(home) {
 }
 
 /** The arguments of `wrangler dev` for one Worker part. */
-export function wranglerDevArguments({ configPath, envPath, home, port, fixed }) {
+export function wranglerDevArguments({ configPath, envPath, home, port }) {
   return [
     wranglerProgram,
     'dev',
@@ -127,8 +127,6 @@ export function wranglerDevArguments({ configPath, envPath, home, port, fixed })
     '--local',
     ...['--config', configPath],
     ...['--env-file', envPath],
-    // At the shell's wish, wrangler ignores that file or lets the shell's variables win.
-    ...Object.entries(fixed).flatMap(([name, value]) => ['--var', `${name}:${value}`]),
     ...['--persist-to', join(home, 'wrangler-state')],
     ...['--ip', '127.0.0.1'],
     ...['--port', String(port)],

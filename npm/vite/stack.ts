@@ -38,9 +38,6 @@ const POLL_MS = 100;
 /** How long Vite's exit waits for the stack's. */
 const END_MS = 10_000;
 
-/** What the app tells wrangler is not meant for the stack, whose settings would otherwise yield to the app's variables. */
-const WRANGLER_DEFAULTS = { CLOUDFLARE_ENV: undefined, CLOUDFLARE_INCLUDE_PROCESS_ENV: 'false', CLOUDFLARE_LOAD_DEV_VARS_FROM_DOT_ENV: 'true' };
-
 export class Stack {
   readonly #registries: Registries | undefined;
   #logger: Config['logger'];
@@ -115,7 +112,7 @@ export class Stack {
   async #runChild({ project, home, appPort }: Order): Promise<string> {
     const sources = sourcesStamp(project);
     this.#logger.info('Sealpost is starting; requests wait for it.');
-    const env = { SEALPOST_APP_PORT: String(appPort), ...process.env, SEALPOST_HOME: home, SEALPOST_IN_VITE: 'true', ...WRANGLER_DEFAULTS };
+    const env = { SEALPOST_APP_PORT: String(appPort), ...process.env, SEALPOST_HOME: home, SEALPOST_IN_VITE: 'true', CLOUDFLARE_ENV: undefined };
     // It ends its parts when the channel closes. In a group of its own, it can still do so when Vite's whole group is killed.
     const child = spawn(pinnedNode, [sealpostCommand, 'dev'], {
       cwd: project,

@@ -15,8 +15,8 @@ const PRODUCTION = { env: '', name: 'live-shop', services: [{ ...SENDS, service:
 const STAGING = { env: 'staging', others: [PRODUCTION] };
 
 /** The plan for a first deployment with these differences. `deployed` is the `APP_EVENTS` of a Sealpost that runs. */
-function plan({ env = '', config, others = [], scripts, shop = null, events = [EVENTS], vars, shell, deployed, ...app } = {}) {
-  const [world, machine] = [new World(), { ...newMachine({ RESEND_API_KEY: 're_key' }), vars: { BINDING_APPS: 'shop' } }];
+function plan({ env = '', config, others = [], scripts, shop = null, events = [EVENTS], vars, shell, deployed, former, ...app } = {}) {
+  const [world, machine] = [new World(), { ...newMachine({ RESEND_API_KEY: 're_key' }), vars: { BINDING_APPS: 'shop', ...former } }];
   if (deployed) {
     world.deploy(machine);
     world.publish([...world.deployed.bindings, { name: 'APP_EVENTS', ...deployed }]);
@@ -93,6 +93,14 @@ test('a second app does not take the handler from the first', () => {
   const both = { deployed: BOUND, shop: LIVE, vars: { BINDING_APPS: 'shop, blog' } };
   assert.throws(() => plan(both), /add a copy of it named APP_EVENTS_SHOP/);
   assert.equal(order({ ...both, events: [EVENTS, { ...EVENTS, binding: 'APP_EVENTS_SHOP' }] }), 'bound');
+});
+
+test("an app that is kept apart or shut out does not get the other apps' events", () => {
+  const apart = { deployed: BOUND, shop: LIVE, local: undefined, former: { PRODUCER_RULES: 'shop: mails=own' } };
+  const vars = { ...apart.former, BINDING_APPS: 'shop, blog' };
+  assert.throws(() => plan({ ...apart, vars }), /rename that binding to APP_EVENTS_SHOP/);
+  assert.equal(order({ ...apart, vars, events: [{ ...EVENTS, binding: 'APP_EVENTS_SHOP' }] }), 'bound');
+  assert.throws(() => plan({ ...apart, vars: {} }), /remove that binding too/);
 });
 
 test('what ends or cannot be read is named, and an app with a token is left alone', () => {

@@ -82,10 +82,15 @@ function whatEnds({ environment: { config }, bindings = [], running }: Facts): s
   const [before, after] = [read(running?.vars, former), read({ ...(config.keep_vars && running?.vars), ...config.vars }, next)];
   // A waiting event belongs to the name of its endpoint.
   const ended = before.handlers.filter(({ name }) => ![...after.handlers, ...after.endpoints].some((each) => each.name === name));
-  const lost = ended.find(({ name, binding }) => after.boundApps.includes(name) && next.includes(binding));
-  if (lost)
-    throw new Failure(`With several apps in BINDING_APPS, ${lost.binding} is only the shared handler, and ${lost.name} would lose events. Nothing was uploaded.
-Keep that binding in wrangler.toml, and add a copy of it named APP_EVENTS_${lost.name.toUpperCase().replaceAll('-', '_')}.`);
+  const isOnlyShared = (binding: string): boolean => next.includes(binding) && !after.handlers.some((each) => each.name && each.binding === binding);
+  const lost = ended.find(({ name, binding }) => name && isOnlyShared(binding));
+  if (lost) {
+    const own = `APP_EVENTS_${lost.name.toUpperCase().replaceAll('-', '_')}`;
+    const keep = before.handlers.some(({ name }) => !name) ? `keep that binding, and add a copy of it named ${own}` : `rename that binding to ${own}`;
+    const cure = after.boundApps.includes(lost.name) ? keep : `remove that binding too, or put ${lost.name} back into BINDING_APPS`;
+    throw new Failure(`${lost.binding} would no longer be the handler of ${lost.name}, whose events could be lost or mixed with other apps'. Nothing was uploaded.
+In wrangler.toml, ${cure}.`);
+  }
   return [
     ...ended.map(
       ({ name, binding }) => `${binding} no longer gets the events of ${name || 'the shared endpoint'}, and any that still wait for it stay only in the feed`,

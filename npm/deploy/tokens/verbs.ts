@@ -141,7 +141,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   tell(`Removed from ${place.title}: the ${token.kind} token "${token.name}" (id ${idOf(token.hash)}).`);
   if (kept.length > 0) tell(`Its name and rules stay as ${token.name}${REMOVED}, which admits nobody, so that nobody else's rights change.`);
   if (kept.some(({ rules }) => rules.includes('mails=own'))) tell('Leave that in place: removing it too opens the mails of this app to other apps.');
-  if (isBound(token)) tell(`${token.name} can still send through its service binding, until you take it out of BINDING_APPS.`);
+  if (isBound(token)) tell(`${token.name} can still send through its service binding, until you take it out of BINDING_APPS. Remove its bindings then, too.`);
   // Until then the Worker lists it, and the next removal from a list would bring it back.
   await untilFollowed(place, wait, async (url) => {
     const answer = await askAsAdmin<Listing>(`${url}/v1/tokens`, place.admins);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { render } from '@react-email/render';
 import { createElement } from 'react';
 import { Resend } from 'resend';
 import { nodeModule, pinnedNode, root } from '../../../npm/lib/paths.mjs';
@@ -71,14 +72,21 @@ async function assertClosed(project, address) {
 }
 
 export const RECIPES = {
-  async 'React Email: `react` arrives once, as HTML'(project) {
+  async 'React Email: `react` arrives once, as HTML and text'(project) {
     const resend = new Resend(project.producerToken, { baseUrl: project.workerUrl });
     const react = createElement('p', null, 'Hello Zoë <3, ', createElement('a', { href: 'https://acme.test/d1?a=1&b=2' }, 'download'));
-    const mail = { from: 'hello@acme.test', to: `${randomUUID()}@example.org`, subject: 'Your download', react };
+    const mail = {
+      from: 'hello@acme.test',
+      to: `${randomUUID()}@example.org`,
+      subject: 'Your download',
+      react,
+      text: await render(react, { plainText: true }),
+    };
     const send = async () => (await resend.emails.send({ ...mail }, { idempotencyKey: 'download/d1' })).data.id;
     const id = await send();
     assert.equal(await send(), id);
-    const { html } = await project.arrived(withId(id));
+    const { html, text } = await project.arrived(withId(id));
+    assert.match(text, /^Hello Zoë <3, .*https:\/\/acme\.test\/d1\?a=1&b=2$/s);
     assert.match(html, /^<!DOCTYPE html.*Zoë &lt;3.*href="https:\/\/acme\.test\/d1\?a=1&amp;b=2"/s);
   },
 
