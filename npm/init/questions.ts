@@ -11,7 +11,7 @@ const QUESTIONS = {
     choices: { cloudflare: 'in your Cloudflare account; you can move to Turso later', turso: 'at Turso, for more than 10 GB or for the letterbox' },
   },
   provider: {
-    question: 'What shall send them?',
+    question: 'Which provider shall send the mails?',
     choices: {
       cloudflare: 'Cloudflare Email Service; it needs Workers Paid, and your domain at Cloudflare',
       resend: 'Resend; it needs an account there',

@@ -91,6 +91,8 @@ const TEXTS = {
   PERSONAL_DATA: [[undefined, 'shown', 'on_request'], ['on']],
   APP_WEBHOOK_URL: [[undefined, 'http://127.0.0.1:1/hook?a=b', 'nobody:http://127.0.0.1:1'], [NO_SCHEME, FTP, 'no body:http://127.0.0.1:1']],
   APP_WEBHOOK: [[undefined], []],
+  APP_EVENTS: [[undefined], []],
+  BINDING_APPS: [[undefined, 'shop, blog'], ['*', 'shop, shop']],
   APP_WEBHOOK_SECRETS: [[undefined, `whsec_${base64(16)}`], []],
   // A wrong one closes its own route alone.
   WEBHOOK_SECRETS: [[undefined, times(8, `whsec_${base64(16)}`), 'whsec_!'], []],
@@ -144,6 +146,8 @@ const NOT_SEEN = {
   ALLOWED_RECIPIENTS: 'tests/package/deploy-more.test.mjs',
   APP_WEBHOOK_URL: 'tests/e2e/events.test.mjs',
   APP_WEBHOOK: 'tests/e2e/events.test.mjs',
+  APP_EVENTS: 'tests/e2e/bound-app.test.mjs',
+  BINDING_APPS: 'tests/e2e/bound-app.test.mjs',
   APP_WEBHOOK_SECRETS: 'tests/e2e/events.test.mjs',
   APP_WEBHOOK_EVENTS: 'tests/paths/resend_handlers.rs',
   APP_WEBHOOK_FORWARD: 'tests/paths/resend_handlers.rs',

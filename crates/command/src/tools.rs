@@ -96,7 +96,7 @@ fn init() -> Command {
                 .long("database")
                 .value_name("DATABASE")
                 .value_parser(["cloudflare", "turso"])
-                .help("Where the mails are stored; cloudflare is a Durable Object and needs no other account [default: turso; with --in-app, cloudflare]"),
+                .help("Where the mails are stored; cloudflare is a Durable Object, needs no other account, and is the default with --in-app [default: turso]"),
         )
         .arg(
             Arg::new("provider")

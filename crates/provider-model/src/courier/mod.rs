@@ -162,7 +162,9 @@ fn events_of(sent: &Sent) -> Vec<(&'static str, String)> {
             .filter(move |(place, one)| *place == 0 || has_own(one))
             .map(move |(_, one)| (kind, one.to_owned()))
     };
-    KINDS.into_iter().flat_map(of_kind).collect()
+    // Cloudflare does not tell that a mail was sent.
+    let is_told = |kind: &&str| !sent.is_binding || *kind != "email.sent";
+    KINDS.into_iter().filter(is_told).flat_map(of_kind).collect()
 }
 
 impl Model {
@@ -210,7 +212,7 @@ impl Model {
                 }
             };
             let (Some(body), Some(event)) = (body, self.courier.waiting.get_mut(&number)) else {
-                // The mail was forgotten before its news could be written, or its provider does not tell that.
+                // The mail was forgotten before its news could be written.
                 self.courier.give_up(number);
                 continue;
             };

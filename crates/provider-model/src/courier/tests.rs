@@ -205,6 +205,7 @@ fn told(mut model: Model, pointer: &str) -> Value {
         told.push(json!([event["type"], event.pointer(pointer)]));
         model.news_answered(Millis::new(0), errand.number, Some(200));
     }
+    assert_eq!(model.news_counts().given_up, 0);
     told.into()
 }
 
