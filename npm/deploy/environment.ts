@@ -1,8 +1,9 @@
 // One environment of wrangler.toml.
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
+import { findProject } from '../lib/folders.mjs';
 import { Failure } from '../lib/say.mjs';
 import { endpointsOf } from '../lib/webhook.mjs';
-import { projectConfig, readConfig, readRawConfig, usesObject } from '../lib/wrangler.mjs';
+import { readConfig, readRawConfig, usesObject } from '../lib/wrangler.mjs';
 
 /** The class of the database's Durable Object. */
 export const OBJECT_CLASS = 'SealpostDatabase';
@@ -123,7 +124,7 @@ export class Environment {
 
   /** A command of wrangler for this environment. Without the two options it would reach an app in a folder above. */
   wrangler(words: string): string {
-    return `npx wrangler ${words} --config ${relative('', projectConfig)} --env=${this.name || '""'}`;
+    return `npx wrangler ${words} --config ${relative('', join(findProject(), 'wrangler.toml'))} --env=${this.name || '""'}`;
   }
 
   /** The other environments of the file. */
