@@ -55,7 +55,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     await says(
       typing(project, ['', 'post', 'cloud', 'Acme Ltd', 'Acme <mail@news.acme.example>'], 'npx sealpost init'),
       0,
-      /be stored\?.*send them\?.*The sender must be/s,
+      /be stored\?.*send the mails\?.*The sender must be/s,
     );
     project.edit(/^PUBLIC_URL( = .*)$/m, '"PUBLIC_URL"$1 # ours');
     const fresh = project.config();

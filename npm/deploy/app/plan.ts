@@ -86,8 +86,9 @@ function whatEnds({ environment: { config }, bindings = [], running }: Facts): s
   const lost = ended.find(({ name, binding }) => name && isOnlyShared(binding));
   if (lost) {
     const own = `APP_EVENTS_${lost.name.toUpperCase().replaceAll('-', '_')}`;
-    const keep = before.handlers.some(({ name }) => !name) ? `keep that binding, and add a copy of it named ${own}` : `rename that binding to ${own}`;
-    const cure = after.boundApps.includes(lost.name) ? keep : `remove that binding too, or put ${lost.name} back into BINDING_APPS`;
+    const cure = after.boundApps.includes(lost.name)
+      ? `rename that binding to ${own} if ${lost.name} has mails=own in \`token list\`, or if APP_WEBHOOK_URL has a shared address. Otherwise keep it, and add a copy of it named ${own}`
+      : `remove that binding too, with every other APP_EVENTS binding that leads to its Worker, or put ${lost.name} back into BINDING_APPS`;
     throw new Failure(`${lost.binding} would no longer be the handler of ${lost.name}, whose events could be lost or mixed with other apps'. Nothing was uploaded.
 In wrangler.toml, ${cure}.`);
   }
