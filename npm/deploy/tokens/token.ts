@@ -95,7 +95,7 @@ export function listingFrom({ BINDING_APPS, PRODUCER_RULES, OPERATOR_RULES }: Re
 
 /** Says which restrictions of a token's own secret do not hold. */
 export const droppedFromToken = (name: string, dropped: string[]): string =>
-  `the app ${name} loses ${dropped.join(' ')} of its token: an entry in PRODUCER_RULES replaces all of a token's rules. To keep a restriction, write it into that entry`;
+  `the app ${name} loses ${dropped.join(' ')} of its token: an entry in PRODUCER_RULES replaces all of a token's rules. If you did not mean to raise or drop that limit, write it into that entry`;
 
 /** Rules in one spelling, so that they can be compared. */
 export function plainRules(rules: string): string {
