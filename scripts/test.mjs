@@ -15,7 +15,7 @@ await main(async () => {
   untilAskedToStop().promise.then(() => process.exit(INTERRUPTED));
   const [option, value, surplus] = process.argv.slice(2);
   if (option === undefined) return runGate(stages);
-  if (option === '--fast' && value === undefined) return runGate(stages.filter((stage) => stage.fast));
+  if (option === '--fast' && value === undefined) return runGate(stages.filter(({ fast }) => fast).map((stage) => (stage.fast === true ? stage : { ...stage, run: stage.fast })));
   if (option === '--deep' && value === undefined) return runNamed(deepStages.map((stage) => stage.name));
   const names = option === '--only' && surplus === undefined ? (value ?? '').split(',') : [];
   const unknown = names.filter((name) => !all.some((stage) => stage.name === name));

@@ -5,7 +5,6 @@ import { buildApp } from './app.mjs';
 import { ensureChromium } from './chromium.mjs';
 import { buildClient } from './client-build.mjs';
 import { countCargo, countNode, piece, skippedNode } from './gate.mjs';
-import { unlessPassedWith } from './inputs.mjs';
 import { checkLicences } from './licences.mjs';
 import { ensureAppModules, ensureModulesOf, ensureNodeModules } from './npm.mjs';
 import { exampleApp, nativeTargetDir, nodeModule, pinnedNode, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
@@ -28,24 +27,10 @@ const GUIDE = 'guide.test.mjs';
 /** The file of tests/providers/ that is a deep stage. */
 export const POSTFIX = 'postfix.test.mjs';
 
-/** The tools around the Worker, and the parts of the Worker that they depend on. */
-const TOOLS = [
-  // Not npm/wasm, which is compiled from all of src/.
-  ...readdirSync(join(root, 'npm')).filter((name) => name !== 'wasm').map((name) => `npm/${name}`),
-  ...['crates/command', 'crates/node', 'crates/templates', 'scripts', 'package.json', 'package-lock.json', 'wrangler.toml', 'migrations'],
-  ...['src/cloudflare', 'src/config', 'src/provider/cloudflare', 'tests/package', 'tests/e2e', 'tests/clients'],
-];
-/** What the Durable Object and the backups depend on. */
-const OBJECT_INPUTS = [
-  ...['src/db', 'src/pipeline', 'src/cloudflare', 'migrations', 'npm/backup'],
-  ...['src/api', 'src/config', 'crates/command', 'package-lock.json', 'tests/object', 'tests/stored', 'tests/contract', 'tests/e2e'],
-];
-const GUIDE_INPUTS = [...TOOLS, 'docs/first-app.md', 'docs/events.md', 'client/src', 'tests/browser'];
-
 /**
  * The gate. The tests on Node wait for much, so the longest have a lane each and start once everything is compiled: beside a compiler
- * they would wait too long. The Rust stages share the lane without a name, since they share cargo's lock. `fast: true` marks what
- * `npm run check` runs.
+ * they would wait too long. The Rust stages share the lane without a name, since they share cargo's lock. `fast` marks what
+ * `npm run check` runs: the whole stage, or that function.
  */
 export const stages = [
   { name: 'tools', fast: true, run: tools },
@@ -54,8 +39,7 @@ export const stages = [
     { name: 'pack', lane: 'worker', needs: ['build'], run: pack },
 
     { name: 'compile', run: () => cargo('compile', ['test', '--locked', '--no-run']) },
-    { name: 'lints', fast: true, run: () => lints('lints', '--lib') },
-    { name: 'lints-more', run: () => lints('lints-more', '--all-targets') },
+    { name: 'lints', fast: () => lints('--lib'), run: () => lints('--all-targets') },
     { name: 'lints-wasm', after: 'pack', run: lintWasm },
     { name: 'docs', run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib'], { RUSTDOCFLAGS: '-D warnings' }) },
     { name: 'licences', run: checkLicences },
@@ -69,30 +53,24 @@ export const stages = [
     { name: 'deploy', lane: 'package', needs: ['build'], run: deployDryRun },
 
     { name: 'browser', lane: 'browser', needs: ['pack'], after: 'lints-wasm', run: browser },
-    ifChanged(GUIDE_INPUTS, { name: 'guide', lane: 'browser', needs: ['pack'], after: 'lints-wasm', run: guide }),
-    ifChanged([...TOOLS, 'examples/react-router/package-lock.json', 'tests/vite'], { name: 'vite', lane: 'browser', needs: ['pack'], run: vitePlugin }),
+    { name: 'guide', lane: 'browser', needs: ['pack'], after: 'lints-wasm', run: guide },
+    { name: 'vite', lane: 'browser', needs: ['pack'], run: vitePlugin },
 
     { name: 'e2e', lane: 'worker', needs: ['build'], after: 'lints-wasm', run: () => nodeTests('e2e') },
     { name: 'providers', lane: 'worker', needs: ['build'], run: () => nodeTests('providers', ONE_PROCESS, (name) => name !== POSTFIX) },
-    ifChanged(TOOLS, { name: 'deployments', lane: 'worker', needs: ['pack'], run: () => deployments('deployments', MORE_DEPLOYMENTS) }),
+    { name: 'deployments', lane: 'worker', needs: ['pack'], run: () => deployments('deployments', MORE_DEPLOYMENTS) },
 
-    ifChanged(OBJECT_INPUTS, { name: 'object', lane: 'package', needs: ['build'], run: () => nodeTests('object') }),
+    { name: 'object', lane: 'package', needs: ['build'], run: () => nodeTests('object') },
 
     { name: 'types', lane: 'stacks', fast: true, run: types },
     { name: 'biome', lane: 'stacks', fast: true, run: biome },
     { name: 'scripts', lane: 'stacks', fast: true, run: () => nodeTests('scripts') },
     { name: 'client', lane: 'stacks', fast: true, run: () => nodeTests('client') },
     { name: 'contract', lane: 'stacks', needs: ['build'], after: 'lints-wasm', run: () => contract() },
-    ifChanged(OBJECT_INPUTS, { name: 'contract-object', lane: 'stacks', needs: ['build'], run: () => contract('contract-object', 'object') }),
+    { name: 'contract-object', lane: 'stacks', needs: ['build'], run: () => contract('contract-object', 'object') },
     { name: 'deployment', lane: 'stacks', needs: ['pack'], run: () => deployments('deployment', DEPLOYMENT) },
   ].map((stage) => ({ needs: ['tools'], ...stage })),
 ];
-
-/** A slow stage about the tools or the object. A fresh clone runs it, and so does whoever asks for it by name or has changed one of its inputs. */
-function ifChanged(inputs, stage) {
-  const [stamp, paths] = [join(nativeTargetDir, 'gate', `${stage.name}.passed`), inputs.map((path) => join(root, path))];
-  return process.argv.includes('--only') ? stage : { ...stage, run: () => unlessPassedWith(stamp, paths, stage.run) };
-}
 
 async function tools() {
   await ensureRust();
@@ -105,8 +83,8 @@ async function cargo(name, args, env = {}) {
   await piece(name, 'cargo', args, { env });
 }
 
-async function lints(name, targets) {
-  await cargo(name, ['clippy', '--locked', targets, '--', '-D', 'warnings']);
+async function lints(targets) {
+  await cargo('lints', ['clippy', '--locked', targets, '--', '-D', 'warnings']);
 }
 
 /** What only the Worker has, and what only the tools on Node take, exist on the Wasm target alone: the native lints never see it. */
@@ -116,8 +94,9 @@ async function lintWasm() {
   const hasClippy = (await run('cargo', ['clippy', '--version'], { env })).code === 0;
   const verb = hasClippy ? ['clippy'] : ['check'];
   const strict = hasClippy ? ['--', '-D', 'warnings'] : [];
+  // With --release, the macros and build scripts are those that the Worker's build has compiled.
   for (const name of ['sealpost', 'sealpost-node']) {
-    await piece('lints-wasm', 'cargo', [...verb, '--locked', '--lib', '--target', WASM_TARGET, '--package', name, ...strict], { env });
+    await piece('lints-wasm', 'cargo', [...verb, '--locked', '--release', '--lib', '--target', WASM_TARGET, '--package', name, ...strict], { env });
   }
   return hasClippy ? undefined : { passed: 1, failed: 0, skipped: 'the compiler for Wasm has no clippy; the Worker was only type-checked' };
 }

@@ -6,7 +6,10 @@ use sealpost_testkit::{PRODUCER, TestWorld};
 
 /// The requests in the README and on the page of the API: bodies of commands, and blocks of JSON that are no answers.
 fn requests() -> Vec<Json> {
-    let readme = concat!(include_str!("../../README.md"), include_str!("../../docs/api.md"));
+    // Not included, or each change of a page would compile all these tests again.
+    let readme = ["README.md", "docs/api.md"]
+        .map(|page| std::fs::read_to_string(page).expect("a page"))
+        .concat();
     let of_commands = readme
         .split("-d '")
         .skip(1)

@@ -1,11 +1,7 @@
 // The gate adds up what the runners report, and cannot end green where something failed.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { test } from 'node:test';
 import { countCargo, countNode, runGate, shown, withNeeds } from '../../scripts/lib/gate.mjs';
-import { unlessPassedWith } from '../../scripts/lib/inputs.mjs';
 import { Failure } from '../../npm/lib/say.mjs';
 
 test('the closing lines of cargo and of Node are added up', () => {
@@ -25,21 +21,6 @@ test('the output of a failed stage is shown without what passed', () => {
 test('a stage that is asked for brings those that it needs', () => {
   const stages = [{ name: 'tools' }, { name: 'build', needs: ['tools'] }, { name: 'lints' }, { name: 'pages', needs: ['build'], after: 'lints' }];
   assert.deepEqual(withNeeds(stages, ['pages']).map(({ name }) => name), ['tools', 'build', 'pages']);
-});
-
-test('a stage is left out only after it has passed whole with the same inputs', async (context) => {
-  const folder = mkdtempSync(join(tmpdir(), 'sealpost-gate-'));
-  context.after(() => rmSync(folder, { recursive: true }));
-  const input = join(folder, 'input');
-  const runs = async (run = () => ({ passed: 1 })) => {
-    const counted = context.mock.fn(run);
-    await unlessPassedWith(join(folder, 'stamp'), [input], counted).catch(() => {});
-    return counted.mock.callCount() === 1;
-  };
-  assert.deepEqual([await runs(), await runs()], [true, false]);
-  writeFileSync(input, 'changed');
-  const [fails, skips] = [() => Promise.reject(new Failure('no')), () => ({ skipped: 'no browser' })];
-  assert.deepEqual([await runs(fails), await runs(skips), await runs(), await runs()], [true, true, true, false]);
 });
 
 test('a failed stage fails the gate, and what needs it is not run', async () => {
