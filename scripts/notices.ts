@@ -1,0 +1,36 @@
+// Writes the licences of the crates in both Wasm files to the file that its argument names.
+import { execFileSync } from 'node:child_process';
+import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { WASM_TARGET } from './lib/wasm-target.mjs';
+
+const OUTPUT_BYTES_MAX = 100_000_000;
+
+interface Crate {
+  name: string;
+  version: string;
+  license: string;
+  authors: string[];
+  /** Null for our own. */
+  source: string | null;
+  manifest_path: string;
+}
+
+const cargo = (words: string): string => execFileSync('cargo', [...words.split(' '), '--locked'], { encoding: 'utf8', maxBuffer: OUTPUT_BYTES_MAX });
+
+function noticesOf({ manifest_path, license, authors }: Crate): string[] {
+  const cwd = dirname(manifest_path);
+  const paths = globSync('{LICEN,licen,COPY,NOTICE}*{,/*}', { cwd }).map((name) => join(cwd, name));
+  const files = paths.filter((path) => statSync(path).isFile()).sort();
+  return files.length > 0 ? files.map((path) => readFileSync(path, 'utf8').trim()) : [`Licensed under ${license} by ${authors.join(', ') || 'its authors'}.`];
+}
+
+const tree = cargo(`tree --edges normal,no-proc-macro --prefix none --target ${WASM_TARGET} --package sealpost --package sealpost-node`);
+const linked = new Set(tree.match(/^\S+ \S+/gm));
+const crates: Crate[] = JSON.parse(cargo(`metadata --format-version 1 --filter-platform ${WASM_TARGET}`)).packages;
+const notices = crates.flatMap((crate) => {
+  const title = `${crate.name} v${crate.version}`;
+  return crate.source && linked.has(title) ? noticesOf(crate).map((text) => ({ title, text })) : [];
+});
+const sections = [...Map.groupBy(notices, ({ text }) => text)].map(([text, same]) => `=== ${same.map(({ title }) => title).join(', ')}\n\n${text}\n`);
+writeFileSync(process.argv[2] ?? '', sections.join('\n'));
