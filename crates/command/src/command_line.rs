@@ -42,7 +42,7 @@ pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
     let verbs = tools().into_iter().chain(OPERATIONS.iter().map(verb));
     let command = Command::new(NAME)
         .version(env!("CARGO_PKG_VERSION"))
-        .about(env!("CARGO_PKG_DESCRIPTION"))
+        .about("A mail outbox for apps on Cloudflare.")
         .after_help(EXIT_CODES)
         .subcommand_required(true)
         .arg_required_else_help(true)
@@ -63,7 +63,7 @@ fn verb(operation: &'static Operation) -> Command {
             Arg::new(JSON)
                 .long(JSON)
                 .action(ArgAction::SetTrue)
-                .help("Print what the Worker answered, as JSON"),
+                .help("Print the Worker's response as JSON"),
         );
     for argument in operation.arguments {
         command = command.arg(arg(operation, argument));
@@ -116,7 +116,7 @@ fn verb(operation: &'static Operation) -> Command {
                     .long(DRY)
                     .action(ArgAction::SetTrue)
                     .conflicts_with(YES)
-                    .help("Judge and count everything, and keep nothing"),
+                    .help("Show what would change, and change nothing"),
             )
             .arg(yes.help("Do it without asking")),
         Effect::Reads => command.arg(

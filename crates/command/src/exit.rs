@@ -15,10 +15,10 @@ pub(super) const NO_EFFECT: u8 = 6;
 /// The codes as the help lists them. Code 2 is the argument parser's.
 pub(super) const EXIT_CODES: &str = "Exit codes:
   0  done
-  1  the Worker could not be asked, or nobody knows what became of an order
-  2  the words are wrong
+  1  the Worker could not be reached, or the outcome of a change is unknown
+  2  the arguments are wrong
   3  the Worker refused, and nothing was changed
-  4  nobody said yes, and nothing was changed
-  5  the operator log is not as it was written
-  6  the Worker did as it was told, and none of the mails that were named is as you want it
+  4  the change was not confirmed, and nothing was changed
+  5  the operator log has been altered
+  6  the command ran, but none of the named mails is in the state you asked for
   7  some lines of the file were left out, and each is named";

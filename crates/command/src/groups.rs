@@ -4,57 +4,123 @@ use core::fmt::Write as _;
 
 use clap::Command;
 
-/// Each group's heading and verbs, in the order of the help.
-const GROUPS: [(&str, &str); 9] = [
-    ("Set up and deploy", "init dev build deploy check token migrate"),
-    (
-        "Find and read mails",
-        "search find mails timeline explain intent message file reveal reveal-mails",
-    ),
-    ("Act on mails", "send-again cancel try-now purge"),
-    (
-        "Watch and pause sending",
-        "alarms causes rates stats queues pauses pause lift-pause",
-    ),
-    (
-        "Handle what needs a person",
-        "dead-letters retry-dead unknown look-up resolve undelivered undelivered-events retry-events \
-         parking parked replay-parked discard-parked discard-many",
-    ),
-    ("Recipients", "recipient suppressions suppress lift-suppression forget"),
-    (
-        "Check the records",
-        "audit reconciliation differences accept-missing replays replay",
-    ),
-    ("Back up and move", "backup restore"),
-    ("Tools", "database provider completions"),
+/// Each group's heading and its verbs with their summaries, everyday ones first. A summary fits one line and tells the verb from
+/// those like it; the verb's own help has the full description.
+#[rustfmt::skip]
+const GROUPS: &[(&str, &[(&str, &str)])] = &[
+    ("Develop and deploy", &[
+        ("init", "Creates a project in this folder"),
+        ("dev", "Runs the project locally, with an inbox and a preview"),
+        ("build", "Checks families and templates, and builds the Worker"),
+        ("deploy", "Deploys the project to Cloudflare"),
+        ("check", "Sends a test mail through a deployment"),
+        ("token", "Adds, lists and removes tokens of apps and operators"),
+    ]),
+    ("Find a mail", &[
+        ("find", "Searches by any part of an address, name or subject"),
+        ("search", "Searches by exact address, id or key; shows no address"),
+        ("mails", "Lists mails that are waiting, sent or failed"),
+    ]),
+    ("Look at a mail", &[
+        ("explain", "Says why it has not been sent, and what you can do"),
+        ("timeline", "Tells what has happened to it, in plain words"),
+        ("intent", "Shows its full record: attempts, states and events"),
+        ("message", "Shows its content, with one-time codes hidden"),
+        ("file", "Downloads one of its attachments"),
+        ("reveal", "Shows its recipients"),
+        ("reveal-mails", "Shows the recipients and subjects of up to 100 mails"),
+    ]),
+    ("Monitor sending", &[
+        ("alarms", "Lists what needs your attention now"),
+        ("causes", "Counts held-up mails by cause"),
+        ("stats", "Counts a queue's mails by state"),
+        ("rates", "Counts deliveries, bounces and complaints by day"),
+        ("undelivered", "Lists sent mails with no final event from the provider"),
+        ("queues", "Lists the queues and their settings"),
+    ]),
+    ("Retry or resend", &[
+        ("send-again", "Sends a new copy of a finished mail"),
+        ("try-now", "Retries waiting mails now, skipping their backoff"),
+        ("dead-letters", "Lists dead letters: mails that are no longer retried"),
+        ("retry-dead", "Gives dead letters a new set of attempts"),
+    ]),
+    ("Cancel or pause", &[
+        ("cancel", "Cancels one mail"),
+        ("purge", "Cancels many waiting mails or dead letters"),
+        ("pause", "Pauses one family of mail, or all sending"),
+        ("pauses", "Lists the current pauses and their reasons"),
+        ("lift-pause", "Ends a pause"),
+    ]),
+    ("Manage recipients", &[
+        ("recipient", "Shows one person's recent mails and suppressions"),
+        ("suppress", "Stops mail to an address, or to a list from a file"),
+        ("suppressions", "Lists the suppressed recipients"),
+        ("lift-suppression", "Allows mail to a suppressed recipient again"),
+        ("forget", "Erases one person's personal data"),
+    ]),
+    ("Resolve unknown outcomes", &[
+        ("unknown", "Lists mails that may or may not have been sent"),
+        ("look-up", "Asks the provider whether one of them was sent"),
+        ("resolve", "Records your verdict: sent, not sent or send again"),
+    ]),
+    ("Redeliver events to your app", &[
+        ("undelivered-events", "Lists events that your webhook has not accepted"),
+        ("retry-events", "Sends those events to your webhook again"),
+    ]),
+    ("Handle quarantined input", &[
+        ("parking", "Lists input that was quarantined as unreadable"),
+        ("parked", "Shows one quarantined input with its body"),
+        ("replay-parked", "Processes one quarantined input again"),
+        ("discard-parked", "Discards one quarantined input"),
+        ("discard-many", "Discards quarantined inputs by source or reason"),
+    ]),
+    ("Check the records", &[
+        ("audit", "Lists or verifies the log of what operators did"),
+        ("reconciliation", "Shows for each day whether all mails are accounted for"),
+        ("differences", "Lists what one day's reconciliation found"),
+        ("accept-missing", "Clears the alarm about one day's missing rows"),
+        ("replays", "Lists the backlogs that your apps have replayed"),
+        ("replay", "Shows the result of one replayed backlog; sends nothing"),
+    ]),
+    ("Maintain the database", &[
+        ("backup", "Saves the database and attachments to a SQLite file"),
+        ("restore", "Loads a backup into an empty or closed database"),
+        ("migrate", "Updates the schema of a Turso or libSQL database"),
+    ]),
+    ("Other tools", &[
+        ("completions", "Prints a completion script for your shell"),
+        ("database", "Runs only the local database server"),
+        ("provider", "Runs only the local mock provider and its inbox"),
+    ]),
 ];
 
 /// Gives a command with all its verbs the grouped help.
 pub(super) fn grouped(command: Command) -> Command {
     let styles = command.get_styles();
     let (header, literal) = (styles.get_header(), styles.get_literal());
-    let names = command.get_subcommands().map(|verb| verb.get_name().len());
-    let width = names.max().unwrap_or_default();
+    let verbs = GROUPS.iter().flat_map(|(_, verbs)| *verbs);
+    let width = verbs.map(|(name, _)| name.len()).max().unwrap_or_default();
     let mut template = "{about}\n\n{usage-heading} {usage}\n".to_owned();
     // Writing to a `String` cannot fail.
     for (heading, verbs) in GROUPS {
         let _ = writeln!(template, "\n{header}{heading}:{header:#}");
-        for verb in verbs.split(' ').filter_map(|name| command.find_subcommand(name)) {
-            let (name, about) = (verb.get_name(), verb.get_about().cloned().unwrap_or_default());
-            let _ = writeln!(template, "  {literal}{name:width$}{literal:#}  {about}");
+        for (name, summary) in *verbs {
+            let _ = writeln!(template, "  {literal}{name:width$}{literal:#}  {summary}");
         }
     }
     let _ = write!(
         template,
-        "\nRun `sealpost <COMMAND> --help` to see what one takes.\n\n{header}Options:{header:#}\n{{options}}{{after-help}}"
+        "\nRun `sealpost <COMMAND> --help` for its details and arguments.\n\n{header}Options:{header:#}\n{{options}}{{after-help}}"
     );
     command.help_template(template)
 }
 
 #[cfg(test)]
 mod tests {
+    use super::GROUPS;
     use crate::command_line::command;
+
+    const TERMINAL_COLUMNS: usize = 80;
 
     #[test]
     fn the_help_lists_each_verb_once_below_a_heading() {
@@ -62,11 +128,21 @@ mod tests {
         let shown = command.get_subcommands().filter(|verb| !verb.is_hide_set());
         let verbs: Vec<String> = shown.map(|verb| verb.get_name().into()).collect();
         let help = command.render_help().to_string();
-        for verb in verbs {
+        for verb in &verbs {
             let lines = help.matches(&format!("\n  {verb}  ")).count();
             assert_eq!(lines, 1, "add {verb} to one of GROUPS");
         }
-        assert!(help.contains("\nFind and read mails:\n  search  "), "{help}");
+        for (name, _) in GROUPS.iter().flat_map(|(_, verbs)| *verbs) {
+            assert!(verbs.iter().any(|verb| verb == name), "{name} is no verb");
+        }
+        assert!(help.contains("\nFind a mail:\n  find  "), "{help}");
         assert!(help.contains("--version") && help.contains("Exit codes:"), "{help}");
+    }
+
+    #[test]
+    fn the_help_fits_a_terminal() {
+        for line in command(|_| None).render_help().to_string().lines() {
+            assert!(line.chars().count() <= TERMINAL_COLUMNS, "{line}");
+        }
     }
 }

@@ -34,7 +34,7 @@ pub(super) fn tools() -> [Command; 12] {
         Command::new("dev").about("Runs Worker, queues, database, inbox and preview on this machine until Ctrl-C"),
         Command::new("build").about("Checks families, templates and samples, and writes the Worker and their types"),
         Command::new("deploy")
-            .about("Leads through a deployment to Cloudflare; run it again at any point")
+            .about("Deploys the project to Cloudflare step by step; run it again at any point")
             .arg(environment())
             .arg(wait("30").help("How long the new Worker may take to answer at PUBLIC_URL"))
             .arg(flag("leave-mails").help("Change the database although the mails of the present one stay behind"))
@@ -69,7 +69,7 @@ pub(super) fn tools() -> [Command; 12] {
         database(),
         provider(),
         Command::new(COMPLETIONS)
-            .about("Prints what a shell needs to complete the words of this command")
+            .about("Prints a completion script for a shell")
             .arg(
                 Arg::new(SHELL)
                     .value_name("SHELL")
@@ -265,7 +265,7 @@ fn database() -> Command {
 
 fn provider() -> Command {
     Command::new("provider")
-        .about("Runs the provider model: answers like Resend and shows an inbox page")
+        .about("Runs the mock provider, which responds like Resend and shows an inbox page")
         .arg(listen("127.0.0.1:8025"))
         .arg(file().help("Where the inbox keeps its mails; without it, they are gone when the server ends"))
         .arg(

@@ -230,7 +230,7 @@ impl Operation {
             properties.insert(argument.name.to_owned(), argument.schema());
         }
         if self.effect == Effect::Changes {
-            let about = "Judge and count everything, and keep nothing.";
+            let about = "Show what would change, and change nothing.";
             properties.insert(DRY_RUN.to_owned(), json!({ "type": "boolean", "description": about }));
             let about = "Chosen by you, 8 to 100 letters, digits, dots, hyphens and underscores: an operation with it is carried out once, however often it is sent.";
             properties.insert(ORDER_ID.to_owned(), json!({ "type": "string", "description": about }));
