@@ -46,6 +46,7 @@ mod happy;
 mod health;
 mod hrana;
 mod intake;
+mod json_reads;
 mod kept_back;
 mod ledger;
 mod look_up;

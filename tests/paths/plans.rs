@@ -1,18 +1,21 @@
-//! What the statements cost: no table that grows is ever walked, and a million settled rows cost no more than a few.
+//! What the statements cost: no table that grows is ever walked, and a million settled rows cost no more than a few. The same tour of
+//! all statements shows that each JSON member that they read is really sent or stored.
 
-use std::collections::BTreeMap;
-
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use libsql::Value;
+use sealpost::db::backup::{REPLACED, TABLES, load};
+use sealpost::mail::family::Mode;
 use sealpost::ports::file_store::FileStore as _;
 use serde_json::{Value as Json, json};
 
 use crate::flows::PAGE;
+use crate::json_reads::{STORED, has, reads};
 use sealpost_testkit::{
     PRODUCER, Request, TestWorld, bulk, click, config_with, envelope, event, file, hear_from_queue,
     inside::{once, prune_early, samples, statements},
-    look, message_ids, notice_with_key, order, post_event, report, text,
+    look, message_ids, notice_with_key, order, policy_with, post_event, report, text,
 };
 
 /// The tables that may be scanned, because they stay small. `parking` is only counted, and only up to a limit; `tallies` has a few
@@ -32,6 +35,9 @@ const SMALL_TABLES: &[&str] = &[
     "tallies",
 ];
 
+/// The one read that is not checked here: no Rust writes this member, but the Durable Object when it compresses a letter.
+const COMPRESSED: &str = r#"'?"bytes":*'"#;
+
 /// With these, the relay looks up and carries alarms, and visitors of a page are looked at, too.
 const SETTINGS: &[(&str, &str)] = &[
     ("FORM_ORIGINS", PAGE),
@@ -45,10 +51,17 @@ const SETTINGS: &[(&str, &str)] = &[
 struct Tour {
     world: TestWorld,
     seen: BTreeMap<String, usize>,
+    /// By statement: the texts of its parameters.
+    sent: BTreeMap<String, Texts>,
+    /// The texts that the columns of [`STORED`] have held.
+    stored: Texts,
 }
 
+/// Texts by their parameter or column.
+type Texts = BTreeMap<String, BTreeSet<String>>;
+
 impl Tour {
-    fn keep(&mut self) {
+    async fn keep(&mut self) {
         for body in self.world.transport.bodies() {
             let body: Json = serde_json::from_str(&body).unwrap();
             for step in body["requests"][0]["batch"]["steps"].as_array().into_iter().flatten() {
@@ -61,16 +74,61 @@ impl Tour {
                     let args = stmt["args"].as_array().or(stmt["named_args"].as_array());
                     let variables = args.map_or(0, Vec::len);
                     self.seen.insert(sql.to_owned(), variables);
+                    let sent = self.sent.entry(sql.trim_end().to_owned()).or_default();
+                    for arg in stmt["named_args"].as_array().into_iter().flatten() {
+                        let texts = sent.entry(format!(":{}", arg["name"].as_str().unwrap())).or_default();
+                        texts.extend(arg["value"]["value"].as_str().map(str::to_owned));
+                    }
                 }
             }
         }
+        for (table, column) in STORED {
+            let all = format!("SELECT {column} FROM {table} WHERE json_valid({column})");
+            let rows = self.world.sql(all.leak(), vec![]).await;
+            let texts = self.stored.entry(format!("{table}.{column}")).or_default();
+            texts.extend(rows.iter().map(|row| text(&row[0])));
+        }
         self.world.transport.take_requests();
+    }
+
+    /// Each read of a JSON member that the tour has never seen in that statement's parameter, or in that column.
+    async fn unmatched_reads(&self) -> BTreeSet<String> {
+        // A statement that Rust puts together has no file, and goes by its text.
+        let mut names = BTreeMap::from_iter(self.sent.keys().map(|sql| (sql.clone(), sql.clone())));
+        for (file, sql) in statements() {
+            names.insert(sql.trim_end().into(), file.rsplit("queries/").next().unwrap().into());
+        }
+        let schema = "SELECT sql, name FROM sqlite_schema WHERE sql IS NOT NULL";
+        for row in self.world.sql(schema, vec![]).await {
+            names.insert(text(&row[0]), text(&row[1]));
+        }
+        let mut of_deploy = include_str!("../../npm/deploy/database.ts").split('`');
+        names.insert(
+            of_deploy.find(|sql| sql.contains("->>")).unwrap().into(),
+            "deploy".into(),
+        );
+
+        let (mut unmatched, mut count) = (BTreeSet::new(), 0);
+        for (sql, name) in &names {
+            let paths = reads(&sql.replace(COMPRESSED, "''"));
+            for path in paths.unwrap_or_else(|read| panic!("{name}: json_reads.rs cannot trace `{read}`")) {
+                let steps = Vec::from_iter(path.split('/'));
+                let texts = self.stored.get(steps[0]).or_else(|| self.sent.get(sql)?.get(steps[0]));
+                let mut values = texts.into_iter().flatten().filter_map(|text| text.parse().ok());
+                if !values.any(|json| has(&json, &steps[1..])) {
+                    unmatched.insert(format!("{name} {path}"));
+                }
+                count += 1;
+            }
+        }
+        println!("{count} reads of JSON");
+        unmatched
     }
 
     async fn look(&mut self, path: &str) -> Json {
         let answer = look(&self.world, path).await;
         assert!([200, 503].contains(&answer.status), "{path}: {}", answer.body);
-        self.keep();
+        self.keep().await;
         answer.body
     }
 
@@ -80,7 +138,7 @@ impl Tour {
         }
         let answer = order(&self.world, path, &body).await;
         assert!(answer.status < 500, "{path}: {}", answer.body);
-        self.keep();
+        self.keep().await;
         answer.body
     }
 
@@ -88,14 +146,14 @@ impl Tour {
     async fn produce(&mut self, path: &str, body: Json, wanted: u16) -> Json {
         let answer = self.world.post(path, PRODUCER, &body).await;
         assert_eq!(answer.status, wanted, "{path}: {}", answer.body);
-        self.keep();
+        self.keep().await;
         answer.body
     }
 
     async fn tick_and_deliver(&mut self) {
         self.world.tick().await;
         self.world.deliver().await;
-        self.keep();
+        self.keep().await;
     }
 
     /// Lets time pass until it is this hour, by UTC.
@@ -153,6 +211,71 @@ impl Tour {
         self.world.config = usual;
     }
 
+    /// The JSON members that only some mails and settings have.
+    async fn optional_members(&mut self) {
+        self.world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
+        // The provider refuses a recipient, so the next request leaves out the copy.
+        let mut mail = report(
+            "w2",
+            json!([{ "filename": "a.png", "content": "QUJD", "contentId": "logo" }]),
+        );
+        mail["cc"] = json!("sales@example.com");
+        mail["timeZone"] = json!("Asia/Tokyo");
+        let id = self.world.record(&[mail]).await.remove(0);
+        self.world.mailer.throws("E_RECIPIENT_SUPPRESSED");
+        for _ in 0..2 {
+            self.world.deliver_ids(&[&id]).await;
+            self.world.clock.advance(Duration::from_secs(60));
+        }
+        // A correction under max_per_recipient, and a mail with its own sender and secret whose template fails.
+        self.world.config = crate::recipient_limit::limited(9);
+        let mail = json!({
+            "family": "renewal_notice", "idempotencyKey": "fails", "to": "bo@example.com",
+            "from": self.world.config.sender.from,
+            "businessAt": self.world.clock.now().plus(Duration::from_secs(48 * 3_600)).to_string(),
+            "data": {
+                "customerName": "Bo", "plan": "Pro", "renewsOn": "1 May", "amount": "EUR 5", "manageUrl": "https://example.com/",
+                "secret": { "cancelUrl": "https://example.com/c" },
+            },
+        });
+        let id = self.world.record(&[mail]).await.remove(0);
+        let corrected = crate::flows::renewals::notice(2, 20);
+        self.produce("/v1/flows/renewal-notices", json!({ "notices": [corrected] }), 202)
+            .await;
+        let spoil = "UPDATE letters SET body = json_remove(body, '$.data.plan') WHERE outbox_id = ?1";
+        self.world.sql(spoil, vec![id.as_str().into()]).await;
+        self.world.deliver_ids(&[&id]).await;
+        // A family in shadow mode, and a scheduled mail with a deadline.
+        self.world.config.policy = policy_with(|family| match family.name {
+            "notice" => family.mode = Mode::Shadow,
+            _ => family.expires_after_s = Some(3_600),
+        });
+        self.world.record(&[notice_with_key("shadow")]).await;
+        let mut mail = crate::emails::email("bo");
+        mail["scheduled_at"] = json!("in 1 hour");
+        let path = format!(
+            "/emails/{}",
+            self.produce("/emails", mail, 200).await["id"].as_str().unwrap()
+        );
+        let later = json!({ "scheduled_at": "in 2 hours" });
+        self.world.call("PATCH", &path, PRODUCER, &[], &later).await;
+        self.keep().await;
+        // A refused letter names somebody who is then forgotten.
+        self.world.put_letter("letter-eve", r#"{"to":"eve@example.com"}"#).await;
+        self.produce("/v1/wake", json!({ "ids": ["letter-eve"] }), 200).await;
+        self.order("/v1/recipients/forget", json!({ "address": "eve@example.com" }))
+            .await;
+    }
+
+    /// Sends the statement that a restore puts together. The database refuses it, because no restore has begun.
+    async fn restore(&mut self) {
+        let letters = TABLES.iter().find(|table| table.name == "letters").unwrap();
+        let (columns, row) = (["outbox_id", "body"].map(String::from), vec![json!("id"), json!("{}")]);
+        let loaded = load::insert(self.world.database(), "bkp_1", letters, &columns, vec![row], false).await;
+        assert_eq!(loaded.unwrap_err().refused_by(), Some(REPLACED));
+        self.keep().await;
+    }
+
     /// A mail server that refuses recipients, and a provider that is paused and returns.
     async fn providers(&mut self) {
         let usual = std::mem::replace(&mut self.world.config, config_with(crate::smtp::SETTINGS));
@@ -168,7 +291,7 @@ impl Tour {
         self.world.tick().await;
         self.world.deliver_ids(&[&id]).await;
         self.world.config = usual;
-        self.keep();
+        self.keep().await;
     }
 
     /// The feed, and a webhook whose endpoint refuses.
@@ -186,17 +309,17 @@ impl Tour {
         stalled.app = "producer";
         self.world.upload(Duration::ZERO, &stalled).await;
         self.world.memory = None;
-        self.keep();
+        self.keep().await;
     }
 
     /// Mails that are sent, paused, in a batch, asleep, not understood and called off.
     async fn mails(&mut self) {
         let ids = self.world.notices(3).await;
         self.world.record(&[report("w1", json!([file("a.pdf", 3)]))]).await;
-        self.keep();
+        self.keep().await;
         self.world.mailer.fault("invalid_key", 1);
         self.world.deliver().await;
-        self.keep();
+        self.keep().await;
         self.world.clock.advance(Duration::from_secs(3_600));
         for _ in 0..2 {
             self.tick_and_deliver().await;
@@ -207,7 +330,7 @@ impl Tour {
         let strange = [envelope(&ids[0]), envelope("ntc_nobody123"), "what?".to_owned()];
         self.world.deliver_dead(&strange).await;
         self.world.deliver_bodies(&strange).await;
-        self.keep();
+        self.keep().await;
         self.world.get(&format!("/v1/intents/{}", ids[0]), PRODUCER).await;
         click(&self.world, &ids[0]).await;
         self.produce(
@@ -235,7 +358,7 @@ impl Tour {
         let due = "UPDATE outbox SET not_before = NULL WHERE id = ?1";
         self.world.sql(due, vec![asleep.as_str().into()]).await;
         self.world.deliver_ids(&[&asleep]).await;
-        self.keep();
+        self.keep().await;
         assert_eq!(self.world.state(&asleep).await.1, "outside_hours");
         self.advance_to(8);
         let waits = self.world.record(&[notice_with_key("waits")]).await.remove(0);
@@ -266,7 +389,7 @@ impl Tour {
             ..Request::default()
         };
         assert_eq!(self.world.ask(&request).await.body["duplicate"], true);
-        self.keep();
+        self.keep().await;
         let pledge = json!({ "amount": "5", "currency": "EUR", "beneficiary": "School" });
         self.produce("/v1/flows/pledges", with("form-0002", pledge), 202).await;
         let application = with("app-0001", json!({ "programme": "Mentoring" }));
@@ -291,7 +414,7 @@ impl Tour {
             &format!("invitations/{one}"),
         ] {
             self.world.get(&format!("/v1/flows/{path}"), PRODUCER).await;
-            self.keep();
+            self.keep().await;
         }
         self.produce("/v1/wake", json!({ "ids": ["letter-a"] }), 200).await;
         self.tick_and_deliver().await;
@@ -326,7 +449,7 @@ impl Tour {
         self.world
             .deliver_ids(&ids.iter().map(String::as_str).collect::<Vec<_>>())
             .await;
-        self.keep();
+        self.keep().await;
         for (id, verdict) in ids.iter().zip([
             json!({ "verdict": "sent", "messageId": "m1" }),
             json!({ "verdict": "not_sent" }),
@@ -340,12 +463,12 @@ impl Tour {
         self.tick_and_deliver().await;
         let message_id = message_ids(&self.world).remove(0);
         hear_from_queue(&self.world, &message_id, "email.delivered").await;
-        self.keep();
+        self.keep().await;
         let known = event(&self.world, &message_id, "email.bounced", &json!({}));
         let strange = known.replace("email.bounced", "email.teleported");
         for (event_id, body) in [("evt_1", known), ("evt_2", strange)] {
             post_event(&self.world, event_id, &body).await;
-            self.keep();
+            self.keep().await;
         }
         // A later version understands the second one.
         let later = "UPDATE parking SET body = replace(body, 'teleported', 'delivered'),
@@ -396,7 +519,7 @@ impl Tour {
         }
         self.order("/v1/parking/discard", json!({ "source": "queue" })).await;
         let waits = self.world.record(&["w0", "w1"].map(notice_with_key)).await.remove(0);
-        self.keep();
+        self.keep().await;
         let day = self.look("/v1/reconciliation").await["items"][0]["day"].clone();
         let day = format!("/v1/reconciliation/{}", day.as_str().unwrap());
         for path in [
@@ -432,7 +555,7 @@ impl Tour {
         for search in [json!({}), json!({ "q": "w0@example.com" })] {
             assert_eq!(order(&self.world, "/v1/mails/search", &search).await.status, 200);
         }
-        self.keep();
+        self.keep().await;
         self.world.sql("UPDATE outbox SET search_text = NULL", vec![]).await;
         self.world.transport.take_requests();
         self.order("/v1/mails/find", json!({ "q": "w0" })).await;
@@ -465,7 +588,7 @@ impl Tour {
             prune_early(database, now, now.minus(Duration::from_secs(1 << 30))).await,
             Ok(0)
         );
-        self.keep();
+        self.keep().await;
     }
 }
 
@@ -517,11 +640,13 @@ async fn walks(world: &TestWorld, sql: &str, variables: usize) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn no_statement_walks_a_table_that_grows() {
+async fn no_statement_walks_a_table_that_grows_or_reads_a_member_that_is_not_there() {
     let world = TestWorld::with(config_with(SETTINGS)).await.with_file_store();
     let mut tour = Tour {
         world,
         seen: BTreeMap::new(),
+        sent: BTreeMap::new(),
+        stored: Texts::new(),
     };
     // The other system refuses the first alarms.
     tour.world.notes.refuses.set(true);
@@ -536,6 +661,7 @@ async fn no_statement_walks_a_table_that_grows() {
     tour.world.config = crate::pause_on_bounces::guarded();
     tour.tick_and_deliver().await;
     tour.events().await;
+    tour.optional_members().await;
     tour.world.config = crate::daily_limit::config("shop: per_day=1");
     crate::daily_limit::submit(&tour.world, "shop", 0..2).await;
     tour.world.clock.advance(sealpost_testkit::DAY);
@@ -561,6 +687,12 @@ async fn no_statement_walks_a_table_that_grows() {
     ] {
         assert_eq!(walks(&tour.world, sql, 1).await.len(), 1, "{sql}");
     }
+    tour.restore().await;
+    let unmatched = tour.unmatched_reads().await;
+    assert!(
+        unmatched.is_empty(),
+        "SQL reads members that were never sent or stored. Correct the name, or have the tour send an optional one: {unmatched:#?}"
+    );
 }
 
 /// Rows that the engine visited for an intake, a batch, a tick that publishes one mail, and a click on "unsubscribe", beside

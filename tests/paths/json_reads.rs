@@ -1,0 +1,280 @@
+//! Finds what a statement reads from JSON, and traces each read to a parameter or a stored column.
+//!
+//! SQL gives NULL for a member that is not there, so renaming a Rust field causes no error. `plans.rs` therefore looks for each
+//! read in the JSON that its tour has sent and stored.
+
+use std::ops::Range;
+
+use serde_json::Value as Json;
+
+/// The columns from which SQL reads members.
+pub const STORED: &[(&str, &str)] = &[
+    ("attachments", "body"),
+    ("form_submissions", "fields"),
+    ("letterbox", "intent"),
+    ("letters", "body"),
+    ("provider_requests", "body"),
+];
+
+/// A parameter or `table.column`, and then the steps into its JSON, as in `:intents/*/keys/0/key`. `*` is any element or member.
+type Path = String;
+
+/// Whether the JSON has something at the end of these steps. A null counts, because its name is right.
+pub fn has(json: &Json, steps: &[&str]) -> bool {
+    match (json, steps) {
+        (_, []) => true,
+        (Json::Array(items), ["*", rest @ ..]) => items.iter().any(|item| has(item, rest)),
+        (Json::Object(members), ["*", rest @ ..]) => members.values().any(|member| has(member, rest)),
+        (_, [step, rest @ ..]) => json.pointer(&format!("/{step}")).is_some_and(|inner| has(inner, rest)),
+    }
+}
+
+/// The path of each read. The error quotes a read that cannot be traced.
+pub fn reads(sql: &str) -> Result<Vec<Path>, String> {
+    let sql = Tokens::of(sql);
+    let mut paths = Vec::new();
+    for at in 0..sql.0.len() {
+        let quote = || sql.0[at.saturating_sub(3)..sql.0.len().min(at + 6)].join(" ");
+        paths.extend(sql.reads_at(at).ok_or_else(quote)?);
+    }
+    Ok(paths)
+}
+
+/// A statement without its comments. A name such as `j.value` is one token, and so is a string. Methods take positions of tokens,
+/// and return `None` for what they do not understand.
+struct Tokens<'a>(Vec<&'a str>);
+
+fn is_in_name(letter: char) -> bool {
+    letter.is_alphanumeric() || "_.:".contains(letter)
+}
+
+impl<'a> Tokens<'a> {
+    fn of(sql: &'a str) -> Self {
+        let (mut tokens, mut rest) = (Vec::new(), sql.trim());
+        while !rest.is_empty() {
+            let length = match rest.as_bytes() {
+                [b'-', b'-', ..] => rest.find('\n').unwrap_or(rest.len()),
+                [b'-', b'>', b'>', ..] => 3,
+                [b'-', b'>', ..] => 2,
+                [b'\'', ..] => rest[1..].find('\'').unwrap() + 2,
+                _ => rest.find(|letter| !is_in_name(letter)).unwrap_or(rest.len()).max(1),
+            };
+            if !rest.starts_with("--") {
+                tokens.push(&rest[..length]);
+            }
+            rest = rest[length..].trim_start();
+        }
+        Self(tokens)
+    }
+
+    fn get(&self, at: usize) -> &'a str {
+        self.0.get(at).copied().unwrap_or_default()
+    }
+
+    /// The first of these positions that has one of the `wanted` tokens, passing over whole pairs of parentheses.
+    fn seek(&self, mut positions: impl Iterator<Item = usize>, wanted: &[&str]) -> Option<usize> {
+        let mut depth = 0;
+        positions.find(|at| {
+            let token = self.get(*at);
+            let is_found = depth == 0 && wanted.contains(&token);
+            depth += i32::from(token == "(") - i32::from(token == ")");
+            is_found
+        })
+    }
+
+    fn after(&self, at: usize, wanted: &[&str]) -> Option<usize> {
+        self.seek(at + 1..self.0.len(), wanted)
+    }
+
+    /// The arguments of the function that is named here.
+    fn arguments(&self, name: usize) -> Option<Vec<Range<usize>>> {
+        let (mut arguments, mut at) = (Vec::new(), name + 1);
+        while self.get(at) != ")" {
+            let end = self.after(at, &[",", ")"])?;
+            arguments.push(at + 1..end);
+            at = end;
+        }
+        Some(arguments)
+    }
+
+    /// What the operator or function at this position reads; nothing for any other token.
+    fn reads_at(&self, at: usize) -> Option<Vec<Path>> {
+        let arguments_per_path = match self.get(at).to_lowercase().as_str() {
+            "->" | "->>" if self.get(at + 1) == "(" => return Some(vec![self.source(self.after(at + 1, &[")"])?)?]),
+            "->" | "->>" if self.get(at + 2) == "(" => return Some(vec![self.source(self.after(at + 2, &[")"])?)?]),
+            "->" | "->>" => return Some(vec![self.source(at + 1)?]),
+            // A search for a member's name in the text: instr(body, '"secret":').
+            text if text.starts_with('\'') && text.contains("\":") => {
+                let [_, member, _] = Vec::from_iter(self.get(at).split('"'))[..] else {
+                    return None;
+                };
+                return Some(vec![format!("{}/{member}", self.source(at - 2)?)]);
+            }
+            "json_array_length" | "json_each" | "json_extract" | "json_remove" | "json_type" => 1,
+            "json_replace" | "json_set" => 2,
+            "json" | "json_array" | "json_group_array" | "json_group_object" | "json_object" | "json_quote"
+            | "json_valid" => return Some(Vec::new()),
+            other => return (!other.starts_with("json")).then(Vec::new),
+        };
+        let arguments = self.arguments(at)?;
+        let paths = arguments[1..].iter().step_by(arguments_per_path);
+        paths
+            .map(|path| Some(self.source(arguments[0].end - 1)? + &self.steps(path.clone())?))
+            .collect()
+    }
+
+    /// The steps that a JSON path or the right side of an arrow names.
+    fn steps(&self, tokens: Range<usize>) -> Option<Path> {
+        match &self.0[tokens] {
+            [literal] if literal.starts_with('\'') || literal.parse::<usize>().is_ok() => {
+                let literal = literal.replace("#-1", "*");
+                let steps = literal
+                    .split(['\'', '$', '.', '[', ']'])
+                    .filter(|step| !step.is_empty());
+                Some(steps.flat_map(|step| ["/", step]).collect())
+            }
+            // A key or an index that comes from a row. Any other string or a parameter could hide a member's name.
+            computed => {
+                let names_nothing = |token: &&str| *token == "'$.'" || !token.starts_with(['\'', '"', ':', '?']);
+                computed.iter().all(names_nothing).then(|| "/*".to_owned())
+            }
+        }
+    }
+
+    /// Where the expression that ends here gets its JSON.
+    fn source(&self, end: usize) -> Option<Path> {
+        let mut start = end;
+        if self.get(end) == ")" {
+            start = self.seek((0..end).rev(), &["("])?;
+            start -= usize::from(self.get(start - 1).starts_with(is_in_name));
+        }
+        if self.get(start - 1).starts_with("->") {
+            return Some(self.source(start - 2)? + &self.steps(start..end + 1)?);
+        }
+        let argument = |number: usize| self.source(self.arguments(start)?.get(number)?.end - 1);
+        match self.get(start) {
+            "json_replace" => argument(0),
+            "iif" if argument(1) == argument(2) => argument(1),
+            _ if start != end => None,
+            parameter if parameter.starts_with(':') => Some(parameter.to_owned()),
+            _ => self.column(end),
+        }
+    }
+
+    /// Where the column that is named here gets its JSON. As in SQL, the innermost query that has it counts.
+    fn column(&self, at: usize) -> Option<Path> {
+        let (alias, column) = self.get(at).split_once('.').unwrap_or(("", self.get(at)));
+        let has_it = |table: &usize| match (alias, self.get(*table)) {
+            ("", name) => STORED.contains(&(name, column)) || self.column_of(*table, column).is_some(),
+            (_, name) => name == alias || self.alias(*table) == Some(alias),
+        };
+        let tables = (1..self.0.len()).filter(|table| self.is_table(*table));
+        let visible = tables.filter(has_it).filter(|table| self.query(*table).contains(&at));
+        let table = visible.min_by_key(|table| self.query(*table).len())?;
+        match self.get(table) {
+            name if STORED.contains(&(name, column)) => Some(format!("{name}.{column}")),
+            "json_each" if column == "value" => {
+                let mut below_a_path = self.reads_at(table)?;
+                let list = below_a_path
+                    .pop()
+                    .or_else(|| self.source(self.column_of(table, column)?))?;
+                Some(list + "/*")
+            }
+            _ => self.source(self.column_of(table, column)?),
+        }
+    }
+
+    /// The end of the expression from which a `json_each`, a subquery or a `WITH` table makes this column.
+    fn column_of(&self, table: usize, column: &str) -> Option<usize> {
+        let open = match self.get(table) {
+            "json_each" if column == "value" => return Some(self.arguments(table)?[0].end - 1),
+            "(" => table,
+            name => {
+                self.0
+                    .windows(4)
+                    .position(|with| with == [name, "AS", "MATERIALIZED", "("])?
+                    + 3
+            }
+        };
+        let selected = open + 1..self.after(open, &["FROM", ")"])?;
+        let at = self.seek(selected, &[column])?;
+        let end = if self.get(at - 1) == "AS" { at - 2 } else { at };
+        [",", "FROM"].contains(&self.get(at + 1)).then_some(end)
+    }
+
+    fn is_table(&self, at: usize) -> bool {
+        let clause = || self.seek((0..at).rev(), &["(", "SELECT", "FROM", "SET", "BY", "RETURNING"]);
+        match self.get(at - 1) {
+            "," => clause().is_some_and(|clause| self.get(clause) == "FROM"),
+            before => ["FROM", "JOIN", "UPDATE"].contains(&before),
+        }
+    }
+
+    fn alias(&self, table: usize) -> Option<&str> {
+        let end = match self.get(table) {
+            "json_each" => self.after(table + 1, &[")"])?,
+            "(" => self.after(table, &[")"])?,
+            _ => table,
+        };
+        Some(self.get(end + 1 + usize::from(self.get(end + 1) == "AS")))
+    }
+
+    /// The query around this position.
+    fn query(&self, at: usize) -> Range<usize> {
+        let start = self.seek((0..at).rev(), &["(", "UNION", "EXCEPT", "INTERSECT", ";"]);
+        let end = self.after(at - 1, &[")", "UNION", "EXCEPT", "INTERSECT", ";"]);
+        start.unwrap_or(0)..end.unwrap_or(self.0.len())
+    }
+}
+
+#[test]
+fn a_read_is_traced_to_its_own_parameter_or_column() {
+    for (sql, paths) in [
+        (
+            "SELECT j.value ->> 'a', (SELECT j.value -> 0 FROM json_each(:y) j) FROM json_each(:x) j",
+            ":x/*/a :y/*/0",
+        ),
+        (
+            "SELECT value ->> 'a' FROM json_each(:x) UNION SELECT value ->> 'a' FROM json_each(:y)",
+            ":x/*/a :y/*/a",
+        ),
+        (
+            "SELECT k.value ->> 'b' FROM json_each(:x) j, json_each(j.value, '$.a') k",
+            ":x/*/a/*/b :x/*/a",
+        ),
+        (
+            "SELECT one ->> 'a' FROM (SELECT j.value AS one FROM json_each(:x) j)",
+            ":x/*/a",
+        ),
+        (
+            "SELECT JSON_EXTRACT(l.body, '$.a[1]', '$.b') FROM letters l",
+            "letters.body/a/1 letters.body/b",
+        ),
+        ("SELECT instr(body, '\"a\":') FROM attachments", "attachments.body/a"),
+        ("SELECT :x->family->>'a' FROM outbox -- sent -> unknown", ":x/* :x/*/a"),
+    ] {
+        assert_eq!(reads(sql).unwrap().join(" "), paths, "{sql}");
+    }
+}
+
+#[test]
+fn a_read_that_cannot_be_traced_is_an_error() {
+    for sql in [
+        "SELECT key FROM json_tree(:x)",
+        "SELECT coalesce(:x, :y) ->> 'a'",
+        "SELECT :x ->> :member",
+        "SELECT :x ->> ('$.a.' || family) FROM outbox",
+        "SELECT body ->> 'a' FROM parking",
+        "SELECT NEW.body ->> 'a'",
+        "SELECT 1 FROM letters WHERE body LIKE '%\"a\":{\"b\":%'",
+    ] {
+        assert!(reads(sql).is_err(), "{sql}");
+    }
+}
+
+#[test]
+fn a_member_counts_only_in_its_own_place() {
+    let json = serde_json::json!([{ "keys": [] }, { "id": null, "keys": [{ "key": 1 }] }]);
+    assert!(has(&json, &["*", "id"]) && has(&json, &["*", "keys", "0", "key"]));
+    assert!(!has(&json, &["*", "key"]) && !has(&json, &["*", "keys", "*", "id"]));
+}
