@@ -6,7 +6,7 @@ codes! {
     /// What an answer of the provider was about. The list is closed, so that no text from outside gets into a row, a log or a
     /// metric label. The text of each row says what happens to the mail.
     pub enum ProviderCode {
-        /// Something is wrong with the provider account or the [set-up](providers.md#mistakes-in-the-set-up). Sending is paused, and no try is used up. `sealpost causes` says what to do.
+        /// Something is wrong with the provider account or the [set-up](providers.md#mistakes-in-the-set-up). Sending is paused, and no retry is used up. `sealpost causes` says what to do.
         // The API key is absent.
         MissingApiKey = "missing_api_key",
         // The API key is not known.
@@ -32,11 +32,11 @@ codes! {
         // There is nothing at the configured address: 3xx, 404, 405, 407 or 410.
         EndpointWrong = "endpoint_wrong";
 
-        /// The provider accepts mail only for certain recipients, and this is not one of them. The mail waits, no try is used up, and [sending may be paused](providers.md#mistakes-in-the-set-up).
+        /// The provider accepts mail only for certain recipients, and this is not one of them. The mail waits, no retry is used up, and [sending may be paused](providers.md#mistakes-in-the-set-up).
         // As it is set up, the account or the binding may write to some addresses only, and not to this one.
         TestingRecipient = "testing_recipient";
 
-        /// The provider refused the mail, which ends as `failed`. If it shared a call with other mails, each is first tried separately.
+        /// The provider refused the mail, which ends as `failed`. The mails of a batch are first retried separately.
         // Our idempotency key was not accepted: a defect of ours.
         InvalidIdempotencyKey = "invalid_idempotency_key",
         // A field was refused, without a closer name.
@@ -68,20 +68,20 @@ codes! {
         // The provider sends nothing to this recipient: it is on its own list.
         SuppressedByProvider = "suppressed_by_provider";
 
-        /// The provider refused the mail in words that do not show whose fault it is; the mail's page has them. The mail is kept and [tried again](providers.md#what-an-answer-leads-to).
+        /// The provider's refusal does not show whose fault it is. The mail's page quotes it. The mail is kept and [retried](providers.md#what-an-answer-leads-to).
         RefusalUnexplained = "refusal_unexplained";
 
-        /// The provider sees a security problem in this mail. It is retried, and becomes a dead letter when its tries are used up.
+        /// The provider sees a security problem in this mail. It is retried, and becomes a dead letter when its retries are used up.
         // The provider sees a security problem in this mail (status 451); perhaps not for ever.
         SecurityError = "security_error";
 
-        /// The mail server has answered with a 4xx about the mail or one of its recipients, so nobody got it. It is retried, and becomes a dead letter when its tries are used up.
+        /// The mail server has returned a 4xx about the mail or one of its recipients, so nobody got it. It is retried, and becomes a dead letter when its retries are used up.
         DeferredByServer = "deferred_by_server";
 
-        /// The mail server could not be reached, or the connection broke before it had the whole mail. Nothing went out, and the mail is tried again.
+        /// The mail server could not be reached, or the connection broke before it had the whole mail. Nothing went out, and the mail is retried.
         Unreachable = "unreachable";
 
-        /// The call got no clear answer, so the provider may have accepted the mail. The call is repeated with the same idempotency key. Once that is no longer safe, the mail becomes `unknown`. From a mail server, `service_unavailable` means that nothing went out.
+        /// The call got an [unclear response](states.md#unclear-responses), so the provider may have accepted the mail. Resend's call is repeated while that is safe; otherwise the mail becomes `unknown`. From a mail server, `service_unavailable` means that nothing went out.
         // A 2xx answer without a usable message id.
         AnswerWithoutId = "answer_without_id",
         // A 4xx answer that the provider's application did not write, or that did not arrive whole.

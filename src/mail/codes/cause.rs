@@ -16,7 +16,7 @@ pub enum CauseGroup {
 codes! {
     /// A value of a mail's `cause`. The column can also hold a `ProviderCode`.
     pub enum Cause, fn group() -> CauseGroup {
-        /// These are the normal steps of a mail. The cause is also `accepted` if the provider's event arrives before its answer to the call.
+        /// These are the normal steps of a mail. The cause is also `accepted` if the provider's event arrives before its response.
         CauseGroup::General =>
             Recorded = "recorded",
             Published = "published",
@@ -24,13 +24,13 @@ codes! {
             Accepted = "accepted";
         /// [Sending is paused](runbook.md#pauses); `lastError` may say why.
         CauseGroup::General => Paused = "paused";
-        /// The mail is due again: its pause was lifted or has run out, an operator ran `try-now`, its app has room, or its family is live or its provider account configured again.
+        /// It is due again, because its pause ended or an operator ran `try-now`. `released` means that its app is below its limit, its family is live, or its provider account is configured again.
         CauseGroup::General =>
             PauseLifted = "pause_lifted",
             PauseRanOut = "pause_ran_out",
             TriedNow = "tried_now",
             Released = "released";
-        /// Its provider is paused. It goes out through the [fallback](providers.md#a-fallback) with its next try, or waits if that is paused too or cannot carry it.
+        /// Its provider is paused. It goes out through the [fallback](providers.md#a-fallback) with its next attempt, or waits if that is paused too or cannot carry it.
         CauseGroup::General => ProviderDown = "provider_down";
         /// The fallback has refused it, so it waits for its own provider.
         CauseGroup::General => FallbackRefused = "fallback_refused";
@@ -38,11 +38,11 @@ codes! {
         CauseGroup::General => SecondCopy = "second_copy";
         /// Its family is on hold or in shadow mode, or the deployed version does not have that family.
         CauseGroup::General => Held = "held";
-        /// It waits because its app has used up its [`per_day`](team.md#a-daily-limit-for-an-app). This uses up no try.
+        /// It waits because its app has used up its [`per_day`](team.md#a-daily-limit-for-an-app). This uses up no retry.
         CauseGroup::General => AppLimit = "app_limit";
-        /// It waits because the [rate limit](families.md#pace-and-bulk-mails) had no free slot in time.
+        /// It waits for the [rate limit](families.md#pace-and-bulk-mails).
         CauseGroup::General => Paced = "paced";
-        /// It waits because a recipient is in the family's quiet hours. This uses up no try.
+        /// It waits because a recipient is in the family's quiet hours. This uses up no retry.
         CauseGroup::General => OutsideHours = "outside_hours";
         /// Its queue message has used up its retries. The relay will queue the mail again.
         CauseGroup::General => QueueExhausted = "queue_exhausted";
@@ -60,9 +60,9 @@ codes! {
         CauseGroup::General => RecipientLeftOut = "recipient_left_out";
         /// The recipient had reached the family's [`max_per_recipient`](families.md#a-limit-for-each-recipient).
         CauseGroup::General => RecipientLimit = "recipient_limit";
-        /// Its files could not be read from R2, or the binding `FILES` is missing. It is tried again, and this uses up no try.
+        /// Its attachments could not be read from R2, or the binding `FILES` is missing. It is retried. This uses up no retry.
         CauseGroup::General => FilesUnavailable = "files_unavailable";
-        /// Other large files hold the Worker's memory. It keeps its turn and is tried again in a second, and this uses up no try.
+        /// Other large attachments hold the Worker's memory. It keeps its turn and is retried in a second. This uses up no retry.
         CauseGroup::General => WorkerBusy = "worker_busy";
         /// The app canceled it, or an operator canceled, purged or discarded it.
         CauseGroup::General =>
@@ -74,7 +74,7 @@ codes! {
         CauseGroup::General => FirstWasSent = "first_was_sent";
         /// It was a dead letter, and an operator [sent it again](support.md#can-you-send-it-again) as a new mail, which takes its place.
         CauseGroup::General => ReplacedByCopy = "replaced_by_copy";
-        /// Release 0.3.0 sent this dead letter again to only some of its recipients, so a retry would mail those twice. [Send it again](support.md#can-you-send-it-again) to each of the others.
+        /// This dead letter was sent again to only some of its recipients, so a retry would mail those twice. [Send it again](support.md#can-you-send-it-again) to each of the others.
         CauseGroup::General => PartlySentAgain = "partly_sent_again";
         /// Another system sends it, or has sent it.
         CauseGroup::General => ShadowMode = "shadow_mode", Backfilled = "backfilled";
@@ -84,11 +84,11 @@ codes! {
         CauseGroup::General => ClaimsExhausted = "claims_exhausted";
         /// The deployed version does not have its family or template.
         CauseGroup::General => OutboxIdUnclaimed = "outbox_id_unclaimed";
-        /// It was a dead letter, and gets new tries after a deployment or because an operator retried it.
+        /// It was a dead letter, and is retried after a deployment or by an operator.
         CauseGroup::General => ReadableAgain = "readable_again", RetriedByOperator = "retried_by_operator";
         /// Its outcome was in doubt, until an event from the provider or a look-up there proved that it went out.
         CauseGroup::General => ProvedByReceipt = "proved_by_receipt", LookUpFound = "look_up_found";
-        /// The provider answered with a message id that belongs to another mail.
+        /// The provider returned a message id that belongs to another mail.
         CauseGroup::General => MessageIdConflict = "message_id_conflict";
         /// An operator decided that this unknown mail was sent, or was not. `verdict_disproved` means that a later event showed the operator's message id to belong to another mail.
         CauseGroup::General =>
@@ -99,7 +99,7 @@ codes! {
         CauseGroup::General => Restored = "restored";
         /// An operator had an unknown mail sent again. The recipient may get it twice.
         CauseGroup::General => SentAgain = "sent_again";
-        /// The mail's stored content, files or request are missing or damaged. Restore them from a backup, or cancel the mail.
+        /// The mail's stored content, attachments or request are missing or damaged. Restore them from a backup, or cancel the mail.
         CauseGroup::Unreadable =>
             LetterMissing = "letter_missing",
             LetterUnreadable = "letter_unreadable",
@@ -127,7 +127,7 @@ codes! {
         CauseGroup::Unreadable => TimeZoneUnknown = "time_zone_unknown";
         /// The mail needs an unsubscribe link. Set `PUBLIC_URL`.
         CauseGroup::Unreadable => PublicUrlMissing = "public_url_missing";
-        /// No call was made, and the mail continues soon without using up a try. In the order of the codes: another mail stopped its shared call, the consumer had too little time left, the provider had just asked to stop, the consumer had used up its requests, or `MAIL_FROM` has changed. With `batch_stopped`, the mail becomes `unknown` if the provider may have accepted the shared call before.
+        /// No call was made, because another mail stopped its batch, the consumer ran out of time or subrequests, the provider had just asked to stop, or `MAIL_FROM` has changed. The mail continues soon, and no retry is used up. If the provider may have accepted a stopped batch before, the mail becomes `unknown`.
         CauseGroup::Attempt =>
             BatchStopped = "batch_stopped",
             LeaseTooShort = "lease_too_short",
@@ -139,11 +139,11 @@ codes! {
             ProviderRateLimited = "provider_rate_limited",
             ProviderDayQuota = "provider_day_quota",
             ProviderMonthQuota = "provider_month_quota";
-        /// One of the mail's recipients is on [the provider's own suppression list](runbook.md#cloudflares-suppression-list), so nothing went out. The mail is tried again without `cc` and `bcc`.
+        /// One of the mail's recipients is on [the provider's own suppression list](runbook.md#cloudflares-suppression-list), so nothing went out. The mail is retried without `cc` and `bcc`.
         CauseGroup::Attempt => CopiesLeftOut = "copies_left_out";
         /// One of several recipients in `to` is on that list, and the provider does not say which. The mail is a dead letter. Find the address in the list, remove it there or suppress it in Sealpost, and retry the mail.
         CauseGroup::Attempt => SuppressedRecipientUnclear = "suppressed_recipient_unclear";
-        /// The provider is still handling an earlier call with the same idempotency key. The mail is tried again.
+        /// The provider is still handling an earlier call with the same idempotency key. The mail is retried.
         CauseGroup::Attempt => ProviderInProgress = "provider_in_progress";
         /// The provider has seen the same idempotency key with different content. The mail becomes `unknown`.
         CauseGroup::Attempt => PayloadConflict = "payload_conflict";

@@ -15,7 +15,7 @@ codes! {
         "alarm" => OutcomeUnknown = "outcome_unknown";
         /// This mail has become a dead letter. For `row_unreadable`, `reason` says what is wrong with it.
         "alarm" => DeadLettered = "dead_lettered", RowUnreadable = "row_unreadable";
-        /// Sealpost has kept an input that it could not read. `reason` says why.
+        /// Sealpost has quarantined an input that it could not read. `reason` says why.
         "alarm" => InputParked = "input_parked";
         /// The provider has reported a second message for this mail, so it went out twice. The second copy of `at_least_once` does not count.
         "alarm" => DuplicateSeen = "duplicate_seen";
@@ -23,7 +23,7 @@ codes! {
         "alarm" => MessageIdConflict = "message_id_conflict", PayloadConflict = "payload_conflict";
         /// A bounce or complaint does not say which of several recipients it is about. Nobody was suppressed; look it up at the provider.
         "alarm" => ReceiptRecipientUnclear = "receipt_recipient_unclear";
-        /// The Worker could not bring its Durable Object's schema up to date. It tries again with each request; `error` says what failed.
+        /// The Worker could not bring its Durable Object's schema up to date. It retries with each request; `error` says what failed.
         "alarm" => MigrationFailed = "migration_failed";
         /// A message came from a queue that no setting names.
         "alarm" => QueueUnknown = "queue_unknown";
@@ -33,7 +33,7 @@ codes! {
         "alarm, warn, info" => AlarmRaised = "alarm_raised", AlarmOver = "alarm_over";
         /// A request found [no room](runbook.md#a-full-database) in the database.
         "warn" => DatabaseFull = "database_full";
-        /// So many finished `mails` have lost their content before `RETENTION_MS`, to [make room](runbook.md#a-full-database).
+        /// A number of finished `mails` have lost their content before `RETENTION_MS`, to [make room](runbook.md#a-full-database).
         "warn" => PrunedEarly = "pruned_early";
         /// The Durable Object has more requests than it can take. The caller gets `database_ambiguous`, and this instance of the Worker waits one to two seconds before it asks again.
         "warn" => DatabaseOverloaded = "database_overloaded";
@@ -57,7 +57,7 @@ codes! {
             FileStoreFailed = "file_store_failed";
         /// `ALARM_URL` did not accept the alarms. The next tick posts them again (`saidAgain` is 1).
         "warn" => AlarmsNotCarried = "alarms_not_carried";
-        /// The provider refused this mail because one of its recipients is on the provider's own suppression list. It is [tried without `cc` and `bcc`](runbook.md#cloudflares-suppression-list).
+        /// The provider refused this mail because one of its recipients is on the provider's own suppression list. It is [retried without `cc` and `bcc`](runbook.md#cloudflares-suppression-list).
         "warn" => CopiesLeftOut = "copies_left_out";
         /// Resend's key may not read mails. Set `RESEND_READ_KEY` to a key with full access.
         "warn" => LookUpRefused = "look_up_refused";
@@ -65,9 +65,9 @@ codes! {
         "warn" => UploadTooSlow = "upload_too_slow", WorkerBusy = "worker_busy";
         /// Resend's API has refused `count` mails or requests of `app`, and `error` has the code. They show [among the causes](from-resend.md#what-is-refused).
         "warn" => AppRefused = "app_refused";
-        /// A provider's event about other mail or a contact has not reached the app, and `error` says why: `may_be_own_mail` means that a mail of ours with the same recipient and subject is in doubt. The provider sends it again.
+        /// A provider's event about other mail or a contact has not reached the app, and `error` says why: `may_be_own_mail` means that a mail of Sealpost's with the same recipient and subject is in doubt. The provider sends it again.
         "warn" => EventNotForwarded = "event_not_forwarded";
-        /// Turnstile did not answer, and the visitor was asked to send the form again.
+        /// Turnstile did not respond, and the visitor was asked to send the form again.
         "warn" => VisitorCheckFailed = "visitor_check_failed";
         /// Another consumer has taken over this mail; or the queue messages of `rows` mails have used up their retries, and the relay takes over.
         "warn" => ClaimLost = "claim_lost", DeliveriesUsedUp = "deliveries_used_up";
@@ -89,7 +89,7 @@ codes! {
         "info, alarm" => LettersAdopted = "letters_adopted";
         /// A mail was canceled; or a recipient unsubscribed, which ended `rows` waiting mails.
         "info" => IntentCanceled = "intent_canceled", RecipientUnsubscribed = "recipient_unsubscribed";
-        /// A consumer tried `rows` mails, and `sent` of them went out.
+        /// A consumer attempted `rows` mails, and `sent` of them went out.
         "info" => BatchSettled = "batch_settled";
         /// The relay has run. It queued `published` mails, and `moved` counts retried dead letters and rows taken from the letterbox. `remaining` mails are still due, and `stoppedBy` says why it stopped.
         "info, warn" => RelayTick = "relay_tick";
@@ -98,7 +98,7 @@ codes! {
             RowsWithoutSlot = "rows_without_slot",
             RowsOutsideHours = "rows_outside_hours",
             ProviderRateLimited = "provider_rate_limited";
-        /// The app's endpoint did not accept an event about the mail `outboxId`, and `error` says why. It is tried again.
+        /// The app's endpoint did not accept an event about the mail `outboxId`, and `error` says why. It is retried.
         "warn" => EventNotDelivered = "event_not_delivered";
         /// Sealpost has given up on an event for the app after its last retry. Only `sealpost retry-events` sends it again.
         "alarm" => EventGivenUp = "event_given_up";

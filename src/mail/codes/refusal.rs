@@ -21,15 +21,15 @@ codes! {
             DoorClosed = "door_closed",
             ReceiptDoorClosed = "receipt_door_closed",
             ReceiptSecretInvalid = "receipt_secret_invalid";
-        /// [The rules for this token](security.md#keeping-apps-apart) forbid the request. Change the request or `PRODUCER_RULES`. Through a service binding, all that is not for apps is refused too.
+        /// [The rules for this token](security.md#keeping-apps-apart) forbid the request. Change the request or `PRODUCER_RULES`. Through a service binding, endpoints that are not for apps are refused too.
         403 => NotAllowed = "not_allowed";
         /// The operator's [role](team.md#roles) does not allow this. Ask an admin.
         403 => RoleTooLow = "role_too_low";
-        /// The mail has one-time codes or links, which its files may contain. They cannot be downloaded.
+        /// The mail has one-time codes or links, which its attachments may contain. They cannot be downloaded.
         403 => FileWithheld = "file_withheld";
-        /// To have [contacts, domains and the like](from-resend.md#contacts-domains-and-the-rest) passed on to Resend, give the app the rule `resend=` in `PRODUCER_RULES`, and set `RESEND_ACCOUNT_KEY`. In Resend's shape the status is 401.
+        /// To have [contacts, domains and the like](from-resend.md#contacts-domains-and-the-rest) passed on to Resend, give the app the rule `resend=` in `PRODUCER_RULES`, and set `RESEND_ACCOUNT_KEY`. In Resend's error format, the status is 401.
         403 => ResendRuleMissing = "resend_rule_missing", ResendKeyMissing = "resend_key_missing";
-        /// Use a client with Resend's own key. Keys, webhooks, logs and bodies over 8 MiB are never passed on, nor anything that can send while `ALLOWED_RECIPIENTS` is set or the app has `per_day`. In Resend's shape the status is 401.
+        /// Use a client with Resend's own key. Keys, webhooks, logs and bodies over 8 MiB are never passed on, nor anything that can send while `ALLOWED_RECIPIENTS` is set or the app has `per_day`. In Resend's error format, the status is 401.
         403 => ResendClosed = "resend_closed", ResendWouldSend = "resend_would_send";
         /// Add the origin of the form's page to `FORM_ORIGINS`.
         403 => OriginNotAllowed = "origin_not_allowed";
@@ -62,7 +62,7 @@ codes! {
         409 => NoLetterbox = "no_letterbox";
         /// A step of a [backup or restore](backups.md) does not fit the state of the database. `detail` says what to do.
         409 => BackupReplaced = "backup_replaced", DatabaseInUse = "database_in_use", RestoreIncomplete = "restore_incomplete";
-        /// The mails have moved to another database, and a version from before the move has answered. Wait for the new version, or after a [rollback](backups.md#a-rollback) deploy again.
+        /// The mails have moved to another database, and a version from before the move has responded. Wait for the new version, or after a [rollback](backups.md#a-rollback) deploy again.
         409 => DatabaseMoved = "database_moved";
         /// The mail is being sent at this moment. Ask again in a few minutes.
         409 => BeingSent = "being_sent";
@@ -82,7 +82,7 @@ codes! {
         409 => AlreadySentAgain = "already_sent_again";
         /// The recipient is suppressed. Send the mail to a corrected address, or lift the suppression.
         409 => RecipientSuppressed = "recipient_suppressed";
-        /// The app has to send a new mail: the time of this one is over, its one-time codes go to no other address, or it no longer fits its family.
+        /// The app has to send a new mail: this one is past its deadline, its one-time codes go to no other address, or it no longer fits its family.
         409 =>
             WindowClosed = "window_closed",
             SecretForOtherRecipient = "secret_for_other_recipient",
@@ -93,7 +93,7 @@ codes! {
         409 => OrderKnown = "order_known";
         /// The confirmation has expired, or something has changed since you looked. Look again, and then decide.
         409 => ConfirmationInvalid = "confirmation_invalid", SuppressionChanged = "suppression_changed";
-        /// This [unreadable input](runbook.md#unreadable-input) cannot be replayed: it is still not understood, its body is cut or deleted, or it has been dealt with. `nothing_missing` means that the day of an `accept-missing` has no missing rows to accept.
+        /// This [unreadable input](runbook.md#unreadable-input) cannot be replayed: it is still not understood, its body is truncated or deleted, or it has been dealt with. `nothing_missing` means that the day of an `accept-missing` has no missing rows to accept.
         409 =>
             StillNotUnderstood = "still_not_understood",
             BodyWasCut = "body_was_cut",
@@ -128,9 +128,9 @@ codes! {
         429 => TooManyForAddress = "too_many_for_address", TooManyForms = "too_many_forms";
         /// Wait a second and repeat the request. It was not passed on to Resend.
         429 => ResendPaceFull = "resend_pace_full";
-        /// The request was passed on, and Resend did not answer. It may have been carried out.
+        /// The request was passed on, and Resend did not respond. It may have been carried out.
         503 => ResendUnreachable = "resend_unreachable";
-        /// The provider's event is [for your app](events.md#events-about-other-mail), which has not accepted it, or it may be about a mail whose answer Sealpost still waits for. The provider sends it again.
+        /// The provider's event is [for your app](events.md#events-about-other-mail), which has not accepted it, or it may be about a mail whose response Sealpost still waits for. The provider sends it again.
         503 => EventNotForwarded = "event_not_forwarded";
         /// The Worker could not get the certificate of an SNS message, or confirm a subscription. SNS sends the message again.
         503 => ProviderNotReached = "provider_not_reached";

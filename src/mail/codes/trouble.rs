@@ -17,7 +17,7 @@ codes! {
         QueueRefuses = "queue_refuses";
         /// Fix the reason for the [pause](runbook.md#pauses), and lift it. A pause for a temporary fault counts after ten minutes, and that of one provider only if a family has no other that works.
         SendingPaused = "sending_paused";
-        /// A [large request](api.md#large-requests) or mail has waited more than ten seconds for the memory of the instance that answers, or was refused with `worker_busy` in the last minute. Send fewer large files at once.
+        /// A [large request](api.md#large-requests) or mail has waited more than ten seconds for the memory of the instance that responds, or was refused with `worker_busy` in the last minute. Send fewer large attachments at once.
         MemoryShort = "memory_short";
         /// Sealpost got input that it could not read. Look at the [unreadable input](runbook.md#unreadable-input).
         InputParked = "input_parked";
@@ -37,7 +37,7 @@ codes! {
         DatabaseClosed = "database_closed";
         /// The Durable Object is [nearly full](runbook.md#a-full-database), and refuses new mails, bulk mails first. Accepted mails still go out.
         DatabaseFull = "database_full";
-        /// The database is busy or did not answer, which usually passes. If it does not, check the database's status and latency, and `DATABASE_TIMEOUT_MS`.
+        /// The database is busy or did not respond, which usually passes. If it does not, check the database's status and latency, and `DATABASE_TIMEOUT_MS`.
         DatabaseBusy = "database_busy", DatabaseAmbiguous = "database_ambiguous";
         /// The database refuses requests. Check `DATABASE_URL`, `DATABASE_TOKEN` and the usage of your Turso plan.
         DatabaseRefused = "database_refused";
