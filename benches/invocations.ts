@@ -15,7 +15,7 @@ const LATER = 3;
 const EMPTY_REQUESTS = 20;
 /** How long an invocation is left alone to finish its work (ms): asking would cost CPU time. */
 const FINISH_MS = 200;
-/** The `max_batch_size` for Cloudflare's free plan (docs/deployment.md). */
+/** The `max_batch_size` for Cloudflare's free plan (docs/reference.md). */
 const FREE_PLAN_BATCH = 5;
 /** A large project has so many copies of the starter's receipt, each in these languages beside English and German. */
 const LARGE_TEMPLATES = 40;

@@ -1,4 +1,4 @@
-// The figures of a run, as the table in docs/performance.md.
+// The figures of a run, as a table for docs/performance.md.
 
 /** One line. A figure is `Infinity` where the bench gave up waiting, and not a number where the system cannot measure it. */
 export interface Line {

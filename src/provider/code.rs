@@ -68,7 +68,7 @@ codes! {
         // The provider sends nothing to this recipient: it is on its own list.
         SuppressedByProvider = "suppressed_by_provider";
 
-        /// The provider's refusal does not show whose fault it is. The mail's page quotes it. The mail is kept and [retried](providers.md#what-an-answer-leads-to).
+        /// The provider's refusal does not show whose fault it is. The mail's page quotes it. The mail is kept and [retried](reference.md#what-a-providers-response-leads-to).
         RefusalUnexplained = "refusal_unexplained";
 
         /// The provider sees a security problem in this mail. It is retried, and becomes a dead letter when its retries are used up.

@@ -40,7 +40,7 @@ codes! {
         CauseGroup::General => Held = "held";
         /// It waits because its app has used up its [`per_day`](team.md#a-daily-limit-for-an-app). This uses up no retry.
         CauseGroup::General => AppLimit = "app_limit";
-        /// It waits for the [rate limit](families.md#pace-and-bulk-mails).
+        /// It waits for the [rate limit](families.md#rate-limits-and-bulk-mails).
         CauseGroup::General => Paced = "paced";
         /// It waits because a recipient is in the family's quiet hours. This uses up no retry.
         CauseGroup::General => OutsideHours = "outside_hours";
@@ -121,7 +121,7 @@ codes! {
             LetterTooLarge = "letter_too_large",
             HeaderInvalid = "header_invalid",
             TagsInvalid = "tags_invalid";
-        /// After the mail was recorded, its family got a provider that [cannot carry it](api.md#what-a-provider-cannot-carry), or got an unsubscribe link although the mail has several recipients. Undo that change, and retry the mail.
+        /// After the mail was recorded, its family got a provider that [cannot carry it](reference.md#what-a-provider-cannot-carry), or got an unsubscribe link although the mail has several recipients. Undo that change, and retry the mail.
         CauseGroup::Unreadable => NotCarried = "not_carried";
         /// Correct the mail's `timeZone` in the table `letters`, and retry it.
         CauseGroup::Unreadable => TimeZoneUnknown = "time_zone_unknown";

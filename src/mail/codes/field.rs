@@ -39,10 +39,10 @@ codes! {
         AddressSpace = "address_space",
         AddressTooLong = "address_too_long",
         RecipientsTooMany = "recipients_too_many";
-        /// [The rules for this token](security.md#keeping-apps-apart) do not allow the family or the sender
+        /// [The rules for this token](security.md#isolating-apps) do not allow the family or the sender
         FamilyNotAllowed = "family_not_allowed",
         SenderNotAllowed = "sender_not_allowed";
-        /// The family's [provider would refuse](api.md#what-a-provider-cannot-carry) this part of the mail
+        /// The family's [provider would refuse](reference.md#what-a-provider-cannot-carry) this part of the mail
         NotCarried = "not_carried";
         /// The [family, key, revision and `id`](api.md#one-fact-one-mail) that identify the mail
         FamilyUnknown = "family_unknown",
@@ -65,7 +65,7 @@ codes! {
         TemplateDataInvalid = "template_data_invalid",
         SubjectInvalid = "subject_invalid",
         LetterTooLarge = "letter_too_large";
-        /// [Headers](api.md#headers) and tags; `header_not_taken` means that [the provider would refuse](providers.md#headers-at-cloudflare) the header
+        /// [Headers](reference.md#headers-and-tags-of-an-intent) and tags; `header_not_taken` means that [the provider would refuse](reference.md#headers-at-cloudflare) the header
         HeaderNameInvalid = "header_name_invalid",
         HeaderReserved = "header_reserved",
         HeaderTwice = "header_twice",

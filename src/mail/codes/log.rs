@@ -61,7 +61,7 @@ codes! {
         "warn" => CopiesLeftOut = "copies_left_out";
         /// Resend's key may not read mails. Set `RESEND_READ_KEY` to a key with full access.
         "warn" => LookUpRefused = "look_up_refused";
-        /// A [large request](api.md#large-requests) of `app` was refused, because it arrived too slowly, or because other large requests held the memory.
+        /// A [large request](reference.md#large-requests) of `app` was refused, because it arrived too slowly, or because other large requests held the memory.
         "warn" => UploadTooSlow = "upload_too_slow", WorkerBusy = "worker_busy";
         /// Resend's API has refused `count` mails or requests of `app`, and `error` has the code. They show [among the causes](from-resend.md#what-is-refused).
         "warn" => AppRefused = "app_refused";

@@ -21,7 +21,7 @@ codes! {
             DoorClosed = "door_closed",
             ReceiptDoorClosed = "receipt_door_closed",
             ReceiptSecretInvalid = "receipt_secret_invalid";
-        /// [The rules for this token](security.md#keeping-apps-apart) forbid the request. Change the request or `PRODUCER_RULES`. Through a service binding, endpoints that are not for apps are refused too.
+        /// [The rules for this token](security.md#isolating-apps) forbid the request. Change the request or `PRODUCER_RULES`. Through a service binding, endpoints that are not for apps are refused too.
         403 => NotAllowed = "not_allowed";
         /// The operator's [role](team.md#roles) does not allow this. Ask an admin.
         403 => RoleTooLow = "role_too_low";
@@ -62,7 +62,7 @@ codes! {
         409 => NoLetterbox = "no_letterbox";
         /// A step of a [backup or restore](backups.md) does not fit the state of the database. `detail` says what to do.
         409 => BackupReplaced = "backup_replaced", DatabaseInUse = "database_in_use", RestoreIncomplete = "restore_incomplete";
-        /// The mails have moved to another database, and a version from before the move has responded. Wait for the new version, or after a [rollback](backups.md#a-rollback) deploy again.
+        /// The mails have moved to another database, and a version from before the move has responded. Wait for the new version, or after a [rollback](reference.md#a-rollback-past-a-move) deploy again.
         409 => DatabaseMoved = "database_moved";
         /// The mail is being sent at this moment. Ask again in a few minutes.
         409 => BeingSent = "being_sent";
@@ -130,7 +130,7 @@ codes! {
         429 => ResendPaceFull = "resend_pace_full";
         /// The request was passed on, and Resend did not respond. It may have been carried out.
         503 => ResendUnreachable = "resend_unreachable";
-        /// The provider's event is [for your app](events.md#events-about-other-mail), which has not accepted it, or it may be about a mail whose response Sealpost still waits for. The provider sends it again.
+        /// The provider's event is [for your app](reference.md#events-about-other-mail), which has not accepted it, or it may be about a mail whose response Sealpost still waits for. The provider sends it again.
         503 => EventNotForwarded = "event_not_forwarded";
         /// The Worker could not get the certificate of an SNS message, or confirm a subscription. SNS sends the message again.
         503 => ProviderNotReached = "provider_not_reached";

@@ -17,7 +17,7 @@ codes! {
         QueueRefuses = "queue_refuses";
         /// Fix the reason for the [pause](runbook.md#pauses), and lift it. A pause for a temporary fault counts after ten minutes, and that of one provider only if a family has no other that works.
         SendingPaused = "sending_paused";
-        /// A [large request](api.md#large-requests) or mail has waited more than ten seconds for the memory of the instance that responds, or was refused with `worker_busy` in the last minute. Send fewer large attachments at once.
+        /// A [large request](reference.md#large-requests) or mail has waited more than ten seconds for the memory of the instance that responds, or was refused with `worker_busy` in the last minute. Send fewer large attachments at once.
         MemoryShort = "memory_short";
         /// Sealpost got input that it could not read. Look at the [unreadable input](runbook.md#unreadable-input).
         InputParked = "input_parked";

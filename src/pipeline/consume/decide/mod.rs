@@ -1,5 +1,5 @@
 //! Decides what a provider's answer means for its mail and for the circuit breaker. It does no IO, and nothing changes its result
-//! afterwards. `docs/providers.md` has the same rules as a table.
+//! afterwards. `docs/reference.md` has the same rules as a table.
 
 mod case;
 
