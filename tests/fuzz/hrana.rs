@@ -114,6 +114,8 @@ struct Plain {
 struct PlainResult {
     #[serde(rename = "type")]
     kind: String,
+    /// serde also reads a list such as `["ok"]` as a struct, and then needs the default.
+    #[serde(default)]
     response: Option<PlainResponse>,
 }
 
@@ -121,6 +123,7 @@ struct PlainResult {
 struct PlainResponse {
     #[serde(rename = "type")]
     kind: String,
+    #[serde(default)]
     result: Option<PlainBatch>,
 }
 
