@@ -60,9 +60,9 @@ codes! {
         CauseGroup::General => RecipientLeftOut = "recipient_left_out";
         /// The recipient had reached the family's [`max_per_recipient`](families.md#a-limit-for-each-recipient).
         CauseGroup::General => RecipientLimit = "recipient_limit";
-        /// Its attachments could not be read from R2, or the binding `FILES` is missing. It is retried. This uses up no retry.
+        /// Its attachments could not be read from R2, or the binding `FILES` is missing. It waits, and uses up no retry.
         CauseGroup::General => FilesUnavailable = "files_unavailable";
-        /// Other large attachments hold the Worker's memory. It keeps its turn and is retried in a second. This uses up no retry.
+        /// Other large attachments hold the Worker's memory. It waits a second, keeps its turn, and uses up no retry.
         CauseGroup::General => WorkerBusy = "worker_busy";
         /// The app canceled it, or an operator canceled, purged or discarded it.
         CauseGroup::General =>
@@ -84,7 +84,7 @@ codes! {
         CauseGroup::General => ClaimsExhausted = "claims_exhausted";
         /// The deployed version does not have its family or template.
         CauseGroup::General => OutboxIdUnclaimed = "outbox_id_unclaimed";
-        /// It was a dead letter, and is retried after a deployment or by an operator.
+        /// It was a dead letter, and is retried after a deployment or by an operator. An operator also gives it all its retries back.
         CauseGroup::General => ReadableAgain = "readable_again", RetriedByOperator = "retried_by_operator";
         /// Its outcome was in doubt, until an event from the provider or a look-up there proved that it went out.
         CauseGroup::General => ProvedByReceipt = "proved_by_receipt", LookUpFound = "look_up_found";
