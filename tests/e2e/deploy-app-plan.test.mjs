@@ -89,16 +89,20 @@ test('bindings that do not agree are refused', () => {
     assert.throws(() => plan(given), refusal);
 });
 
-test('a second app does not take the handler from the first', () => {
+/** A token may hold `mails=own` too, so the refusal names both cures, each with its condition. */
+const LOSES_HANDLER =
+  /APP_EVENTS would no longer be the handler of shop.*rename that binding to APP_EVENTS_SHOP if shop has mails=own.*Otherwise keep it, and add a copy of it named APP_EVENTS_SHOP/s;
+
+test('a second app is refused while the first would lose its handler, and accepted with a copy of the binding', () => {
   const both = { deployed: BOUND, shop: LIVE, vars: { BINDING_APPS: 'shop, blog' } };
-  assert.throws(() => plan(both), /add a copy of it named APP_EVENTS_SHOP/);
+  assert.throws(() => plan(both), LOSES_HANDLER);
   assert.equal(order({ ...both, events: [EVENTS, { ...EVENTS, binding: 'APP_EVENTS_SHOP' }] }), 'bound');
 });
 
-test("an app that is kept apart or shut out does not get the other apps' events", () => {
+test('an isolated app gets the same refusal, and is accepted with the binding renamed; a removed app must lose its binding', () => {
   const apart = { deployed: BOUND, shop: LIVE, local: undefined, former: { PRODUCER_RULES: 'shop: mails=own' } };
   const vars = { ...apart.former, BINDING_APPS: 'shop, blog' };
-  assert.throws(() => plan({ ...apart, vars }), /rename that binding to APP_EVENTS_SHOP/);
+  assert.throws(() => plan({ ...apart, vars }), LOSES_HANDLER);
   assert.equal(order({ ...apart, vars, events: [{ ...EVENTS, binding: 'APP_EVENTS_SHOP' }] }), 'bound');
   assert.throws(() => plan({ ...apart, vars: {} }), /remove that binding too/);
 });
