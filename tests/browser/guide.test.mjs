@@ -1,6 +1,7 @@
 // docs/first-app.md, followed line by line with the packed package. The tests are its steps, and build on each other.
 import assert from 'node:assert/strict';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -22,7 +23,10 @@ const SHOWN_MS_MAX = 120_000;
 const CODES_MAX = 10;
 const ADA = 'ada@guide.example';
 
-const folder = mkdtempSync(join(tmpdir(), 'sealpost-guide-'));
+/** The same in each run of this clone, since Node's compile cache knows a file by its path. */
+const folder = join(tmpdir(), `sealpost-guide-${hash('sha256', root).slice(0, 8)}`);
+rmSync(folder, { recursive: true, force: true });
+mkdirSync(folder, { mode: 0o700 });
 const env = {
   ...wranglerEnv(folder),
   PATH: dirname(pinnedNode) + delimiter + process.env.PATH,

@@ -1,9 +1,11 @@
 // Does what a page of the guide says: runs its commands and writes its files.
 import assert from 'node:assert/strict';
-import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Part } from '../../../npm/lib/part.mjs';
+import { nativeTargetDir } from '../../../npm/lib/paths.mjs';
 import { run } from '../../../npm/lib/run.mjs';
+import { ensureModulesOf } from '../../../scripts/lib/npm.mjs';
 
 /** How long a program may take to print what is expected of it. */
 const PRINTED_MS_MAX = 180_000;
@@ -60,11 +62,26 @@ export class Reader {
    */
   async create(): Promise<void> {
     cpSync(TEMPLATE, this.app, { recursive: true });
-    if (!existsSync(join(this.app, 'node_modules'))) await this.run('npm ci --ignore-scripts');
+    if (!existsSync(join(this.app, 'node_modules'))) await this.#install();
     cpSync(join(this.app, 'node_modules/create-cloudflare/templates/react-router/ts'), this.app, { recursive: true });
     renameSync(join(this.app, '__dot__gitignore'), join(this.app, '.gitignore'));
     this.edit('wrangler.jsonc', '<WORKER_NAME>', 'my-app');
     this.edit('wrangler.jsonc', '<COMPATIBILITY_DATE>', '2026-11-01');
+  }
+
+  /** The lock's packages are installed once, like the example app's, and the app gets hard links to them where it can. */
+  async #install(): Promise<void> {
+    const kept = join(nativeTargetDir, 'guide-template');
+    cpSync(TEMPLATE, kept, { recursive: true });
+    await ensureModulesOf(kept, "the guide's app");
+    const [from, to] = [kept, this.app].map((folder) => join(folder, 'node_modules'));
+    if ((await run('cp', ['-al', from, to])).code !== 0) {
+      rmSync(to, { recursive: true, force: true });
+      cpSync(from, to, { recursive: true, verbatimSymlinks: true });
+    }
+    // npm writes this file in place.
+    rmSync(join(to, '.package-lock.json'));
+    cpSync(join(from, '.package-lock.json'), join(to, '.package-lock.json'));
   }
 
   async run(command: string): Promise<string> {
