@@ -25,8 +25,8 @@ const UNSET = Object.fromEntries(
 const HOSTS = join(import.meta.dirname, 'quick', 'hosts.cjs');
 
 /** The variables with which a command reaches only this account, and for each of `hosts` its address on this machine. */
-export function accountEnv(account, home, hosts, nodeOptions = '') {
-  const led = { NODE_OPTIONS: `--require "${HOSTS}" ${nodeOptions}`, SEALPOST_TEST_HOSTS: JSON.stringify(hosts) };
+export function accountEnv(account, home, hosts) {
+  const led = { NODE_OPTIONS: `--require "${HOSTS}"`, SEALPOST_TEST_HOSTS: JSON.stringify(hosts) };
   return { ...UNSET, ...wranglerEnv(home), ...led, XDG_CONFIG_HOME: home, CLOUDFLARE_API_BASE_URL: account.url, CLOUDFLARE_API_TOKEN: API_TOKEN };
 }
 
@@ -50,6 +50,8 @@ export async function startAccount(given = {}) {
     const path = pathname.replace(/^\/client\/v4(\/accounts\/[^/]+(?=\/))?/, '');
     const body = new Response(Buffer.concat(await request.toArray()), { headers: { 'content-type': request.headers['content-type'] ?? '' } });
     if (request.method !== 'GET') account.writes.push(`${request.method} ${path}`);
+    // A wrangler of the pool must not keep a connection for its next command.
+    response.setHeader('connection', 'close');
     const send = (status, envelope) => response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify({ messages: [], ...envelope }));
     try {
       if (request.headers.authorization !== `Bearer ${API_TOKEN}`)

@@ -122,6 +122,8 @@ suite('a deployment', { concurrency: 2 }, () => {
     await refuses('unset CLOUDFLARE_API_TOKEN; npx sealpost deploy', /Nobody is logged in/);
     await refuses('CLOUDFLARE_API_TOKEN=expired npx sealpost deploy', /Cloudflare refuses your token/);
     account.accounts = 2;
+    // wrangler has remembered the only account.
+    rmSync(join(project.home, 'wrangler-cache'), { recursive: true });
     await refuses('npx sealpost deploy', /several Cloudflare accounts.*account_id/);
     await refuses(`CF_ACCOUNT_ID=${'2'.repeat(32)} npx sealpost deploy`, /DATABASE_TOKEN is missing/);
     account.accounts = 1;

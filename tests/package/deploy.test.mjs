@@ -20,8 +20,6 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
   project.set({ DATABASE_URL: database.url, PUBLIC_URL: production.url, MAIL_FROM });
   const config = project.config();
 
-  // A first deployment, a check and a later deployment show what the real wrangler answers to each call.
-  project.isQuick = false;
   const first = await says(`${BROUGHT} npx sealpost deploy`, 0, /answers, and reaches its database/, /v1\/receipts\/resend/);
   assert.deepEqual([retentions(account), batchSizes(account), project.config()], [[1_209_600, 1_209_600], [100, 100], config]);
   assert.deepEqual(account.workers.sealpost.schedules, [{ cron: '* * * * *' }]);
@@ -34,7 +32,6 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
   const secret = webhookSecret();
   await says(printed(unheard, 'WEBHOOK_SECRETS').replace('whsec_…', secret), 0);
   assert.deepEqual(account.workers.sealpost.uploaded, { WEBHOOK_SECRETS: secret }, 'the other secrets stay');
-  project.isQuick = true;
   await connectWebhook(resend.url, { url: printed(unheard, 'receipts'), secret, auto: true });
   await says('npx sealpost check production', 0, FOLLOWED, /to delivered@resend\.dev/);
 

@@ -17,6 +17,9 @@ export default class extends WorkerEntrypoint {
   constructor() { throw new TypeError('The entrypoint was not found in this worker.'); }
 }`;
 
+/** With a recent date, workerd would load Node's modules for it at each start. */
+const PLATFORM_DATE = '2025-01-01';
+
 /**
  * Gives the Worker `name` an address, which answers 404 until it is uploaded and runs its deployed version, or `lateVersion`. Requests to Resend go to
  * `resendUrl`, and their bodies into `toResend`. Miniflare's `send_email` writes below `sentFolder`. With `isDirect` no request is led anywhere, so that
@@ -47,7 +50,7 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
     const options = { ...(await workerOptions(account, name, worker)), outboundService: isDirect ? undefined : outbound };
     // Cloudflare's own services write into queues, too.
     const queueProducers = Object.keys(options.queueConsumers);
-    const cloudflare = { name: 'cloudflare', modules: true, script: PLATFORM, compatibilityDate: options.compatibilityDate, queueProducers };
+    const cloudflare = { name: 'cloudflare', modules: true, script: PLATFORM, compatibilityDate: PLATFORM_DATE, queueProducers };
     const handleStructuredLogs = ({ message }) => edge.logs.push(message);
     const shared = { host: '127.0.0.1', cf: false, logRequests: false, resourceTmpPath: edge.sentFolder, handleStructuredLogs };
     return new Miniflare(

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { run } from '../../npm/lib/run.mjs';
 import { connectWebhook, startProvider } from '../../npm/lib/stack.mjs';
@@ -12,6 +12,7 @@ import { until } from '../e2e/harness.mjs';
 import { accountEnv, startAccount } from './cloudflare-api.mjs';
 import { MAIL_FROM } from './deployed.mjs';
 import { startEdge } from './edge.mjs';
+import { pooled } from './quick/pool.ts';
 
 export interface App {
   /** After `init --in-app`, with Resend and the Durable Object. */
@@ -44,9 +45,12 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
   const secret = `whsec_${randomBytes(32).toString('base64')}`;
   await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret, auto: true });
   const brought = { RESEND_API_KEY: 're_key', WEBHOOK_SECRETS: secret, SEALPOST_OPERATOR_TOKEN: 'of_another_deployment' };
-  const variables = { ...env, ...accountEnv(account, home, { [`${name}.acme.workers.dev`]: edge.url }), ...brought };
+  const variables = pooled({ ...env, ...accountEnv(account, home, { [`${name}.acme.workers.dev`]: edge.url }), ...brought });
+  const PATH = [join(import.meta.dirname, 'quick'), join(folder, 'node_modules', '.bin'), env.PATH].join(delimiter);
   const says = async (line: string, wanted: number, pattern: RegExp): Promise<string> => {
-    const { code, stdout } = await run('sh', ['-c', `exec 2>&1; ${line}`], { cwd: folder, env: variables });
+    // The guide's own command has the real npx, and shares its terminal with the app's build.
+    const how = line === command ? { SEALPOST_TEST_OWN_PROCESS: 'true' } : { PATH };
+    const { code, stdout } = await run('sh', ['-c', `exec 2>&1; ${line}`], { cwd: folder, env: { ...variables, ...how } });
     assert.equal(code, wanted, stdout);
     assert.match(stdout, pattern);
     return stdout;

@@ -10,7 +10,7 @@ import { pinnedNode, programDir, root } from '../../npm/lib/paths.mjs';
 import { mustRun } from '../../npm/lib/run.mjs';
 import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
 import { API_TOKEN, startAccount } from './cloudflare-api.mjs';
-import { quickWrangler } from './quick/env.ts';
+import { pooled } from './quick/pool.ts';
 
 const config = (placement) => `name = "mail"
 main = "worker.js"
@@ -40,7 +40,7 @@ async function uploaded(context, text, environment) {
     import { Environment } from './npm/deploy/environment.ts';
     await new Account(new Environment('${environment}')).upload({});`;
   const cloudflare = { XDG_CONFIG_HOME: home, CLOUDFLARE_API_BASE_URL: account.url, CLOUDFLARE_API_TOKEN: API_TOKEN, CLOUDFLARE_ACCOUNT_ID: '1'.repeat(32) };
-  const env = { ...wranglerEnv(home), ...cloudflare, ...quickWrangler(join(home, 'wrangler.toml')), CLOUDFLARE_API_KEY: undefined, SEALPOST_HOME: undefined };
+  const env = pooled({ ...wranglerEnv(home), ...cloudflare, CLOUDFLARE_API_KEY: undefined, SEALPOST_HOME: undefined });
   await mustRun('the upload', pinnedNode, ['--input-type=module', '--eval', script], { cwd: home, env });
   assert.equal(readFileSync(join(home, 'wrangler.toml'), 'utf8'), text);
   return account.workers[environment ? `mail-${environment}` : 'mail'].metadata.placement;

@@ -10,7 +10,7 @@ import { startSqld, Unavailable } from '../clients/sqld-server.mjs';
 import { accountEnv, startAccount } from './cloudflare-api.mjs';
 import { startEdge } from './edge.mjs';
 import { env, folder } from './installed.mjs';
-import { quickWrangler } from './quick/env.ts';
+import { pooled } from './quick/pool.ts';
 
 /** A new project. `init` is what follows that verb, or false for an empty folder; without it, the project is a copy of the folder `released`. All ends with the test. */
 export async function newProject(context, { init, released = 'released', ...accountOptions }) {
@@ -26,18 +26,17 @@ export async function newProject(context, { init, released = 'released', ...acco
     home,
     account,
     ending,
-    /** With false, every call goes to the real wrangler. */
+    /** With false, each command has a process of its own, and not one of quick/pool.ts. */
     isQuick: true,
     /** For each host that a command may call, the address on this machine that answers in its place. */
     hosts: {},
 
     /** Runs a line as a shell does; resolves with `{ code, said }`. `hear` gets what was said so far. */
     async sh(line, hear) {
-      const quick = project.isQuick ? quickWrangler(path) : {};
-      const cloudflare = accountEnv(account, home, project.hosts, quick.NODE_OPTIONS);
+      const variables = { ...env, ...accountEnv(account, home, project.hosts) };
       const child = spawn('sh', ['-c', `exec 2>&1; ${line}`], {
         cwd: home,
-        env: overlay({ ...env, ...quick, ...cloudflare }),
+        env: overlay(project.isQuick ? pooled(variables) : variables),
         stdio: ['ignore', 'pipe', 'inherit'],
       });
       let said = '';

@@ -10,7 +10,6 @@ const init = '--env staging --database cloudflare --provider cloudflare --from m
 
 test("deploy takes wrangler's variables from the env files, and names what nothing reads", async (context) => {
   const project = await newProject(context, { init });
-  project.isQuick = false;
   const write = (file, text) => writeFileSync(join(project.home, file), text);
   write('.env', 'CLOUDFLARE_API_TOKEN=wrong\r\nCLOUDFLARE_API_BASE_URL=http://127.0.0.1:1\r\nRESEND_API_KEY=re_private\r\nOWN=1\r\n');
   write('.env.staging', '\ufeffexport CLOUDFLARE_API_TOKEN="$OF_SHELL" # staging\nREDIRECT_TO=private@acme.example');
@@ -33,7 +32,6 @@ test("deploy takes wrangler's variables from the env files, and names what nothi
 test('a configuration that cannot be read is refused with its cause', async (context) => {
   const project = await newProject(context, { init });
   const { home, says, edit } = project;
-  project.isQuick = false;
   edit('\n[vars]', '\n[vars]\nPRODUCER_RULES = "app:\u200b mails=own"');
   await says('npx sealpost deploy --dry-run', 1, /PRODUCER_RULES must be like.*invisible character \(U\+200B\)/s);
   edit('\nENVIRONMENT =', '\nENVIRONMENT\u00a0=');

@@ -142,7 +142,6 @@ suite('a team', { concurrency: 2 }, () => {
     const { hasPreviews, metadata } = account.workers.sealpost;
     assert.deepEqual([hasPreviews, metadata.bindings.find(({ name }) => name === 'FILES').jurisdiction], [true, 'eu']);
 
-    project.isQuick = false;
     project.edit(/env\.staging/g, 'env.production');
     project.edit(/^\[+env\.production/m, '[env.production]\nname = "sealpost-staging"\n$&');
     await says('npx sealpost deploy production', 0);

@@ -45,13 +45,13 @@ suite('sealpost token', { concurrency: 2 }, () => {
 
     const shop = await add(project, elsewhere(token("add shop --app --rules 'mails=own families=receipt, notice'")));
     const refused = await says(elsewhere(token('add shop --app')), 1, /needs the same rules.*SEALPOST_OPERATOR_TOKEN/s);
-    const admin = await add(project, elsewhere(`LEFT_TO_WRANGLER='secret put' ${printed(refused, '--role admin').replace('NAME', 'night-shift')}`));
+    const admin = await add(project, elsewhere(printed(refused, '--role admin').replace('NAME', 'night-shift')));
     assert.equal(secrets()[`OPERATOR_TOKEN_NIGHT_SHIFT_${idOf(admin).toUpperCase()}`], `night-shift:${hash('sha256', admin)} role=admin`);
     const asAdmin = (line) => `export SEALPOST_OPERATOR_TOKEN=${admin}; ${line}`;
     await says(token('add shop --app --rules mails=own'), 1, /has the rules .* all its tokens share that/);
     const second = await add(project, elsewhere(asAdmin(token('add shop --app'))));
     await says(token('remove shop'), 1, /name one by its id/, new RegExp(idOf(shop)), new RegExp(idOf(second)));
-    await says(`LEFT_TO_WRANGLER='secret delete' ${token(`remove ${idOf(shop)}`)}`, 0, /Removed from staging: the app token "shop"/);
+    await says(token(`remove ${idOf(shop)}`), 0, /Removed from staging: the app token "shop"/);
 
     await says(asAdmin(token(`remove ${idOf(first)}`)), 0);
     assert.equal(project.kept('deployed-staging').operatorToken, undefined);

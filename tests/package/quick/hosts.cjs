@@ -3,9 +3,8 @@
 const http = require('node:http');
 const https = require('node:https');
 
-const hosts = JSON.parse(process.env.SEALPOST_TEST_HOSTS);
-
 https.request = (url, ...more) => {
+  const hosts = JSON.parse(process.env.SEALPOST_TEST_HOSTS ?? '{}');
   const { host, pathname, search } = new URL(url);
   return http.request(`${hosts[host] ?? 'http://127.0.0.1:1'}${pathname}${search}`, ...more);
 };
