@@ -20,8 +20,7 @@ import { wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
 const FAST_TESTS = ['paths', 'docs', 'layout'];
 
 /** The files of tests/package/ and tests/browser/ that are stages of their own. */
-const DEPLOYMENT = ['deploy.test.mjs'];
-const MORE_DEPLOYMENTS = ['deploy-more.test.mjs', 'one-account.test.mjs', 'placement.test.mjs', 'team.test.mjs', 'tokens.test.mjs'];
+const DEPLOYMENTS = ['deploy', 'deploy-more', 'init', 'one-account', 'placement', 'settings', 'team', 'tokens'].map((name) => `${name}.test.mjs`);
 const GUIDE = 'guide.test.mjs';
 
 /** The file of tests/providers/ that is a deep stage. */
@@ -58,7 +57,8 @@ export const stages = [
 
     { name: 'e2e', lane: 'worker', needs: ['build'], after: 'lints-wasm', run: () => nodeTests('e2e') },
     { name: 'providers', lane: 'worker', needs: ['build'], run: () => nodeTests('providers', ONE_PROCESS, (name) => name !== POSTFIX) },
-    { name: 'deployments', lane: 'worker', needs: ['pack'], run: () => deployments('deployments', MORE_DEPLOYMENTS) },
+
+    { name: 'deployments', lane: 'deployments', needs: ['pack'], after: 'lints-wasm', run: deployments },
 
     { name: 'object', lane: 'package', needs: ['build'], run: () => nodeTests('object') },
 
@@ -68,7 +68,6 @@ export const stages = [
     { name: 'client', lane: 'stacks', fast: true, run: () => nodeTests('client') },
     { name: 'contract', lane: 'stacks', needs: ['build'], after: 'lints-wasm', run: () => contract() },
     { name: 'contract-object', lane: 'stacks', needs: ['build'], run: () => contract('contract-object', 'object') },
-    { name: 'deployment', lane: 'stacks', needs: ['pack'], run: () => deployments('deployment', DEPLOYMENT) },
   ].map((stage) => ({ needs: ['tools'], ...stage })),
 ];
 
@@ -188,11 +187,12 @@ async function vitePlugin() {
 }
 
 function packageTests() {
-  return nodeTests('package', ONE_PROCESS, (name) => ![...DEPLOYMENT, ...MORE_DEPLOYMENTS].includes(name));
+  return nodeTests('package', ONE_PROCESS, (name) => !DEPLOYMENTS.includes(name));
 }
 
-function deployments(stage, files) {
-  return nodeTests(stage, ONE_PROCESS, (name) => files.includes(name), 'package');
+/** These files share the processes of tests/package/quick/pool.ts. */
+function deployments() {
+  return nodeTests('deployments', ONE_PROCESS, (name) => DEPLOYMENTS.includes(name), 'package');
 }
 
 /** The checkout's own build command and bundle. The package's deployments cover the bindings of both environments. */
