@@ -1,8 +1,8 @@
 // The Durable Object's engine in workerd, without the Worker: it takes the requests of Turso's protocol that Sealpost sends.
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import { convertV4MiniflareOptions, Miniflare } from 'miniflare';
 import { root } from '../../npm/lib/paths.mjs';
+import { convertV4MiniflareOptions, Miniflare } from '../e2e/miniflare.ts';
 
 const SOURCE = `import { DurableObject } from 'cloudflare:workers';
 import { Engine } from './engine.ts';

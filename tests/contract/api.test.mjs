@@ -6,8 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { root } from '../../npm/lib/paths.mjs';
-import { startDatabase } from '../../npm/lib/stack.mjs';
-import { until } from '../e2e/harness.mjs';
+import { startServer, until } from '../e2e/harness.mjs';
 import { arrived, call, notices, record, recordUnwritable, refusal, renewal, settled, states } from './calls.mjs';
 import { paths, routeOf, routes } from './document.mjs';
 import { assertReleased, shape } from './released.mjs';
@@ -47,10 +46,7 @@ const ELSEWHERE = {
 /** Databases that no Worker can use: what is there is something else, or nobody has set it up. */
 const DATABASES = {
   database_refused: () => ({ url: stack.settings.providerUrl }),
-  schema_mismatch: async () => {
-    const part = await startDatabase({ home: join(stack.home, 'empty') });
-    return { url: part.url, stop: () => part.stop() };
-  },
+  schema_mismatch: () => startServer('database', join(stack.home, 'empty.db')),
 };
 
 /** What each route answered: its bodies by status and code. */
@@ -413,7 +409,7 @@ describe('the HTTP surface', () => {
   });
 
   for (const [code, start] of Object.entries(DATABASES)) {
-    test(`${code}, where the Worker has been given the wrong database`, async () => {
+    if (!isObject) test(`${code}, where the Worker has been given the wrong database`, async () => {
       const { url, stop } = await start();
       const worker = await stack.startNeighbour({ ...stack.profile.vars, DATABASE_URL: url });
       assert.deepEqual(refusal(await worker.intents([known])), [documented.get(code), code]);
@@ -449,7 +445,7 @@ describe('the HTTP surface', () => {
     assert.deepEqual(wrong, []);
   });
 
-  test('HEAD is answered as GET without its body, and another method with those that there are', async () => {
+  if (!isObject) test('HEAD is answered as GET without its body, and another method with those that there are', async () => {
     for (const { name, path } of routes.filter(({ name }) => name.startsWith('GET '))) {
       const place = pathFor({ path });
       const [get, head] = [await call(`GET ${place}`), await call(`HEAD ${place}`)];

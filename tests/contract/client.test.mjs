@@ -136,7 +136,7 @@ describe('the client package', () => {
     });
   });
 
-  test('what was written against the released types compiles, and so do the programs of the README', async () => {
+  if (!isObject) test('what was written against the released types compiles, and so do the programs of the README', async () => {
     const readme = [...readFileSync(join(root, 'client', 'README.md'), 'utf8').matchAll(/```ts\n(import .*?)```/gs)].map(([, text]) => text);
     assert.ok(readme.length > 1, 'there are programs');
     const sealpost = "declare const sealpost: import('sealpost-client').Client;\n";

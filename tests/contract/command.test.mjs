@@ -160,15 +160,15 @@ describe('the command', () => {
     ids = { sent, doubtful, waiting, withFile, parked, database: stack.settings.databaseUrl, host: new URL(stack.settings.databaseUrl).host };
   });
 
-  test('has the released verbs, arguments and flags', async () => {
+  if (!isObject) test('has the released verbs, arguments and flags', async () => {
     const { out } = await sealpost('--help', {});
     const verbs = [...out.matchAll(/^ {2}([a-z][\w-]*) {2}/gm)].map(([, verb]) => verb).filter((verb) => verb !== 'help');
     const all = await Promise.all(verbs.map(async (verb) => [verb, argumentsOf((await sealpost(`${verb} --help`, {})).out)]));
     const { resolve, ...others } = Object.fromEntries(all);
     // Its id is required unless --restored takes its place, which the help shows as optional.
     assertReleased('command', { ...others, resolve: { ...resolve, '<ID>': resolve['[ID]'] && { required: true } } });
-    // The stack runs the servers with this command; tests/package has a project's verbs, and tests/object the backups.
-    const used = new Set(['database', 'provider', 'init', 'dev', 'build', 'deploy', 'check', 'token', 'backup', 'restore', ...(isObject ? ['migrate'] : []), ...STEPS.map(([words]) => words.split(' ')[0])]);
+    // tests/clients runs the servers with this command; tests/package has a project's verbs, and tests/object the backups.
+    const used = new Set(['database', 'provider', 'init', 'dev', 'build', 'deploy', 'check', 'token', 'backup', 'restore', ...STEPS.map(([words]) => words.split(' ')[0])]);
     assert.deepEqual(verbs.filter((verb) => !used.has(verb)), [], 'each verb is used here');
   });
 
@@ -231,7 +231,7 @@ describe('the command', () => {
     }
   });
 
-  test('a server whose port is taken says so in one line, and leaves no file', async () => {
+  if (!isObject) test('a server whose port is taken says so in one line, and leaves no file', async () => {
     const { host } = new URL(stack.settings.databaseUrl);
     const TMPDIR = mkdtempSync(join(stack.home, 'temporary-'));
     for (const verb of ['database', 'provider']) {
@@ -242,7 +242,7 @@ describe('the command', () => {
     assert.deepEqual(readdirSync(TMPDIR), []);
   });
 
-  test('--json prints the answer as it came, and refusals too', async () => {
+  if (!isObject) test('--json prints the answer as it came, and refusals too', async () => {
     const { body } = await call(`GET /v1/explain/${ids.sent}`);
     const shown = await sealpost(`explain ${ids.sent} --json`);
     assert.deepEqual([shown.code, JSON.parse(shown.out)], [0, body]);
@@ -250,7 +250,7 @@ describe('the command', () => {
     assert.deepEqual([refused.code, JSON.parse(refused.out).code], [3, 'no_such_intent']);
   });
 
-  test('--until takes a length of time, and --watch ends quietly when nobody reads on', async () => {
+  if (!isObject) test('--until takes a length of time, and --watch ends quietly when nobody reads on', async () => {
     const tried = await sealpost('pause --scope notice --until 2h --reason manual --dry-run --json');
     const ahead = Date.parse(JSON.parse(tried.out).until) - Date.now();
     assert.ok(ahead > 7_100_000 && ahead <= 7_200_000, tried.out);
@@ -258,7 +258,7 @@ describe('the command', () => {
     assert.deepEqual([left.code, left.err], [0, '']);
   });
 
-  test('a file may hold address and token, and no message repeats the token', async () => {
+  if (!isObject) test('a file may hold address and token, and no message repeats the token', async () => {
     const config = join(stack.home, 'command.toml');
     const { SEALPOST_URL: url, SEALPOST_OPERATOR_TOKEN: token } = environment();
     const cases = [

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
 import { test } from 'node:test';
+import { notices } from './calls.mjs';
 import { drained, stack } from './stack.mjs';
 
 test('a flood sends as many mails as the limit allows, more when that is raised, and the rest can be purged', async (context) => {
@@ -25,8 +26,13 @@ test('a flood sends as many mails as the limit allows, more when that is raised,
   assert.equal(await sentAfterTick(), 7);
   const held = await stack.fetch(`/emails/${(await send(40)).body.id}`, { token: 'flood' });
   assert.match(JSON.stringify(held.body), /"cause":"app_limit"/);
+  const intents = { method: 'POST', token: 'flood', body: { intents: notices('daily-flood-intent', 1) } };
+  const [{ status, cause }] = (await stack.fetch('/v1/intents', intents)).body.intents;
+  assert.deepEqual([status, cause], ['retry', 'app_limit']);
+  assert.equal(await sentAfterTick(), 7);
+  assert.notDeepEqual(await stack.sql("SELECT 1 FROM alarms WHERE code = 'app_limit'"), []);
   await limit(12);
   assert.equal(await sentAfterTick(), 12);
   const purge = { method: 'POST', token: stack.secrets.operatorToken, body: { app: 'flood', note: 'a test' } };
-  assert.equal((await stack.fetch('/v1/queues/main/purge', purge)).body.purged, 29);
+  assert.equal((await stack.fetch('/v1/queues/main/purge', purge)).body.purged, 30);
 });

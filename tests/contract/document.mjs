@@ -25,6 +25,8 @@ export const resolved = (schema) => (schema.$ref ? components.schemas[schema.$re
 /** The document lets an answer gain members, so that generated clients go on working. Here each member must be described. */
 const closed = (schema) => (schema === true ? schema : { ...closedInside(schema), unevaluatedProperties: false });
 
+const open = (schema) => ({ ...schema, components });
+
 function closedInside(schema) {
   const copy = { ...schema, ...(schema.$ref && { $ref: schema.$ref.replace('#/components/schemas/', 'closed#/$defs/') }) };
   if (schema.properties) copy.properties = mapValues(schema.properties, closed);
@@ -35,15 +37,17 @@ function closedInside(schema) {
 
 const mapValues = (object, change) => Object.fromEntries(Object.entries(object).map(([name, value]) => [name, change(value)]));
 
-const ajv = addFormats(new Ajv({ strictTypes: false, keywords: ['components'] }));
+// Each validator runs a few times only, so compiling is what takes the time.
+const ajv = addFormats(new Ajv({ strictTypes: false, keywords: ['components'], inlineRefs: false, code: { optimize: false } }));
 ajv.addSchema({ $defs: mapValues(components.schemas, closedInside) }, 'closed');
 
 const validators = new Map();
 
 /** What is wrong with a value, in words; nothing where it fits. */
 function errorsOf(schema, value, prepare) {
-  if (!validators.has(schema)) validators.set(schema, ajv.compile(prepare(schema)));
-  const validate = validators.get(schema);
+  const key = prepare.name + JSON.stringify(schema);
+  if (!validators.has(key)) validators.set(key, ajv.compile(prepare(schema)));
+  const validate = validators.get(key);
   return validate(value) ? [] : validate.errors.map(({ instancePath, message, params }) => `${instancePath} ${message} ${JSON.stringify(params)}`);
 }
 
@@ -59,7 +63,7 @@ export function misfits(request, body, answer) {
   const takes = requestBody?.content['application/json']?.schema;
   if (takes && answer.status < 300 && typeof body === 'object' && !(body instanceof Uint8Array)) {
     const sent = JSON.parse(JSON.stringify(body));
-    const errors = errorsOf(takes, sent, (open) => ({ ...open, components }));
+    const errors = errorsOf(takes, sent, open);
     found.push(...errors.map((error) => `the request: ${error}`));
   }
   return found.map((what) => `${route.name}, ${answer.status}: ${what}`);

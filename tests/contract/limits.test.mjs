@@ -1,17 +1,12 @@
-// The statements of max_per_recipient, per_day and pause_on_bounces run in the built Worker, on either database. Their rules are
+// The statements of max_per_recipient and pause_on_bounces run in the built Worker, on either database. Their rules are
 // tested in tests/paths/ and in the simulation.
 import assert from 'node:assert/strict';
-import { hash } from 'node:crypto';
-import { after, before, describe, test } from 'node:test';
-import { buildGuarded } from './builds.mjs';
+import { describe, test } from 'node:test';
 import { arrived, call, record, recorded, settled } from './calls.mjs';
 import { drained, stack } from './stack.mjs';
-import { notice, restart, signed, somebody } from './steps.mjs';
+import { notice, signed, somebody } from './steps.mjs';
 
 describe('limits', () => {
-  const { vars, build } = stack.profile;
-  before(() => restart(vars, buildGuarded()));
-  after(() => restart(vars, build));
   const guarded = (to, more) => notice(to, { family: 'guarded', ...more });
   const alarms = async () => {
     await stack.tick();
@@ -27,21 +22,6 @@ describe('limits', () => {
     const reached = (await arrived(ids)).map((accepted) => JSON.stringify(accepted).includes(to));
     assert.deepEqual(reached, [true, false, false]);
     assert.ok((await alarms()).includes('recipient_limit'));
-  });
-
-  test("an app's mails wait beyond its limit, and leave when that is raised", async (context) => {
-    context.after(() => stack.configure({}));
-    const tokens = `shop:${hash('sha256', stack.secrets.producerToken)}`;
-    const limit = (mails) => stack.configure({ PRODUCER_TOKENS: tokens, PRODUCER_RULES: `shop: per_day=${mails}` });
-    await limit(1);
-    const ids = await record([notice(somebody('first')), notice(somebody('second'))]);
-    await drained();
-    const [third] = await recorded([notice(somebody('third'))]);
-    assert.deepEqual([third.status, third.cause], ['retry', 'app_limit']);
-    assert.ok((await alarms()).includes('app_limit'));
-    assert.equal((await arrived([...ids, third.id])).flat().length, 1);
-    await limit(1_000);
-    assert.deepEqual(await settled([...ids, third.id], { ticks: true }), ['sent', 'sent', 'sent']);
   });
 
   test('bounces pause their family once', async () => {

@@ -3,13 +3,16 @@
 import { after, afterEach } from 'node:test';
 import { startStack, until } from '../e2e/harness.mjs';
 import { STEADY } from '../e2e/checks.mjs';
-import { buildUsual } from './builds.mjs';
+import { buildGuarded } from './builds.mjs';
 
-/** The stage `contract-object` runs these tests a second time, on the Durable Object. */
+/**
+ * The stage `contract-object` runs these tests a second time, on the Durable Object. Put `if (!isObject)` before a test that needs
+ * Turso, or whose result cannot depend on the database.
+ */
 export const isObject = process.env.SEALPOST_TEST_DATABASE === 'object';
 
 /** The stack: the built Worker in workerd, the database and the provider model. See tests/e2e/harness.mjs. */
-export const stack = await startStack({ vars: STEADY, build: buildUsual(), isObject });
+export const stack = await startStack({ vars: STEADY, build: buildGuarded(), isObject });
 
 /** Mails that were changed since a time, and are on their way into the queue, in it, or with the consumer. */
 const UNDER_WAY = `SELECT id, status, cause FROM outbox

@@ -5,13 +5,13 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { after, suite, test } from 'node:test';
-import { convertV4MiniflareOptions, Miniflare } from 'miniflare';
-import { unstable_getMiniflareWorkerOptions as readOptions } from 'wrangler';
 import { buildDir, root } from '../../npm/lib/paths.mjs';
 import { workerVariables } from '../../npm/lib/settings.mjs';
 import { migrate } from '../../npm/lib/stack.mjs';
 import { record, STEADY } from './checks.mjs';
 import { startStack, until } from './harness.mjs';
+import { convertV4MiniflareOptions, Miniflare } from './miniflare.ts';
+import { workerOptions } from './runtime.mjs';
 
 /** Where Miniflare lists what its binding was given. */
 const SENT_PATH = '/cdn-cgi/local/explorer/api/local/email/sending';
@@ -21,16 +21,15 @@ const MODULE_TYPES = { '.js': 'ESModule', '.wasm': 'CompiledWasm' };
 /** A Worker that has no `send`. */
 const OTHER = { name: 'other', modules: true, script: 'export default { fetch: () => new Response() };', compatibilityDate: '2026-01-01' };
 
-const stack = await startStack();
+const stack = await startStack({ hasWorker: false });
 after(() => stack.stop());
-await stack.killWorker();
 
 /** A test with an empty database, and a Worker with the Miniflare options that `bind` returns. `run` gets the folder of sent files. */
-function bindingTest(title, bind, run) {
+function bindingTest(title, bind, run, { listsSent = true } = {}) {
   test(title, async (context) => {
     await stack.database.reset({ data: true });
     await migrate(stack.settings.databaseUrl);
-    const { modulesRules, ...options } = readOptions(join(root, 'wrangler.toml'), '').workerOptions;
+    const { modulesRules, ...options } = workerOptions(join(root, 'wrangler.toml'));
     const modules = ['index.js', ...readdirSync(buildDir).filter((name) => name !== 'index.js' && MODULE_TYPES[extname(name)])].map((name) => ({
       type: MODULE_TYPES[extname(name)],
       path: join(buildDir, name),
@@ -43,7 +42,7 @@ function bindingTest(title, bind, run) {
         host: '127.0.0.1',
         port: stack.settings.workerPort,
         cf: false,
-        unsafeLocalExplorer: true,
+        unsafeLocalExplorer: listsSent,
         resourceTmpPath: files,
         handleStructuredLogs: () => {},
         workers: [{ ...worker, ...bind(worker) }, OTHER],
@@ -110,9 +109,14 @@ suite("Miniflare's own binding", () => {
     ['a queue named EMAIL', ({ queueProducers }) => ({ queueProducers: { ...queueProducers, EMAIL: { queueName: 'other' } } }), 'endpoint_wrong'],
     ['a service named EMAIL', () => ({ serviceBindings: { EMAIL: OTHER.name } }), 'endpoint_wrong'],
   ]) {
-    bindingTest(`${mistake} pauses sending and keeps the mail`, bind, async () => {
-      const { status, cause, attempts } = await called(report({ subject: 'Hello', text: 'Hi' }));
-      assert.deepEqual([status, cause, attempts[0].code], ['retry', 'paused', code]);
-    });
+    bindingTest(
+      `${mistake} pauses sending and keeps the mail`,
+      bind,
+      async () => {
+        const { status, cause, attempts } = await called(report({ subject: 'Hello', text: 'Hi' }));
+        assert.deepEqual([status, cause, attempts[0].code], ['retry', 'paused', code]);
+      },
+      { listsSent: false },
+    );
   }
 });

@@ -4,9 +4,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { convertV4MiniflareOptions, Miniflare } from 'miniflare';
 import { root } from '../../npm/lib/paths.mjs';
 import { compileProject } from '../../npm/lib/project.mjs';
+import { convertV4MiniflareOptions, Miniflare } from './miniflare.ts';
 
 const AT = '2027-01-08T09:30:00Z';
 

@@ -6,19 +6,28 @@ import { startStack, until } from './harness.mjs';
 
 const CALLERS = 20;
 
+/** `HOLD_MAX` of src/ports/groups.rs: how long a caller waits behind an open transaction. */
+const HOLD_MS = 250;
+
 for (const isObject of [false, true]) {
   test(`concurrent requests share transactions ${isObject ? 'in the object' : 'at Turso'}, and each goes on in its own context`, async (t) => {
     const stack = await startStack({ vars: STEADY, isObject });
     t.after(() => stack.stop());
     const [first, ...others] = notices('together', 1 + CALLERS);
-    await stack.faults.database([{ kind: 'hold_after', match: 'INSERT INTO letters' }]);
+    const hold = { kind: 'hold_after', match: 'INSERT INTO letters' };
+    // The second rule only counts.
+    await stack.faults.database([hold, { ...hold, ms: 0, count: -1 }]);
+    await stack.knock('stop-time');
     const held = record(stack, [first]);
     await until(async () => (await stack.database.faultsNow()).held === 1, { what: 'the first answer is held' });
+    const waiting = Promise.all(others.map((intent) => record(stack, [intent])));
+    await until(async () => (await stack.knock('timers')).filter((ms) => ms === HOLD_MS).length === CALLERS, { what: 'all others wait' });
+    await stack.knock('resume-time');
     // They pass the transaction that hangs.
-    const ids = (await Promise.all(others.map((intent) => record(stack, [intent])))).flat();
+    const ids = (await waiting).flat();
     await stack.database.release();
-    const [{ times }] = await stack.sql('SELECT count(DISTINCT created_at) AS times FROM outbox');
-    assert.ok(times <= CALLERS / 2, `${times} transactions`);
+    const { rules } = await stack.database.faultsNow();
+    assert.equal(rules.at(-1).hits, 1, 'all others share one transaction');
 
     const answers = await Promise.all(others.map((intent, place) => stack.intents([place === 10 ? { ...intent, to: 'other@example.org' } : intent])));
     assert.deepEqual(

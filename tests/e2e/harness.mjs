@@ -7,8 +7,9 @@ import { delay } from '../../npm/lib/part.mjs';
 import { buildDir, root } from '../../npm/lib/paths.mjs';
 import { loadSecrets } from '../../npm/lib/secrets.mjs';
 import { readSettings, workerVariables } from '../../npm/lib/settings.mjs';
-import { connectWebhook, fireSchedule, migrate, startDatabase, startProvider } from '../../npm/lib/stack.mjs';
+import { connectWebhook, fireSchedule, migrate } from '../../npm/lib/stack.mjs';
 import { endpointsOf, webhookVariables } from '../../npm/lib/webhook.mjs';
+import { apart } from './apart.ts';
 import { databaseControl, fromHrana, providerControl, request, toHrana } from './control.mjs';
 import { startGate } from './object-gate.mjs';
 import { freePort } from './ports.mjs';
@@ -52,6 +53,7 @@ export async function until(check, { timeoutMs = UNTIL_TIMEOUT_MS, pollMs = UNTI
  * With `files: false` the Worker has no R2 binding. `webhookUrl` is its `APP_WEBHOOK_URL`, signed with `secrets.appWebhookSecret`;
  * `services` are its service bindings, each a function from a request to a response. With `isObject` the database is the Durable
  * Object, behind the same faults and counts unless `isGated` is false. `others` are further Workers, as Miniflare takes them.
+ * With `hasWorker: false` the test starts the Worker.
  */
 export async function startStack(options = {}) {
   const stack = new Stack(mkdtempSync(join(tmpdir(), 'sealpost-e2e-')));
@@ -62,6 +64,14 @@ export async function startStack(options = {}) {
     await stack.stop();
     throw error;
   }
+}
+
+const servers = apart(import.meta.resolve('./servers.ts'));
+
+/** Starts a `database` on a file, or a `provider` model. */
+export async function startServer(kind, file) {
+  const url = await servers(kind, file);
+  return { url, stop: () => servers('stop', url) };
 }
 
 /** Marks the statements of the tests themselves, so that the Worker's requests can be counted without them. */
@@ -77,14 +87,14 @@ class Stack {
   }
 
   /** Starts everything; `startStack` calls it. */
-  async open({ vars = {}, consumer = {}, databaseUrl, build = buildDir, files = true, webhookUrl, services, others, isObject = false, isGated = true }) {
+  async open({ vars = {}, consumer = {}, databaseUrl, build = buildDir, files = true, webhookUrl, services, others, isObject = false, isGated = true, hasWorker = true }) {
     this.secrets = loadSecrets(this.home);
     const { home } = this;
     const local = readSettings({ SEALPOST_PORT: String(await freePort()) });
-    if (!databaseUrl) this.parts.unshift(await (isObject ? startGate(local.workerUrl) : startDatabase({ home })));
+    if (!databaseUrl) this.parts.unshift(await (isObject ? startGate(local.workerUrl) : startServer('database', join(home, 'outbox.db'))));
     databaseUrl ??= this.parts[0].url;
     if (!isObject) await migrate(databaseUrl);
-    this.parts.unshift(await startProvider({ home, ratePerSecond: 0 }));
+    this.parts.unshift(await startServer('provider'));
     const providerUrl = this.parts[0].url;
     this.settings = { ...local, databaseUrl, providerUrl, inboxUrl: `${providerUrl}/` };
     this.database = databaseControl(databaseUrl);
@@ -95,6 +105,7 @@ class Stack {
     const webhook = endpoints.length > 0 && webhookVariables(endpoints, this.secrets.appWebhookSecret);
     const object = isObject && { DATABASE_URL: undefined, TEST_GATE: isGated ? databaseUrl : undefined };
     this.profile = { vars, consumer, build, files, webhook, services, others, object };
+    if (!hasWorker) return;
     await this.startWorker();
     // The first request migrates the object.
     if (isObject) await this.fetch('/health');

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { after, beforeEach, test } from 'node:test';
+import { after, test } from 'node:test';
 import { connectWebhook, startProvider } from '../../npm/lib/stack.mjs';
 import { Store } from '../../npm/local/inbox/store.ts';
 import { serve } from '../../npm/local/serve.ts';
@@ -27,13 +27,15 @@ async function send(fields) {
   return answer.id;
 }
 
-beforeEach(() => post('/_/reset'));
+/** A test that begins with an empty inbox. `beforeEach` would run for the other files of this process too. */
+const inboxTest = (title, run) => test(title, (context) => post('/_/reset').then(() => run(context)));
+
 after(async () => {
   await provider.stop();
   rmSync(home, { recursive: true });
 });
 
-test('a mail has its bodies, links, files and last event, after a kill too', async (context) => {
+inboxTest('a mail has its bodies, links, files and last event, after a kill too', async (context) => {
   const receiver = await serve('127.0.0.1:0', async (_, answer) => answer.end());
   context.after(() => receiver.close());
   await connectWebhook(provider.url, { url: receiver.url, secret: 'whsec_QUJD' });
@@ -69,7 +71,7 @@ test('a mail has its bodies, links, files and last event, after a kill too', asy
   assert.deepEqual([...(await (await fetch(`${url}/files/1`)).bytes())], [0, 255, 0]);
 });
 
-test('a search finds words that a reader sees, and a test finds a whole address', async () => {
+inboxTest('a search finds words that a reader sees, and a test finds a whole address', async () => {
   await send({ subject: 'Grüße', to: 'Ada <ada@example.com>', html: '<style>p{color:red}</style><p>ÜBER <b>100</b>% Tee &amp; Milch</p>' });
   await send({ subject: 'Order', to: 'nada@example.com', bcc: 'ada+shop@example.com', text: 'Tee', tags: [{ name: 'family', value: 'receipt' }] });
   await send({ subject: 'Files', from: 'ada@acme.test', to: 'bob@example.com', attachments: [{ filename: 'plan.pdf', content: 'QUJD' }] });
@@ -96,7 +98,7 @@ test('a search finds words that a reader sees, and a test finds a whole address'
   assert.deepEqual(await subjects('since=2100-01-01T00:00:00Z'), ['Later']);
 });
 
-test('a test can wait for its mail', async () => {
+inboxTest('a test can wait for its mail', async () => {
   const waiting = subjects('to=late@example.com&waitMs=60000');
   assert.deepEqual(await subjects('waitMs=1'), []);
   await send({ subject: 'Other' });
@@ -104,7 +106,7 @@ test('a test can wait for its mail', async () => {
   assert.deepEqual(await waiting, ['Late']);
 });
 
-test('nothing is deleted by a wrong query, or by a page of another origin', async () => {
+inboxTest('nothing is deleted by a wrong query, or by a page of another origin', async () => {
   const id = await send();
   for (const query of ['too=ada@example.com', 'to=', 'since=soon', 'limit=1'])
     assert.equal((await ask(`/_/mails?${query}`, { method: 'DELETE' })).status, 400, query);
@@ -117,7 +119,7 @@ test('nothing is deleted by a wrong query, or by a page of another origin', asyn
   assert.deepEqual(await subjects(), ['Hello']);
 });
 
-test('what a mail says stays text in the pages, and its HTML and its files stay in a sandbox', async () => {
+inboxTest('what a mail says stays text in the pages, and its HTML and its files stay in a sandbox', async () => {
   assert.match(await pageAt('/'), /No mail yet/);
   const [mark, person] = ['"><x-mark>', '"<x-mark>" <bob@acme.test>'];
   const attachments = [
@@ -153,7 +155,7 @@ test('what a mail says stays text in the pages, and its HTML and its files stay 
     assert.equal((await ask(path)).status, 404, path);
 });
 
-test('the list has pages, and names the fault rules that are active', async () => {
+inboxTest('the list has pages, and names the fault rules that are active', async () => {
   const { data } = await (await post('/emails/batch', Array(51).fill(mail()))).json();
   await post('/_/faults', { kind: 'stall', match: { key: 'never' } });
   const first = await pageAt('/');
@@ -162,7 +164,7 @@ test('the list has pages, and names the fault rules that are active', async () =
   assert.ok((await pageAt(next)).includes(data[0].id));
 });
 
-test('the list has the events that follow by themselves, and says when they were given up', async (context) => {
+inboxTest('the list has the events that follow by themselves, and says when they were given up', async (context) => {
   const receiver = await serve('127.0.0.1:0', async (_, answer) => answer.writeHead(500).end());
   context.after(() => receiver.close());
   await connectWebhook(provider.url, { url: receiver.url, secret: 'whsec_QUJD', auto: true });
@@ -173,7 +175,7 @@ test('the list has the events that follow by themselves, and says when they were
   assert.match(await pageAt('/'), />bounced<\/span>/);
 });
 
-test('beyond its bounds the inbox deletes the oldest mails, and never the newest', () => {
+inboxTest('beyond its bounds the inbox deletes the oldest mails, and never the newest', () => {
   const store = new Store(':memory:', { mails: 3, bytes: 1_000 });
   const add = (bytes, ...ids) => {
     const head = { from: '', to: [], cc: [], bcc: [], replyTo: [], subject: '', headers: {}, tags: [] };
@@ -186,12 +188,12 @@ test('beyond its bounds the inbox deletes the oldest mails, and never the newest
   assert.deepEqual(add(2_000, 'g'), ['g']);
 });
 
-test('a file that is no inbox is named, with what to do', async () => {
+inboxTest('a file that is no inbox is named, with what to do', async () => {
   writeFileSync(join(home, 'other.db'), 'This is no database, and it is long enough to show that.');
   await assert.rejects(start(join(home, 'other.db')), /cannot open .*other\.db.*delete it/);
 });
 
-test('the preview has each sample by its name, placeholders where there is none, and the warnings', async (context) => {
+inboxTest('the preview has each sample by its name, placeholders where there is none, and the warnings', async (context) => {
   const project = join(home, 'project');
   const write = (path, text) => {
     mkdirSync(dirname(join(project, path)), { recursive: true });

@@ -4,10 +4,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { unstable_readConfig as readConfig, experimental_readRawConfig as readRawConfig } from 'wrangler';
 import { withEnvironment } from '../../npm/init/environment.ts';
 import { wranglerToml } from '../../npm/init/template.ts';
-import { projectConfig, usesObject } from '../../npm/lib/wrangler.mjs';
+import { loadWrangler, projectConfig, usesObject } from '../../npm/lib/wrangler.mjs';
+
+const { unstable_readConfig: readConfig, experimental_readRawConfig: readRawConfig } = loadWrangler();
 
 const folder = mkdtempSync(join(tmpdir(), 'sealpost-init-'));
 after(() => rmSync(folder, { recursive: true }));

@@ -20,11 +20,10 @@ const FILE_BYTES_MAX = 20 * MIB;
 /** The files of one largest mail, and the program's own. A second copy of them, or a second mail, does not fit. */
 const WASM_BYTES_MAX = 32 * MIB;
 
-const stack = await startStack({ vars: STEADY });
+const stack = await startStack({ hasWorker: false });
 after(() => stack.stop());
 
 const inspectorPort = await freePort();
-await stack.killWorker();
 stack.worker = await startRuntime({
   home: stack.home,
   name: 'sealpost',

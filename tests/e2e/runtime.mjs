@@ -2,13 +2,16 @@
 // Miniflare is a part of the test's own process, so that a Worker starts in half a second.
 import { appendFileSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, extname, join, relative } from 'node:path';
-import { Miniflare, convertV4MiniflareOptions } from 'miniflare';
-import { unstable_getMiniflareWorkerOptions as readOptions } from 'wrangler';
+import { loadWrangler } from '../../npm/lib/wrangler.mjs';
+import { convertV4MiniflareOptions, Miniflare } from './miniflare.ts';
 
 const MODULE_TYPES = { '.js': 'ESModule', '.mjs': 'ESModule', '.wasm': 'CompiledWasm' };
 
 // Only what is wrong is worth a line of wrangler's own.
 process.env.WRANGLER_LOG ??= 'error';
+
+/** What a configuration file says of its Worker, as Miniflare takes it. */
+export const workerOptions = (config) => loadWrangler().unstable_getMiniflareWorkerOptions(config, '').workerOptions;
 
 /**
  * Starts the Worker of a configuration file (`config`) on a port of 127.0.0.1 and returns it with `stop()`, which kills
@@ -21,7 +24,7 @@ process.env.WRANGLER_LOG ??= 'error';
  */
 export async function startRuntime({ home, name, config, main, front, port, variables, consumer, services = {}, inspectorPort, files: hasFiles = true, hasObject, others = [] }) {
   // The types of modules are given with each of them, below.
-  const { modulesRules, queueConsumers, ...options } = readOptions(config, '').workerOptions;
+  const { modulesRules, queueConsumers, ...options } = workerOptions(config);
   const folder = dirname(main);
   const files = readdirSync(folder, { recursive: true }).map((file) => join(folder, file)).filter((file) => MODULE_TYPES[extname(file)]);
   const modules = [main, ...files.filter((file) => file !== main)].map((path) => ({ type: MODULE_TYPES[extname(path)], path, contents: readFileSync(path) }));

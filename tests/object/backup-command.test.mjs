@@ -12,6 +12,7 @@ import { Worker } from '../../npm/backup/worker.ts';
 import { exchange } from '../../npm/lib/http.mjs';
 import { pinnedNode, root, sealpostCommand } from '../../npm/lib/paths.mjs';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
+import { apart } from '../e2e/apart.ts';
 import { notices, record, STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 
@@ -35,13 +36,21 @@ git('add', '.');
 const operator = (path, body) => stack.fetch(path, { method: 'POST', token: operatorToken, body });
 /** The command with this word that a text advises. */
 const advised = (text, word) => [...text.matchAll(/`npx sealpost ([^`]+)`/g)].map(([, line]) => line.replaceAll("'", '')).find((line) => line.includes(word));
+const wordsOf = (line) => (/--(env|url) /.test(line) ? line : `${line} --env production`).split(' ');
+const command = apart(import.meta.resolve('./command.ts'));
+
+async function sealpost(ending, line) {
+  const { code, said } = await command('run', clone, wordsOf(line), { SEALPOST_OPERATOR_TOKEN: operatorToken });
+  assert.equal(code, ending, said);
+  return said;
+}
+
 let child;
 
-async function sealpost(ending, line, variables = {}) {
+async function asProcess(ending, line, variables = {}) {
   const env = { PATH: process.env.PATH, SEALPOST_OPERATOR_TOKEN: operatorToken, ...variables };
-  const words = (/--(env|url) /.test(line) ? line : `${line} --env production`).split(' ');
   const [error, ...said] = await new Promise((resolve) => {
-    child = execFile(pinnedNode, [sealpostCommand, ...words], { cwd: clone, env }, (...all) => resolve(all));
+    child = execFile(pinnedNode, [sealpostCommand, ...wordsOf(line)], { cwd: clone, env }, (...all) => resolve(all));
   });
   assert.equal(error?.signal ?? error?.code ?? 0, ending, said.join(''));
   return said.join('');
@@ -64,13 +73,16 @@ test('a killed backup or restore leaves no copy, and says that the database may 
   mkdirSync(folder);
   writeFileSync(join(folder, `mail.db.bkp_${'0'.repeat(24)}.part`), 'of an earlier run');
   for (const signal of ['SIGINT', 'SIGHUP', 'SIGKILL']) {
-    const said = await sealpost(signal === 'SIGKILL' ? signal : 130, `backup --close --file killed/mail.db --url ${await killingAt(context, 'close', signal)}`);
+    const said = await asProcess(
+      signal === 'SIGKILL' ? signal : 130,
+      `backup --close --file killed/mail.db --url ${await killingAt(context, 'close', signal)}`,
+    );
     if (signal !== 'SIGKILL') assert.match(said, /The database is closed, and takes no mail.*restore --reopen --url http/);
     assert.deepEqual(readdirSync(folder), []);
   }
   const old = join(stack.home, 'old.db');
   new Database(old).exec(readFileSync(join(root, 'tests', 'stored', 'schema-11.sql'), 'utf8'));
-  await sealpost('SIGKILL', `restore --file ${old} --url ${await killingAt(context, 'begin-restore', 'SIGKILL')}`, { TMPDIR: folder });
+  await asProcess('SIGKILL', `restore --file ${old} --url ${await killingAt(context, 'begin-restore', 'SIGKILL')}`, { TMPDIR: folder });
   assert.deepEqual(readdirSync(folder), []);
 });
 
@@ -80,7 +92,7 @@ test('Git ignores a backup of any name, and nothing else', async () => {
     ignore(path);
     writeFileSync(path, '');
   };
-  await sealpost(0, 'backup --file nightly');
+  await asProcess(0, 'backup --file nightly');
   for (const name of ['../above.sqlite', '#1', '!x', '-a', ':(a)', '*', 'a\\b', 'ends ', 'a\nb', 'ü[1]']) write(join(clone, name));
   writeFileSync(join(repository, '.gitignore'), '!*.keep');
   write(join(clone, 'mail.keep'));
@@ -97,12 +109,12 @@ test('an old deployed.json hides neither the address, nor the token, nor that a 
   const kept = join(clone, '.sealpost', 'deployed.json');
   const former = await serve('127.0.0.1:0', async (_call, answer) => answer.writeHead(404).end());
   context.after(former.close);
-  assert.match(await sealpost(1, 'stats --env staging'), /no address of staging/);
+  assert.match(await asProcess(1, 'stats --env staging'), /no address of staging/);
   writeFileSync(kept, JSON.stringify({ workerUrl: former.url, operatorToken: 'removed', keySecrets: `k1:${recipientSecret}`, recipientSecret }));
-  assert.match(await sealpost(0, 'backup --file lacking.db'), /lacks the Worker's KEY_SECRETS, /);
-  assert.match(await sealpost(0, 'backup --file having.db', { KEY_SECRETS: keySecrets }), /restore needs, in the environment and \.sealpost\/deployed\.json/);
+  assert.match(await asProcess(0, 'backup --file lacking.db'), /lacks the Worker's KEY_SECRETS, /);
+  assert.match(await asProcess(0, 'backup --file having.db', { KEY_SECRETS: keySecrets }), /restore needs, in the environment and \.sealpost\/deployed\.json/);
   writeFileSync(kept, JSON.stringify({ operatorToken, keySecrets, recipientSecret }));
-  await sealpost(0, 'stats', { SEALPOST_OPERATOR_TOKEN: 'of-staging' });
+  await asProcess(0, 'stats', { SEALPOST_OPERATOR_TOKEN: 'of-staging' });
 });
 
 test('a dry run counts what the restore then does, and its unknown mails are decided together', async () => {
@@ -129,7 +141,7 @@ test('a dry run counts what the restore then does, and its unknown mails are dec
 
 test('a refused restore never advises other secrets for a database with mails, and says how to open it again', async () => {
   await stack.configure({ RECIPIENT_SECRET: randomBytes(32).toString('base64') });
-  assert.doesNotMatch(await sealpost(3, 'restore --file mail.db'), /secret put|--close/);
+  assert.doesNotMatch(await asProcess(3, 'restore --file mail.db'), /secret put|--close/);
   await sealpost(0, 'backup --close --file early.db');
   await sealpost(0, advised(await sealpost(3, 'restore --file mail.db'), 'restore'));
   await record(stack, notices('reopened', 1));

@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import Database from 'libsql';
 import { exchange } from '../../npm/lib/http.mjs';
-import { pinnedNode, root, sealpostCommand } from '../../npm/lib/paths.mjs';
-import { run } from '../../npm/lib/run.mjs';
+import { root } from '../../npm/lib/paths.mjs';
 import { migrate, startDatabase } from '../../npm/lib/stack.mjs';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { startSqld, Unavailable } from '../clients/sqld-server.mjs';
+import { apart } from '../e2e/apart.ts';
 import { notices, record, STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 
@@ -33,11 +33,12 @@ const received = async (to) => (await stack.accepted()).filter((mail) => mail.to
 const pause = (scope = '*') => operator('/v1/pauses', { scope, until: new Date(Date.now() + 86_400_000).toISOString(), reason: 'manual' });
 const lift = (scope = '*') => operator(`/v1/pauses/${scope}/lift`, {});
 
+const command = apart(import.meta.resolve('./command.ts'));
+
 async function sealpost(code, line, { token = stack.secrets.operatorToken, url = stack.settings.workerUrl } = {}) {
-  const words = ['--disable-warning=ExperimentalWarning', sealpostCommand, ...line.split(' '), '--url', url, '--token', token];
-  const result = await run(pinnedNode, words, { cwd: stack.home });
-  assert.equal(result.code, code, result.stdout + result.stderr);
-  return result.stdout + result.stderr;
+  const result = await command('run', stack.home, [...line.split(' '), '--url', url, '--token', token]);
+  assert.equal(result.code, code, result.said);
+  return result.said;
 }
 
 function inFile(name, sql) {

@@ -18,7 +18,7 @@ const HOUR_MS = 3_600_000;
 const stored = (name) => readFileSync(join(root, 'tests', 'stored', name));
 const { settings, frozen } = JSON.parse(stored('backup-15.json'));
 
-const stack = await startStack({ isObject: true, isGated: false });
+const stack = await startStack({ isObject: true, isGated: false, hasWorker: false });
 after(() => stack.stop());
 const servers = await startMimeServers(true);
 after(servers.close);
@@ -32,7 +32,6 @@ const ahead = released.column('SELECT max(updated_at) FROM outbox')[0] + HOUR_MS
 const build = join(stack.home, 'build');
 cpSync(buildDir, build, { recursive: true });
 writeFileSync(join(build, 'index.js'), clockModule(ahead));
-await stack.stopWorker();
 await stack.startWorker({ ...settings, ...servers.vars, APP_WEBHOOK_URL: undefined, APP_WEBHOOK_SECRETS: undefined, AWAITED_BACKUP: id }, { build });
 
 /** The rows of each table of the backup, with the columns that they have there. */

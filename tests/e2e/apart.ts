@@ -1,0 +1,57 @@
+// Calls the functions of a module in a second process, which lives as long as this one. Loading the module takes most of a
+// second, and a call then takes next to nothing.
+import { type ChildProcess, fork } from 'node:child_process';
+import { pinnedNode } from '../../npm/lib/paths.mjs';
+
+interface Reply {
+  id: number;
+  value?: unknown;
+  error?: unknown;
+}
+
+/** Returns what calls an export of the module at this URL. The first call starts the process. */
+export function apart(module: string): <Result>(name: string, ...args: unknown[]) => Promise<Result> {
+  const waiting = new Map<number, (reply: Reply) => void>();
+  let child: ChildProcess | undefined;
+  let calls = 0;
+
+  function start(): ChildProcess {
+    const started = fork(import.meta.filename, [module], {
+      execPath: pinnedNode,
+      execArgv: [],
+      serialization: 'advanced',
+      stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+    });
+    started.channel?.unref();
+    started.on('message', (reply: Reply) => waiting.get(reply.id)?.(reply));
+    return started.on('exit', (code, signal) => {
+      child = undefined;
+      for (const [id, settle] of waiting) settle({ id, error: new Error(`the process of ${module} ended with ${signal ?? code}`) });
+    });
+  }
+
+  return async <Result>(name: string, ...args: unknown[]) => {
+    const id = calls++;
+    child ??= start();
+    // It keeps this process alive only while a call is open.
+    child.ref();
+    child.send({ id, name, args });
+    const { value, error } = await new Promise<Reply>((settle) => waiting.set(id, settle));
+    waiting.delete(id);
+    if (waiting.size === 0) child?.unref();
+    if (error) throw error;
+    return value as Result;
+  };
+}
+
+if (process.argv[1] === import.meta.filename) {
+  const loading = import(process.argv[2] ?? '');
+  process.on('disconnect', () => process.exit());
+  process.on('message', async ({ id, name, args }: { id: number; name: string; args: unknown[] }) => {
+    try {
+      process.send?.({ id, value: await (await loading)[name](...args) });
+    } catch (error) {
+      process.send?.({ id, error });
+    }
+  });
+}

@@ -1,0 +1,25 @@
+// The command with `backup` and `restore`, one run after the other in one process (see tests/e2e/apart.ts). What depends on a
+// process of their own, such as signals and the environment, gets one in backup-command.test.mjs.
+import { mock } from 'node:test';
+import * as verbs from '../../npm/backup/index.ts';
+import { Machine, sealpost } from '../../npm/lib/machine.mjs';
+import { main } from '../../npm/lib/say.mjs';
+
+const machine = new Machine(async (verb, options) => {
+  await main(() => verbs[verb as keyof typeof verbs](options));
+  return Number(process.exitCode);
+});
+
+/** Returns the exit code, and all that the command printed. */
+export async function run(folder: string, words: string[], env: Record<string, string> = {}): Promise<{ code: number; said: string }> {
+  const texts: string[] = [];
+  process.chdir(folder);
+  process.env = { PATH: process.env.PATH, ...env };
+  for (const stream of [process.stdout, process.stderr]) mock.method(stream, 'write', (text: string) => texts.push(text) > 0);
+  try {
+    return { code: await sealpost(machine, words), said: texts.join('') };
+  } finally {
+    mock.reset();
+    for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM']) process.removeAllListeners(signal);
+  }
+}
