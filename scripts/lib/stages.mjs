@@ -23,6 +23,9 @@ const FAST_TESTS = ['paths', 'docs', 'layout'];
 const DEPLOYMENTS = ['deploy', 'deploy-more', 'init', 'one-account', 'placement', 'settings', 'team', 'tokens'].map((name) => `${name}.test.mjs`);
 const GUIDE = 'guide.test.mjs';
 
+/** The files of tests/e2e/ that change their process, and so get one each. They start no stack. */
+const APART = /^(cut-off|deploy-)/;
+
 /** The file of tests/providers/ that is a deep stage. */
 export const POSTFIX = 'postfix.test.mjs';
 
@@ -55,12 +58,13 @@ export const stages = [
     { name: 'guide', lane: 'browser', needs: ['pack'], after: 'lints-wasm', run: guide },
     { name: 'vite', lane: 'browser', needs: ['pack'], run: vitePlugin },
 
-    { name: 'e2e', lane: 'worker', needs: ['build'], after: 'lints-wasm', run: () => nodeTests('e2e') },
+    { name: 'e2e', lane: 'worker', needs: ['build'], after: 'lints-wasm', run: () => nodeTests('e2e', ONE_PROCESS, (name) => !APART.test(name)) },
+    { name: 'e2e-apart', lane: 'worker', needs: ['build'], run: () => nodeTests('e2e-apart', [], (name) => APART.test(name), 'e2e') },
     { name: 'providers', lane: 'worker', needs: ['build'], run: () => nodeTests('providers', ONE_PROCESS, (name) => name !== POSTFIX) },
 
     { name: 'deployments', lane: 'deployments', needs: ['pack'], after: 'lints-wasm', run: deployments },
 
-    { name: 'object', lane: 'package', needs: ['build'], run: () => nodeTests('object') },
+    { name: 'object', lane: 'package', needs: ['build'], run: () => nodeTests('object', ONE_PROCESS) },
 
     { name: 'types', lane: 'stacks', fast: true, run: types },
     { name: 'biome', lane: 'stacks', fast: true, run: biome },

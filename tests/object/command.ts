@@ -1,12 +1,12 @@
 // The command with `backup` and `restore`, one run after the other in one process (see tests/e2e/apart.ts). What depends on a
 // process of their own, such as signals and the environment, gets one in backup-command.test.mjs.
 import { mock } from 'node:test';
-import * as verbs from '../../npm/backup/index.ts';
+import { backup, restore } from '../../npm/backup/index.ts';
 import { Machine, sealpost } from '../../npm/lib/machine.mjs';
 import { main } from '../../npm/lib/say.mjs';
 
 const machine = new Machine(async (verb, options) => {
-  await main(() => verbs[verb as keyof typeof verbs](options));
+  await main(() => (verb === 'backup' ? backup : restore)(options));
   return Number(process.exitCode);
 });
 
