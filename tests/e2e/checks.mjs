@@ -5,6 +5,9 @@ import { until } from './harness.mjs';
 /** States that nothing leaves by itself. */
 const SETTLED = ['sent', 'failed', 'suppressed', 'expired', 'canceled', 'external', 'shadowed', 'dead_letter', 'unknown'];
 
+/** The time between two ticks while a test waits for a lease or a rate limit. A tick runs dozens of statements. */
+export const TICK_POLL_MS = 400;
+
 /**
  * Times for tests that wait for leases, retries and the relay: the shortest that the rules between them allow. The
  * requests of one batch all run at once, so that the lease needs to hold one call only.
@@ -92,7 +95,7 @@ export async function settled(stack, ids, { ticks = false, timeoutMs } = {}) {
     if (Object.keys(counts).every((state) => SETTLED.includes(state))) return true;
     throw new Error(JSON.stringify(counts));
   };
-  await until(check, { what: `all ${ids.length} rows are settled`, timeoutMs });
+  await until(check, { what: `all ${ids.length} rows are settled`, timeoutMs, ...(ticks && { pollMs: TICK_POLL_MS }) });
 }
 
 /**

@@ -7,7 +7,7 @@ import { after, describe, test } from 'node:test';
 import { mailHtml } from '../../benches/html.ts';
 import { root } from '../../npm/lib/paths.mjs';
 import { buildLimited } from '../contract/builds.mjs';
-import { notices, record, SHORT, STEADY } from '../e2e/checks.mjs';
+import { notices, record, SHORT, STEADY, TICK_POLL_MS } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 
 const counts = async (stack) =>
@@ -195,7 +195,11 @@ test('of 1,000 mails none is lost, doubled or misreported while the runtime is k
     }
   };
   await Promise.all([killer(), app(), app(), app(), app()]);
-  await until(async () => (await stack.tick().then(() => counts(stack))).sent === 1_000, { timeoutMs: 180_000, what: 'every mail is sent' });
+  await until(async () => (await stack.tick().then(() => counts(stack))).sent === 1_000, {
+    timeoutMs: 180_000,
+    pollMs: TICK_POLL_MS,
+    what: 'every mail is sent',
+  });
 
   const hits = (await stack.database.faultsNow()).rules.reduce((sum, rule) => sum + rule.hits, 0);
   await stack.database.clearFaults();
