@@ -57,6 +57,8 @@ jobs:
       # The tests read the output of Vite and wrangler, which these two variables change.
       - name: Test and pack
         run: env -u CI -u GITHUB_ACTIONS .ci/run
+      - name: Require that the browser tests have run
+        run: test -f target/gate/guide.log
       - uses: actions/upload-artifact@v6
         with: { name: package, path: target/sealpost-*.tgz, if-no-files-found: error, overwrite: true }
       - if: failure()
@@ -83,6 +85,8 @@ jobs:
           if ! gh release view "$tag"; then
             gh release create "$tag" --draft --verify-tag --title "Sealpost ${tag#v}" \
               --notes "The [changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$tag/CHANGELOG.md) has the changes and the upgrade steps."
+            # GitHub finds a new draft by its tag only after a moment.
+            for _ in {1..10}; do gh release view "$tag" && break; sleep 3; done
           fi
           unfinished=$(gh release view "$tag" --json isDraft,assets --jq '.isDraft or .assets == []')
           if [[ $unfinished == true ]]; then

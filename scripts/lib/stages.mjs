@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { buildApp } from './app.mjs';
 import { ensureChromium } from './chromium.mjs';
 import { buildClient } from './client-build.mjs';
-import { countCargo, countNode, piece, skippedNode } from './gate.mjs';
+import { countCargo, countNode, piece, shown, skippedNode } from './gate.mjs';
 import { checkLicences } from './licences.mjs';
 import { ensureAppModules, ensureModulesOf, ensureNodeModules } from './npm.mjs';
 import { exampleApp, nativeTargetDir, nodeModule, pinnedNode, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
@@ -133,7 +133,7 @@ async function pack() {
 }
 
 /** Files that share one process, and with it one running stack. */
-const ONE_PROCESS = ['--experimental-test-isolation=none'];
+const ONE_PROCESS = ['--experimental-test-isolation=none', 'tests/loaded.mjs'];
 
 /** The tests start sixty Workers. V8 would spend a third of their time on optimising Wasm that runs only for a moment. */
 const NODE_TESTS_ENV = {
@@ -148,7 +148,9 @@ export async function nodeTests(stage, options = [], belongs = () => true, folde
   const args = ['--test', '--test-concurrency=1', '--test-reporter=tap', ...options, ...files.map((name) => join('tests', folder, name))];
   const { output } = await piece(stage, pinnedNode, args, { count: countNode, env: { ...NODE_TESTS_ENV, ...env } });
   const counts = countNode(output);
-  if (counts.passed === 0) throw new Failure(`tests/${folder}: no test ran`);
+  // Node's exit code leaves out a top-level `after` that throws.
+  if (/^not ok /m.test(output)) throw new Failure(`tests/${folder}: a hook failed\n${shown(output)}`);
+  if (counts.passed <= (options === ONE_PROCESS ? 1 : 0)) throw new Failure(`tests/${folder}: no test ran`);
   const skipped = skippedNode(output);
   return skipped.length > 0 ? { ...counts, skipped: skipped.join('; ') } : counts;
 }

@@ -18,7 +18,7 @@ export const database = async (file: string): Promise<string> => keep(await star
 export async function provider(): Promise<string> {
   const { url, close } = await startProvider({ ...ANYWHERE, ratePerSecond: 0, exampleDomains: true });
   // The model outlives its port, and would keep its mails and go on posting events.
-  return keep({ url, close: () => fetch(`${url}/_/reset`, { method: 'POST' }).then(close) });
+  return keep({ url, close: () => fetch(`${url}/_/reset`, { method: 'POST' }).then(close, close) });
 }
 
 export async function stop(url: string): Promise<void> {

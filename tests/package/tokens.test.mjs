@@ -45,7 +45,10 @@ suite('sealpost token', { concurrency: 2 }, () => {
 
     const shop = await add(project, elsewhere(token("add shop --app --rules 'mails=own families=receipt, notice'")));
     const refused = await says(elsewhere(token('add shop --app')), 1, /needs the same rules.*SEALPOST_OPERATOR_TOKEN/s);
+    // Once, wrangler reads the secret from a real pipe.
+    project.isQuick = false;
     const admin = await add(project, elsewhere(printed(refused, '--role admin').replace('NAME', 'night-shift')));
+    project.isQuick = true;
     assert.equal(secrets()[`OPERATOR_TOKEN_NIGHT_SHIFT_${idOf(admin).toUpperCase()}`], `night-shift:${hash('sha256', admin)} role=admin`);
     const asAdmin = (line) => `export SEALPOST_OPERATOR_TOKEN=${admin}; ${line}`;
     await says(token('add shop --app --rules mails=own'), 1, /has the rules .* all its tokens share that/);
