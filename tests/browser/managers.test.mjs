@@ -133,11 +133,18 @@ for (const script of [true, false]) {
   });
 }
 
-test('a hundred colleagues are followed with one request at a time, which ends when all have arrived', async () => {
+test('a hundred colleagues are followed with one request at a time, and a pause after each', async () => {
   const page = await pages.visit('/invitations?programme=summer-school-2027');
-  const asked = [];
-  page.on('request', (request) => {
-    if (request.url().includes('/status?')) asked.push(request.url());
+  const requests = await page.evaluateHandle(() => {
+    const [asked, realFetch] = [[], window.fetch];
+    window.fetch = async (url, options) => {
+      const request = { url: String(url), startMs: performance.now(), endMs: Infinity };
+      if (request.url.includes('/status?')) asked.push(request);
+      const response = await realFetch(url, options);
+      request.endMs = performance.now();
+      return response;
+    };
+    return asked;
   });
   await page.getByLabel('Your name').fill('Grace Hopper');
   await page.getByLabel('Colleagues').fill(Array.from({ length: 101 }, (_, index) => `c${index}@many.example`).join('\n'));
@@ -146,8 +153,11 @@ test('a hundred colleagues are followed with one request at a time, which ends w
   await page.getByLabel('Colleagues').fill(Array.from({ length: 100 }, (_, index) => `c${index}@many.example`).join('\n'));
   await page.getByRole('button', { name: 'Invite' }).click();
   await page.getByText('100 delivered, 0 under way').waitFor();
-  assert.ok(asked.length > 0 && asked.length <= 30, `${asked.length} requests`);
-  assert.match(asked[0], /ids=[^,]+(,[^,]+)+$/);
+  const asked = await requests.jsonValue();
+  // A slow machine makes more requests, but never a shorter pause. The browser rounds its clock.
+  const pausesMs = asked.slice(1).map((request, index) => Math.round(request.startMs - asked[index].endMs));
+  assert.deepEqual(pausesMs.filter((pauseMs) => pauseMs < 300), []);
+  assert.match(asked[0].url, /ids=[^,]+(,[^,]+)+$/);
   await pages.settledWith('@many.example', 100);
 });
 
