@@ -10,8 +10,8 @@ import { POSTFIX, nodeTests } from './stages.mjs';
 /** Seeds of the simulation. */
 const SEEDS = 100_000;
 
-/** How long the whole suite may take. The seeds come last: on a slow machine as many are run as there is time for. */
-const MINUTES_MAX = 58;
+/** How long the seeds may take: a slow machine runs as many as fit. */
+const SEEDS_MINUTES_MAX = 20;
 
 /** Mails that move from the Durable Object to sqld and back. */
 const MOVED_MAILS = 100_000;
@@ -36,12 +36,8 @@ export const deepStages = [
   { name: 'interleavings', run: () => simulate('interleavings') },
   { name: 'exhaustive', run: () => simulate('exhaustive') },
   { name: 'planted', run: () => simulate('planted') },
-  { name: 'seeds', run: () => simulate('seeds', '--seeds', SEEDS, '--minutes', minutesLeft()) },
+  { name: 'seeds', run: () => simulate('seeds', '--seeds', SEEDS, '--minutes', SEEDS_MINUTES_MAX) },
 ].map((stage) => ({ needs: ['tools'], ...stage }));
-
-function minutesLeft() {
-  return Math.max(1, Math.floor(MINUTES_MAX - process.uptime() / 60));
-}
 
 /** These runs take many minutes, so their program is optimised. */
 function simulate(name, ...options) {
