@@ -53,7 +53,7 @@ pub(super) fn arguments() -> [Arg; 4] {
             Arg::new(ENV)
                 .long(ENV)
                 .value_name("ENVIRONMENT")
-                .help("Ask this environment of wrangler.toml, such as production or staging; outranks url, and token if a valid one is kept"),
+                .help("Ask this environment of wrangler.toml, such as production or staging; overrides --url, and --token if deploy has saved a valid one"),
 ]
 }
 

@@ -31,7 +31,11 @@ const WAIT_SECONDS_MAX: u64 = 3_600;
 pub(super) fn tools() -> [Command; 12] {
     [
         init(),
-        Command::new("dev").about("Runs Worker, queues, database, inbox and preview on this machine until Ctrl-C"),
+        Command::new("dev")
+            .about("Runs Worker, queues, database, inbox and preview on this machine until Ctrl-C")
+            .after_help(
+                "SEALPOST_PORT (8787), SEALPOST_PROVIDER_PORT (8025) and SEALPOST_DB_PORT (8080) set the ports.",
+            ),
         Command::new("build").about("Checks families, templates and samples, and writes the Worker and their types"),
         Command::new("deploy")
             .about("Deploys the project to Cloudflare step by step; run it again at any point")
