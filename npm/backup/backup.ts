@@ -64,7 +64,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
   if (state.move) throw new Refusal(`${path} is of a former database. ${advice}`);
   if (advice && (close !== 'true' || state.mayReopen === false)) sayPart('warning', advice);
   else if (close === 'true')
-    say(`\nThe database is closed: apps get 503 until this backup is restored. To move, name the other database in wrangler.toml and run ${deploy()}.
+    say(`\nThe database is closed: apps get 503 until a restore. To move with this backup, name the other database in wrangler.toml and run ${deploy()}.
 To stay, run ${command('restore --reopen')}.`);
 }
 

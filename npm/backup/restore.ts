@@ -14,11 +14,11 @@ import { type Cell, counted, type State, Worker } from './worker.ts';
 const REQUEST_CHARS_MAX = 500_000;
 
 const afterAGap = ({ command }: Commands): string => `The database lacks whatever happened after the backup, so all sending is paused.
-  1. Suppress and forget again whom you have since. Cancel again what was canceled; if it is unknown, resolve it as not sent.
-  2. Mails that were still to be sent may have gone out since. They are unknown now, and stay so until you decide: ${command('unknown')} lists them.
-     To decide them together, begin with ${command('resolve --restored --verdict send_again --note restored --dry-run')}. That verdict may make second mails; not_sent reports them as failed, even any that went out.
-  3. A request that an app first made after the backup is not known as a duplicate. Apps that read the feed must start it anew.
-Then run ${command("lift-pause '*'")}.`;
+Mails that were accepted since are missing. Stop your apps from repeating those requests, and follow every step of "After a restore" in node_modules/sealpost/docs/backups.md. Otherwise mails are lost or sent twice.
+Those steps use these commands:
+  ${command('unknown')} lists the mails that may have gone out since the backup.
+  ${command('resolve --restored --verdict send_again --note restored --dry-run')} counts them. That verdict repeats any that went out.
+  ${command("lift-pause '*'")} is the last step.`;
 
 export async function restore(options: Record<string, string>): Promise<void> {
   const { file: path = '', reopen, 'dry-run': dryRun } = options;
