@@ -15,7 +15,7 @@ const REQUEST_CHARS_MAX = 500_000;
 
 const afterAGap = ({ command }: Commands): string => `The database lacks whatever happened after the backup, so all sending is paused.
 Mails that were accepted since are missing. Stop your apps from repeating those requests, and follow every step of "After a restore" in node_modules/sealpost/docs/backups.md. Otherwise mails are lost or sent twice.
-Those steps use these commands:
+These commands help with some of those steps:
   ${command('unknown')} lists the mails that may have gone out since the backup.
   ${command('resolve --restored --verdict send_again --note restored --dry-run')} counts them. That verdict repeats any that went out.
   ${command("lift-pause '*'")} is the last step.`;
