@@ -47,6 +47,8 @@ const RETURN_MAIN = 'return (words) => { outputFilePath = undefined; return main
 let wranglerMain: ((words: string[]) => Promise<void>) | undefined;
 
 async function wrangler({ program, words }: Command): Promise<number> {
+  // It would write every log into the folder of its first command, also while a test removes that folder.
+  process.env.WRANGLER_WRITE_LOGS = 'false';
   if (!wranglerMain) {
     const path = join(program, '../../wrangler-dist/cli.js');
     // Under its own name, it would replace wrangler's entry in Node's compile cache.
