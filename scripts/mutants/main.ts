@@ -48,7 +48,7 @@ async function share(): Promise<object> {
   const day = Math.floor(Date.now() / 86_400_000) % DAYS;
   const { passed, survivors } = await mutate(['--shard', `${day}/${DAYS}`, '--jobs', '2', ...SHARED.flatMap((path) => ['--file', path])]);
   // Not every change makes a difference: a person looks at the rest.
-  return { passed, skipped: survivors.length > 0 ? `in share ${day + 1} of ${DAYS}, no test notices\n${survivors.join('\n')}` : undefined };
+  return { passed, skipped: survivors.length > 0 ? `in share ${day + 1} of ${DAYS}, no unit test notices\n${survivors.join('\n')}` : undefined };
 }
 
 await main(async () => say(JSON.stringify(await (process.argv[2] === 'decisions' ? decisions() : share()))));
