@@ -9,7 +9,7 @@ export function faultsOf(survivors: string[], excused = EXCUSED): string[] {
   const faults = [];
   for (const survivor of survivors) {
     const at = unused.indexOf(survivor.replace(/:\d+:\d+:/, ':'));
-    if (at < 0) faults.push(`no test notices ${survivor}`);
+    if (at < 0) faults.push(`no unit test notices ${survivor}`);
     else unused.splice(at, 1);
   }
   return [...faults, ...unused.map((mutant) => `listed, but no survivor: ${mutant}`)];

@@ -33,6 +33,6 @@ test('their code and tests name no module and no file that the crates lack', () 
 test('an entry excuses one survivor on any line, and goes when that does', () => {
   const survivors = ['a.rs:1:2: replace < with <= in f', 'a.rs:7:2: replace < with <= in f'];
   const excused = [['a.rs: replace < with <= in f', 'Both give the same.']];
-  assert.deepEqual(faultsOf(survivors, excused), [`no test notices ${survivors[1]}`]);
+  assert.deepEqual(faultsOf(survivors, excused), [`no unit test notices ${survivors[1]}`]);
   assert.deepEqual(faultsOf([], excused), [`listed, but no survivor: ${excused[0][0]}`]);
 });
