@@ -219,6 +219,22 @@ async fn waits_of_codes(world: &TestWorld) -> Vec<i64> {
 }
 
 #[tokio::test]
+async fn a_tick_without_a_fallback_ends_only_the_pauses_that_are_older_than_itself() {
+    let mut world = world(&[]).await;
+    world.mailer.fault("daily_quota", 1);
+    code(&world, "a").await;
+    world
+        .sql("UPDATE pauses SET created_at = created_at + 30000", vec![])
+        .await;
+    world.config = config_with(&[]);
+    for left in [1, 0] {
+        world.tick().await;
+        assert_eq!(world.sql("SELECT scope FROM pauses", vec![]).await.len(), left);
+        world.clock.advance(MINUTE);
+    }
+}
+
+#[tokio::test]
 async fn an_operator_can_end_the_pause_of_a_provider() {
     let world = world(&[]).await;
     world.mailer.fault("daily_quota", 1);
