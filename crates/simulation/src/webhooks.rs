@@ -189,6 +189,7 @@ fn event(sim: &Sim, scope: &str, message_id: &str, item: &Item, to: &str, tagged
         tagged,
         suppresses: suppresses.then(|| hash_of(sim.config(Program::First), to)),
         heard_at: 0,
+        is_soft: item.news == "bounced" && item.extra["bounce"]["type"] != "Permanent",
         may_be_absence: !is_binding
             && item.extra["bounce"]["type"] == "Transient"
             && item.extra["bounce"]["subType"] == "General",

@@ -14,6 +14,8 @@ pub(super) struct Account {
     pub(super) twice: &'static [&'static str],
     /// The key that each row has given up in doubt.
     pub(super) first_copies: BTreeMap<String, String>,
+    /// The provider for which each row was last sealed under a claim. The proof of a first copy puts that copy's into the row.
+    pub(super) sealed_for: BTreeMap<String, Option<String>>,
     /// The rows that a provider has refused for their own sake.
     bad: BTreeSet<String>,
     /// The rows whose dialogue came as far as the handover.

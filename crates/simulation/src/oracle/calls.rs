@@ -47,14 +47,17 @@ impl Oracle {
 
     /// A worker of this version is about to call. It sends what is live there alone; of a family that it does not know, only
     /// what may have gone out already.
-    pub fn sends_its_families(&self, policy: &Policy, key: &str) {
+    pub fn sends_its_families(&self, who: Who, policy: &Policy, key: &str) {
         let mut state = self.inner.borrow_mut();
         for row in state.rows_under(key) {
             // That of this call is one of them, unless the mail is known to be sent and its batch is repeated for the others.
             let doubts = state.doubts(&row);
             let sends = match policy.family(&row.family) {
                 Some(family) => family.mode == Mode::Live,
-                None => doubts > 1 || row.status == "sent",
+                None => {
+                    state.pace.lacks.insert((who.invocation, row.family.clone()));
+                    doubts > 1 || row.status == "sent"
+                }
             };
             if !sends {
                 let what = format!("a call for {} by a version that does not send its family", row.id);
@@ -200,7 +203,7 @@ impl State {
         if row.scope.as_deref() != Some(scope) {
             wrong.push("through another account than the seal's");
         }
-        if row.provider.as_deref() != Some(provider) {
+        if self.answers.sealed_for.get(&row.id).unwrap_or(&row.provider).as_deref() != Some(provider) {
             wrong.push("through another provider than the seal's");
         }
         let sha256: String = hex::encode(Sha256::digest(body.as_bytes()));
@@ -231,8 +234,11 @@ impl State {
         if doubtful.is_some_and(|first| now - first > allowed) {
             wrong.push("after the window of an attempt in doubt");
         }
+        let is_in_doubt = token.is_some_and(|token| self.claimed_in_doubt.contains(&(token, row.id.clone())));
+        // A resend that may have gone out already is repeated under its key, since only that tells what became of it.
         if let Some(first) = row.resend_of.as_ref().and_then(|of| self.rows.get(of))
             && first.status == "sent"
+            && !is_in_doubt
             && own.is_some_and(|(_, claimed)| self.sent_at.get(&first.id).is_some_and(|at| *at < claimed))
         {
             self.report.checked(Invariant::I2);
@@ -245,7 +251,6 @@ impl State {
         if let Some(since) = self.stopped_since(row, body) {
             self.report.checked(Invariant::I7);
             // The one exception: only a repetition can tell what became of the other mails of a shared call.
-            let is_in_doubt = token.is_some_and(|token| self.claimed_in_doubt.contains(&(token, row.id.clone())));
             if row.batch.is_some() && !row.bulk && is_in_doubt {
                 self.report.event("shared: repeated in spite of a suppression");
             } else if own.is_some_and(|(_, claimed)| since < claimed) {

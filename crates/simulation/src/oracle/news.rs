@@ -20,6 +20,8 @@ pub struct Told {
     pub heard_at: i64,
     /// It is a bounce that may be an out-of-office reply, and so does not count for a mail that was delivered.
     pub may_be_absence: bool,
+    /// It is a bounce that is not permanent, and so does not count for a mail that was opened.
+    pub is_soft: bool,
 }
 
 /// How long the program keeps what it has heard: the default of `RETENTION_MS`.
@@ -146,6 +148,13 @@ impl State {
         }
     }
 
+    /// Whether it is a bounce after which this row may still count as delivered.
+    fn gives_way(&self, bounce: &Told, id: &String) -> bool {
+        let opens_it =
+            |told: &Told| ["opened", "clicked"].contains(&told.news) && self.mail_of.get(&told.message_id) == Some(id);
+        bounce.may_be_absence || (bounce.is_soft && self.happened.iter().any(opens_it))
+    }
+
     /// Events that say something and move nothing.
     pub(super) fn moves_nothing(&mut self, event: &EventRow) -> bool {
         if event.cause == "request_given_up" {
@@ -166,8 +175,9 @@ impl State {
             let before = self.delivery_of.insert(id, delivery.to_owned());
             let undone = |worse: &str| before.as_deref() == Some(worse) && delivery == "delivered";
             let message_id = self.rows.get(&event.outbox_id).and_then(|row| row.message_id.as_ref());
-            let may_be_absence = |told: &Told| told.may_be_absence && Some(&told.message_id) == message_id;
-            if (undone("bounced") && !self.happened.iter().any(may_be_absence)) || undone("complained") {
+            let gives_way =
+                |told: &Told| self.gives_way(told, &event.outbox_id) && Some(&told.message_id) == message_id;
+            if (undone("bounced") && !self.happened.iter().any(gives_way)) || undone("complained") {
                 let what = format!("{} was {before:?} and is {delivery} now", event.outbox_id);
                 self.broken(Invariant::I10, what);
             }
@@ -233,7 +243,7 @@ impl State {
                 .iter()
                 .filter(|told| told.message_id != *message_id && self.mail_of.get(&told.message_id) == Some(&row.id))
                 .filter(|told| match is_delivery(told) {
-                    true => weight(last).0 == 0 || is_dropped(last) || last.may_be_absence,
+                    true => weight(last).0 == 0 || is_dropped(last) || self.gives_way(last, &row.id),
                     false => weight(told).0 > weight(last).0 && !(is_dropped(told) && is_delivery(last)),
                 });
             if !possible

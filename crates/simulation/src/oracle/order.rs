@@ -135,12 +135,12 @@ impl State {
             return;
         };
         let (id, asked) = (row.id.clone(), self.asked(who));
-        // With a fallback, each provider's pace gives slots of its own.
-        let has_two_paces = intervals.provider > 0 && self.pauses.fallback.workers.contains(&who.invocation);
+        // Each provider's pace gives slots of its own.
+        let is_paced = intervals.provider > 0;
         let Some((_, before)) = self
             .order
             .last
-            .insert((who.invocation, has_two_paces.then_some(provider)), (asked, priority))
+            .insert((who.invocation, is_paced.then_some(provider)), (asked, priority))
             .filter(|(before, _)| *before == asked)
         else {
             return;

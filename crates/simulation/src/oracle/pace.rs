@@ -29,6 +29,8 @@ const WAITED_MS: i64 = 400;
 #[derive(Default)]
 pub(super) struct Account {
     intervals: Intervals,
+    /// The invocations whose version lacks a family, and so its pace.
+    pub(super) lacks: BTreeSet<(u64, String)>,
     /// When each worker asked its last question of the database, on its clock, and whether it was answered.
     asked: BTreeMap<u64, (i64, bool)>,
     buckets: BTreeMap<String, Vec<Taken>>,
@@ -118,6 +120,7 @@ impl State {
                 *domains.entry(domain).or_default() += 1;
             }
         }
+        families.retain(|family, _| !self.pace.lacks.contains(&(who.invocation, family.clone())));
         for (family, mails) in families {
             let every = intervals.families.get(&family).copied().unwrap_or(0);
             self.takes(who, now, &format!("family {family}"), every, mails);

@@ -221,6 +221,9 @@ impl State {
 
     /// Claims: who took one, and whether anybody touched a row that another holds.
     fn claims(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
+        if row.token.is_some() {
+            self.answers.sealed_for.insert(row.id.clone(), row.provider.clone());
+        }
         if let Some(token) = row.token.clone().filter(|token| Some(token) != old.token.as_ref()) {
             let taken = (who.invocation, self.transactions);
             if self.doubts(row) > 0 {
