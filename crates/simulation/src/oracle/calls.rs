@@ -234,11 +234,11 @@ impl State {
         if doubtful.is_some_and(|first| now - first > allowed) {
             wrong.push("after the window of an attempt in doubt");
         }
-        let is_in_doubt = token.is_some_and(|token| self.claimed_in_doubt.contains(&(token, row.id.clone())));
         // A resend that may have gone out already is repeated under its key, since only that tells what became of it.
         if let Some(first) = row.resend_of.as_ref().and_then(|of| self.rows.get(of))
             && first.status == "sent"
-            && !is_in_doubt
+            && doubtful.is_none()
+            && !self.has_an_earlier_doubt(row)
             && own.is_some_and(|(_, claimed)| self.sent_at.get(&first.id).is_some_and(|at| *at < claimed))
         {
             self.report.checked(Invariant::I2);
@@ -251,6 +251,7 @@ impl State {
         if let Some(since) = self.stopped_since(row, body) {
             self.report.checked(Invariant::I7);
             // The one exception: only a repetition can tell what became of the other mails of a shared call.
+            let is_in_doubt = token.is_some_and(|token| self.claimed_in_doubt.contains(&(token, row.id.clone())));
             if row.batch.is_some() && !row.bulk && is_in_doubt {
                 self.report.event("shared: repeated in spite of a suppression");
             } else if own.is_some_and(|(_, claimed)| since < claimed) {
@@ -273,6 +274,18 @@ impl State {
 }
 
 impl State {
+    /// Whether an attempt before this call's may have been accepted, as far as the database shows: its worker may have died before
+    /// it called. The attempts of a mail with two copies may be for another key, so they do not count.
+    fn has_an_earlier_doubt(&self, row: &crate::store::OutboxRow) -> bool {
+        !self.answers.first_copies.contains_key(&row.id)
+            && self.attempts.values().any(|attempt| {
+                attempt.outbox_id == row.id
+                    && Some(&attempt.token) != row.token.as_ref()
+                    && !attempt.is_ruled_out
+                    && !matches!(attempt.outcome.as_deref(), Some("throttled" | "not_sent" | "refused"))
+            })
+    }
+
     /// What the fact behind a row says of its times, whatever stands in the row, by the clock of the worker that calls.
     fn out_of_its_times(&self, id: &str, now: i64) -> Vec<&'static str> {
         let Some(truth) = self.fact_of.get(id).and_then(|fact| self.facts.get(fact)) else {
