@@ -24,9 +24,13 @@ export interface Build {
 }
 
 /** Copies the Worker of a checkout into `home`. */
-export async function loadBuild(checkout: string, home: string): Promise<Build> {
+export async function loadBuild(checkout: string, home: string, isProfiled: boolean): Promise<Build> {
   const missing = [...WORKER_FILES.map((file) => join('build', file)), join('npm', 'wasm')].find((path) => !existsSync(join(checkout, path)));
   if (missing) throw new Failure(`${checkout} has no ${missing}: --build takes a checkout of Sealpost in which \`npm run build\` has run.`);
+  // Only the last step of a release build removes the names of functions.
+  if (!isProfiled && readFileSync(join(checkout, 'build', 'index_bg.wasm')).includes('drop_in_place<')) {
+    throw new Failure(`${checkout} has no release build of the Worker: run \`npm run build\` there.`);
+  }
   const library = (name: string) => import(pathToFileURL(join(checkout, 'npm', 'lib', name)).href);
   const { compileProject, writeProject } = await library('project.mjs');
   const folder = join(home, 'build');

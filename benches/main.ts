@@ -60,8 +60,8 @@ await main(async () => {
   const { measures, checkout = root, other, variables, isProfiled } = readOptions();
   const [home, began] = [mkdtempSync(join(tmpdir(), 'sealpost-bench-')), performance.now()];
   process.once('exit', () => rmSync(home, { recursive: true, force: true }));
-  const run = { home, build: await loadBuild(checkout, home), variables, isProfiled };
-  const otherRun = other && { ...run, build: await loadBuild(other, mkdtempSync(join(home, 'other-'))) };
+  const run = { home, build: await loadBuild(checkout, home, isProfiled), variables, isProfiled };
+  const otherRun = other && { ...run, build: await loadBuild(other, mkdtempSync(join(home, 'other-')), isProfiled) };
   const lines: Line[] = [];
   for (const [place, name] of measures.entries()) {
     sayPart('bench', `${name}: ${place + 1} of ${measures.length}, about ${ABOUT_SECONDS[name]} s`);

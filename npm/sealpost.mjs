@@ -42,7 +42,7 @@ await main(() => {
   }
   const words = process.argv.slice(2);
   // A clone has never been built, and brings the Node that it needs.
-  if (!existsSync(programDir)) buildClone(2);
+  if (!existsSync(programDir)) buildClone(2, true);
   return tooOld ? onPinnedNode(words) : sealpost(new Machine(carryOut), words);
 });
 
@@ -67,14 +67,14 @@ function onPinnedNode(words) {
 }
 
 /** Compiles what has changed in a clone; what that says goes to this file descriptor. */
-function buildClone(output) {
-  const { status } = spawnSync(process.execPath, [join(root, 'scripts', 'build.mjs')], { stdio: ['ignore', output, 2] });
+function buildClone(output, isForDevelopment) {
+  const { status } = spawnSync(process.execPath, [join(root, 'scripts', 'build.mjs'), ...(isForDevelopment ? ['--development'] : [])], { stdio: ['ignore', output, 2] });
   if (status !== 0) throw new Failure('The build failed; the reason is above.');
 }
 
 /** Whoever watches the project prints its warnings. */
 async function build({ isWatched = false } = {}) {
-  if (!installed) return buildClone(1);
+  if (!installed) return buildClone(1, isWatched);
   if (!existsSync(join(project, 'families.toml'))) throw new Failure('There is no families.toml in this folder: run `npx sealpost init` first, or go to the folder that has it.');
   const compiled = compileProject();
   mkdirSync(buildDir, { recursive: true });

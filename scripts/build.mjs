@@ -1,10 +1,9 @@
-// `npm run build`: the Worker in release mode, with its sizes.
+// `npm run build`: the Worker in release mode, with its sizes. With `--development`, the build of `npm start`.
 import { main, sayPart } from '../npm/lib/say.mjs';
-import { ensureNodeModules } from './lib/npm.mjs';
 import { buildWorker, checkWorkerSize } from './lib/worker-build.mjs';
 
 await main(async () => {
-  await ensureNodeModules();
+  if (process.argv[2] === '--development') return void (await buildWorker('development'));
   if (!(await buildWorker())) sayPart('build', 'up to date');
   checkWorkerSize();
 });

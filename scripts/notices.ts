@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { WASM_PACKAGES } from './lib/wasm.mjs';
 import { WASM_TARGET } from './lib/wasm-target.mjs';
 
 const OUTPUT_BYTES_MAX = 100_000_000;
@@ -25,7 +26,7 @@ function noticesOf({ manifest_path, license, authors }: Crate): string[] {
   return files.length > 0 ? files.map((path) => readFileSync(path, 'utf8').trim()) : [`Licensed under ${license} by ${authors.join(', ') || 'its authors'}.`];
 }
 
-const tree = cargo(`tree --edges normal,no-proc-macro --prefix none --target ${WASM_TARGET} --package sealpost --package sealpost-node`);
+const tree = cargo(`tree --edges normal,no-proc-macro --prefix none ${WASM_PACKAGES.join(' ')}`);
 const linked = new Set(tree.match(/^\S+ \S+/gm));
 const crates: Crate[] = JSON.parse(cargo(`metadata --format-version 1 --filter-platform ${WASM_TARGET}`)).packages;
 const notices = crates.flatMap((crate) => {

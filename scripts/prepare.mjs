@@ -3,11 +3,10 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildClient } from './lib/client-build.mjs';
-import { ensureNodeModules } from './lib/npm.mjs';
 import { BUNDLES, buildDir, dist, nodeModule, pinnedNode, programDir, root } from '../npm/lib/paths.mjs';
 import { mustRun } from '../npm/lib/run.mjs';
 import { main } from '../npm/lib/say.mjs';
-import { buildWorker } from './lib/worker-build.mjs';
+import { buildWorker, checkWorkerSize } from './lib/worker-build.mjs';
 
 /** Only where a package is made does npm say where it comes from. */
 const isPacked = Boolean(process.env.npm_package_resolved);
@@ -15,8 +14,9 @@ const isPacked = Boolean(process.env.npm_package_resolved);
 if (isPacked) await main(makePackage);
 
 async function makePackage() {
-  await ensureNodeModules();
   await buildWorker();
+  // Silently, because scripts read the name of the tarball from the output of `npm pack`.
+  checkWorkerSize(() => {});
   await buildClient();
   rmSync(dist, { recursive: true, force: true });
   for (const name of ['index.js', 'worker.js', 'index_bg.wasm']) cpSync(join(buildDir, name), join(dist, 'worker', name));

@@ -3,14 +3,14 @@ import { main, say } from '../npm/lib/say.mjs';
 import { ensureChromium } from './lib/chromium.mjs';
 import { ensureAppModules, ensureNodeModules } from './lib/npm.mjs';
 import { ensureRust } from './lib/rust.mjs';
-import { ensureWorkerTools } from './lib/tools.mjs';
+import { compileBindgen } from './lib/wasm.mjs';
 import { ensureWasmTarget } from './lib/wasm-target.mjs';
 
 await main(async () => {
   await ensureRust();
   await ensureNodeModules();
   await ensureWasmTarget();
-  await ensureWorkerTools();
+  await compileBindgen();
   await ensureAppModules();
   const missing = await ensureChromium();
   say(missing ? `all tools are in place but the browser of the tests: ${missing}` : 'all tools are in place');

@@ -15,9 +15,8 @@
 //! - `dashboard`: the operations as pages.
 //! - [`api`]: the routes, `/mcp`, forms.
 //! - `intl`: the runtime's formats for numbers and times, in Wasm alone.
-//! - `cloudflare`: the three handlers; the only module that imports `worker`.
 //!
-//! What is not in the Worker is in `crates/`.
+//! The three handlers, and all that knows Cloudflare's platform, are in `crates/worker`.
 
 // A panic takes the whole instance with it, so no module may allow itself one.
 #![cfg_attr(
@@ -34,8 +33,6 @@
 )]
 
 pub mod api;
-#[cfg(all(target_arch = "wasm32", feature = "handlers"))]
-mod cloudflare;
 pub mod config;
 mod dashboard;
 pub mod db;

@@ -8,7 +8,7 @@ use std::fs;
 use std::path::Path;
 
 /// The Worker's modules: each may use those before it.
-const ORDER: [&str; 14] = [
+const ORDER: [&str; 13] = [
     "mail",
     "ports",
     "render",
@@ -22,7 +22,6 @@ const ORDER: [&str; 14] = [
     "dashboard",
     "api",
     "intl",
-    "cloudflare",
 ];
 /// Longest file: beyond it a file has two jobs.
 const FILE_LINES_MAX: usize = 400;
@@ -81,6 +80,7 @@ fn a_file_has_one_job() {
         "crates/simulation/src",
         "crates/templates/src",
         "crates/testkit/src",
+        "crates/worker/src",
     ];
     let all = folders.into_iter().flat_map(|folder| files(folder, ".rs"));
     let long: Vec<_> = all

@@ -116,6 +116,7 @@ export async function openMemory(folder: string, vars: Record<string, string>, n
     throw new Error(`${resolve(folder)} is no Sealpost project. Name the folder with wrangler.toml and families.toml: createTestClient({ project: 'mail' }).`);
   }
   const program = createRequire(import.meta.url)(join(programDir, 'index.js')) as Program;
+  if (!program.Memory) throw new Error('The build of `npm start` lacks sealpost/testing: run `npm run build` in the clone.');
   const { families, templates } = compileProject(folder);
   const texts = [JSON.stringify(families), JSON.stringify(templates)] as const;
   const hash = createHash('sha256').update(texts.join()).digest('hex');

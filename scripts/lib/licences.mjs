@@ -19,8 +19,8 @@ export async function checkLicences() {
     await ownCheck();
     return { passed: 1, failed: 0, skipped: 'advisories, because cargo-deny is not installed (cargo install cargo-deny); licences and sources were checked' };
   }
-  await piece('licences', 'cargo', ['deny', '--locked', 'check', 'licenses', 'bans', 'sources']);
-  const advisories = await run('cargo', ['deny', '--locked', 'check', 'advisories'], { timeoutMs: ADVISORIES_TIMEOUT_MS });
+  await piece('licences', 'cargo', ['deny', '--workspace', '--locked', 'check', 'licenses', 'bans', 'sources']);
+  const advisories = await run('cargo', ['deny', '--workspace', '--locked', 'check', 'advisories'], { timeoutMs: ADVISORIES_TIMEOUT_MS });
   if (advisories.code === 0) return undefined;
   const said = advisories.stdout + advisories.stderr;
   if (advisories.code === -1 || looksOffline(said) || /failed to (fetch|clone|load|acquire).*advisor/i.test(said)) {

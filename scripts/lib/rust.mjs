@@ -33,10 +33,3 @@ export function manifestField(name) {
   if (!found) throw new Failure(`Cargo.toml has no ${name}.`);
   return found[1];
 }
-
-/** The version of a package in Cargo.lock. */
-export function lockedVersion(name) {
-  const found = readFileSync(join(root, 'Cargo.lock'), 'utf8').match(new RegExp(`^name = "${name}"\\nversion = "([^"]+)"`, 'm'));
-  if (!found) throw new Failure(`Cargo.lock names no ${name}.`);
-  return found[1];
-}

@@ -5,19 +5,20 @@ import { buildApp } from './app.mjs';
 import { ensureChromium } from './chromium.mjs';
 import { buildClient } from './client-build.mjs';
 import { countCargo, countNode, piece, shown, skippedNode } from './gate.mjs';
-import { checkLicences } from './licences.mjs';
 import { ensureAppModules, ensureModulesOf, ensureNodeModules } from './npm.mjs';
-import { exampleApp, nativeTargetDir, nodeModule, pinnedNode, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
-import { mustRun, run } from '../../npm/lib/run.mjs';
+import { exampleApp, nativeTargetDir, pinnedNode, root } from '../../npm/lib/paths.mjs';
+import { mustRun } from '../../npm/lib/run.mjs';
 import { ensureRust } from './rust.mjs';
 import { Failure } from '../../npm/lib/say.mjs';
 import { simulationStage } from './simulation-stage.mjs';
-import { WASM_TARGET, ensureWasmTarget } from './wasm-target.mjs';
 import { buildWorker, checkWorkerSize } from './worker-build.mjs';
 import { wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
 
 /** The Rust tests that `npm run check` runs beside the unit tests. */
 const FAST_TESTS = ['paths', 'docs', 'layout'];
+
+/** Parts of the names of the tests that `npm run check` leaves to `npm test`. They send thousands of mails, and take a fifth of the time. */
+const LONG_TESTS = ['of_an_outage', 'for_200_days', 'five_hundred_mails', 'two_thousand_bulk_mails'];
 
 /** The files of tests/package/ and tests/browser/ that are stages of their own. */
 const DEPLOYMENTS = ['deploy', 'deploy-more', 'init', 'one-account', 'placement', 'settings', 'team', 'tokens'].map((name) => `${name}.test.mjs`);
@@ -40,37 +41,31 @@ export const stages = [
     { name: 'build', lane: 'worker', run: build },
     { name: 'pack', lane: 'worker', needs: ['build'], run: pack },
 
-    { name: 'compile', run: () => cargo('compile', ['test', '--locked', '--no-run']) },
-    { name: 'lints', fast: () => lints('--lib'), run: () => lints('--all-targets') },
-    { name: 'lints-wasm', after: 'pack', run: lintWasm },
-    { name: 'docs', run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib'], { RUSTDOCFLAGS: '-D warnings' }) },
-    { name: 'licences', run: checkLicences },
-    { name: 'format', fast: true, run: () => cargo('format', ['fmt', '--all', '--check']) },
-    { name: 'native', fast: true, run: () => nativeTests('native', ['--lib', ...asTargets(FAST_TESTS)]) },
+    { name: 'compile', run: compile },
+    { name: 'native', fast: () => native(LONG_TESTS), run: () => native([]) },
     { name: 'native-more', run: async () => nativeTests('native-more', asTargets(await otherTests())) },
     { name: 'simulation', run: simulationStage },
 
-    { name: 'package', lane: 'package', needs: ['pack'], after: 'lints-wasm', run: packageTests },
+    { name: 'install', lane: 'package', needs: ['pack'], run: install },
+    { name: 'package', lane: 'package', needs: ['install'], after: 'compile', run: packageTests },
     { name: 'clients', lane: 'package', needs: ['build'], run: () => nodeTests('clients') },
     { name: 'deploy', lane: 'package', needs: ['build'], run: deployDryRun },
 
-    { name: 'browser', lane: 'browser', needs: ['pack'], after: 'lints-wasm', run: browser },
-    { name: 'guide', lane: 'browser', needs: ['pack'], after: 'lints-wasm', run: guide },
+    { name: 'browser', lane: 'browser', needs: ['pack'], after: 'compile', run: browser },
+    { name: 'guide', lane: 'browser', needs: ['pack'], after: 'compile', run: guide },
     { name: 'vite', lane: 'browser', needs: ['pack'], run: vitePlugin },
 
-    { name: 'e2e', lane: 'worker', needs: ['build'], after: 'lints-wasm', run: () => nodeTests('e2e', ONE_PROCESS, (name) => !APART.test(name)) },
+    { name: 'e2e', lane: 'worker', needs: ['build'], after: 'compile', run: () => nodeTests('e2e', ONE_PROCESS, (name) => !APART.test(name)) },
     { name: 'e2e-apart', lane: 'worker', needs: ['build'], run: () => nodeTests('e2e-apart', [], (name) => APART.test(name), 'e2e') },
     { name: 'providers', lane: 'worker', needs: ['build'], run: () => nodeTests('providers', ONE_PROCESS, (name) => name !== POSTFIX) },
 
-    { name: 'deployments', lane: 'deployments', needs: ['pack'], after: 'lints-wasm', run: deployments },
+    { name: 'deployments', lane: 'deployments', needs: ['install'], after: 'compile', run: deployments },
 
     { name: 'object', lane: 'package', needs: ['build'], run: () => nodeTests('object', ONE_PROCESS) },
 
-    { name: 'types', lane: 'stacks', fast: true, run: types },
-    { name: 'biome', lane: 'stacks', fast: true, run: biome },
     { name: 'scripts', lane: 'stacks', fast: true, run: () => nodeTests('scripts') },
     { name: 'client', lane: 'stacks', fast: true, run: () => nodeTests('client') },
-    { name: 'contract', lane: 'stacks', needs: ['build'], after: 'lints-wasm', run: () => contract() },
+    { name: 'contract', lane: 'stacks', needs: ['build'], after: 'compile', run: () => contract() },
     { name: 'contract-object', lane: 'stacks', needs: ['build'], run: () => contract('contract-object', 'object') },
   ].map((stage) => ({ needs: ['tools'], ...stage })),
 ];
@@ -82,29 +77,13 @@ async function tools() {
   await buildClient();
 }
 
-async function cargo(name, args, env = {}) {
-  await piece(name, 'cargo', args, { env });
-}
-
-async function lints(targets) {
-  await cargo('lints', ['clippy', '--locked', targets, '--', '-D', 'warnings']);
-}
-
-/** What only the Worker has, and what only the tools on Node take, exist on the Wasm target alone: the native lints never see it. */
-async function lintWasm() {
-  const compiler = await ensureWasmTarget();
-  const env = { ...compiler, CARGO_TARGET_DIR: wasmTargetDir };
-  const hasClippy = (await run('cargo', ['clippy', '--version'], { env })).code === 0;
-  const verb = hasClippy ? ['clippy'] : ['check'];
-  const strict = hasClippy ? ['--', '-D', 'warnings'] : [];
-  // With --release, the macros and build scripts are those that the Worker's build has compiled.
-  for (const name of ['sealpost', 'sealpost-node']) {
-    await piece('lints-wasm', 'cargo', [...verb, '--locked', '--release', '--lib', '--target', WASM_TARGET, '--package', name, ...strict], { env });
-  }
-  return hasClippy ? undefined : { passed: 1, failed: 0, skipped: 'the compiler for Wasm has no clippy; the Worker was only type-checked' };
+async function compile() {
+  await piece('compile', 'cargo', ['test', '--locked', '--no-run', '--timings']);
 }
 
 const asTargets = (names) => names.flatMap((name) => ['--test', name]);
+
+const native = (leftOut) => nativeTests('native', ['--lib', ...asTargets(FAST_TESTS), '--', ...leftOut.flatMap((name) => ['--skip', name])]);
 
 /** The workspace's test targets that `npm run check` leaves out. */
 async function otherTests() {
@@ -130,6 +109,11 @@ async function pack() {
   mkdirSync(nativeTargetDir, { recursive: true });
   const { stdout } = await piece('pack', 'npm', ['pack', '--pack-destination', nativeTargetDir]);
   process.env.SEALPOST_TARBALL = join(nativeTargetDir, stdout.trim().split('\n').at(-1));
+}
+
+/** Installs the package's dependencies into the cache. Otherwise two lanes would each do that at the same time. */
+async function install() {
+  await piece('install', pinnedNode, [join('tests', 'package', 'installed.mjs')]);
 }
 
 /** Files that share one process, and with it one running stack. */
@@ -162,14 +146,6 @@ async function contract(stage = 'contract', database = 'turso') {
 
 /** What is asked of the example app without a browser. */
 const NEEDS_NO_BROWSER = 'production.test.mjs';
-
-async function biome() {
-  await piece('biome', pinnedNode, [nodeModule('@biomejs', 'biome', 'bin', 'biome'), 'check', '--error-on-warnings']);
-}
-
-async function types() {
-  for (const project of ['npm', 'benches', 'scripts', 'src/cloudflare']) await piece(`types-${project.replace('/', '-')}`, pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', project]);
-}
 
 /** The example app in a real browser. */
 async function browser() {

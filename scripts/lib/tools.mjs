@@ -1,53 +1,27 @@
 // Cargo tools that the project installs for itself, once per version, into the tools cache.
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { looksOffline, run, which } from '../../npm/lib/run.mjs';
-import { lockedVersion } from './rust.mjs';
 import { Failure, sayPart, seconds } from '../../npm/lib/say.mjs';
 import { toolsCache } from '../../npm/lib/paths.mjs';
 
-/** Turns the crate into what wrangler deploys. Raise it together with `worker` in Cargo.toml. */
-export const WORKER_BUILD_VERSION = '0.8.7';
-
-/** What wasm-bindgen spends its time in. Optimised, or each build of the Worker would wait for it; the rest compiles faster without. */
-const HOT_CRATES = ['walrus', 'wasmparser', 'wasm-encoder', 'wasm-bindgen-cli-support'];
-
-/** The tools that turn the crate into a Worker, installed where they are missing: `{ workerBuild, wasmBindgen }`. */
-export async function ensureWorkerTools() {
-  // Half of what they are made of is the same, and is compiled once.
-  const targetDir = join(toolsCache, `build-${process.pid}`);
-  try {
-    return {
-      workerBuild: await ensureCargoTool('worker-build', WORKER_BUILD_VERSION, 'worker-build', '3 min', targetDir),
-      // Its version must be the library's to the last digit.
-      wasmBindgen: await ensureCargoTool('wasm-bindgen-cli', lockedVersion('wasm-bindgen'), 'wasm-bindgen', '2 min', targetDir),
-    };
-  } finally {
-    rmSync(targetDir, { recursive: true, force: true });
-  }
-}
-
-/**
- * Installs one binary of a crate at an exact version, unless the cache has it, and returns its path. What is compiled on
- * the way stays in `targetDir` where it is given.
- */
-export async function ensureCargoTool(crate, version, binary, about, targetDir) {
+/** Installs one binary of a crate at an exact version, unless the cache has it, and returns its path. */
+export async function ensureCargoTool(crate, version, binary, about) {
   const folder = join(toolsCache, `${crate}-${version}`);
   const path = join(folder, 'bin', binary);
   if (existsSync(path)) return path;
   sayPart('tools', `installing ${crate} ${version}, once for all clones (about ${about})`);
   mkdirSync(folder, { recursive: true });
-  const fast = HOT_CRATES.flatMap((name) => ['--config', `profile.release.package.${name}.opt-level=1`]);
-  const args = ['install', crate, '--version', `=${version}`, '--root', folder, ...fast];
+  const args = ['install', crate, '--version', `=${version}`, '--root', folder];
   const options = {
     label: crate,
     about,
     // A toolchain or target folder chosen for the project must not decide how its tools are built.
     env: {
-      CARGO_TARGET_DIR: targetDir,
+      CARGO_TARGET_DIR: undefined,
       CARGO_BUILD_TARGET: undefined,
       RUSTFLAGS: undefined,
-      // They run for a second per build: compiling them fast matters more than making them fast.
+      // They do little work themselves: compiling them fast matters more than making them fast.
       CARGO_PROFILE_RELEASE_OPT_LEVEL: '0',
       CARGO_PROFILE_RELEASE_LTO: 'off',
       CARGO_PROFILE_RELEASE_CODEGEN_UNITS: '16',

@@ -1,7 +1,7 @@
 // The compiler's Wasm target. First road: rustup. Second road, for a Debian machine whose rustup cannot download
 // components: Debian's own compiler with the standard library built from Debian's source.
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, copyFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { looksOffline, mustRun, run, which } from '../../npm/lib/run.mjs';
 import { Failure, sayPart, seconds } from '../../npm/lib/say.mjs';
@@ -87,6 +87,8 @@ async function buildStandardLibrary() {
     writeFileSync(join(folder, 'Cargo.toml'), '[package]\nname = "empty"\nversion = "0.0.0"\nedition = "2021"\n');
     writeFileSync(join(folder, 'src', 'lib.rs'), '');
     sayPart('rust', `building the standard library for ${WASM_TARGET} from Debian's source (about 40 s)`);
+    // The paths of its own dependencies would get into the Worker.
+    const hidden = `--remap-path-prefix=${join(process.env.CARGO_HOME || join(homedir(), '.cargo'), 'registry', 'src')}=`;
     const { ms } = await mustRun(
       'Building the standard library',
       '/usr/bin/cargo',
@@ -96,7 +98,7 @@ async function buildStandardLibrary() {
         label: 'standard library',
         about: '40 s',
         // -Zbuild-std is not stable; Debian's stable compiler takes it when told to.
-        env: { RUSTC: '/usr/bin/rustc', RUSTC_BOOTSTRAP: '1', RUSTUP_TOOLCHAIN: undefined, CARGO_TARGET_DIR: join(folder, 'target'), RUSTFLAGS: undefined },
+        env: { RUSTC: '/usr/bin/rustc', RUSTC_BOOTSTRAP: '1', RUSTUP_TOOLCHAIN: undefined, CARGO_TARGET_DIR: join(folder, 'target'), CARGO_ENCODED_RUSTFLAGS: hidden },
         explain: (said) =>
           looksOffline(said) ? 'The crates registry cannot be reached, and the standard library needs some of its crates: check the network and try again.' : undefined,
       },

@@ -1,22 +1,32 @@
-// Builds the Worker for release, strips it, measures it, and does nothing where nothing changed. What a family or a template says is
-// no part of it: that is compiled apart, in milliseconds.
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+// @ts-check
+// Builds the Worker and the program for Node, and does nothing where nothing changed. What a family or a template says is no part
+// of them: that is compiled apart, in milliseconds.
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { mustRun, looksOffline } from '../../npm/lib/run.mjs';
+import { buildDir, nodeModule, pinnedNode, programDir, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
+import { compileProject, writeProject } from '../../npm/lib/project.mjs';
+import { mustRun } from '../../npm/lib/run.mjs';
 import { Failure, kilobytes, sayPart, seconds } from '../../npm/lib/say.mjs';
 import { hashOf } from './inputs.mjs';
+import { ensureNodeModules } from './npm.mjs';
 import { ensureRust } from './rust.mjs';
-import { WORKER_BUILD_VERSION, ensureWorkerTools } from './tools.mjs';
-import { WASM_TARGET, ensureWasmTarget } from './wasm-target.mjs';
-import { buildDir, nodeModule, programDir, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
-import { compileProject, writeProject } from '../../npm/lib/project.mjs';
+import { compileBindgen, compileWasm } from './wasm.mjs';
+
+/**
+ * What a build is for. `development` is not optimised. `profiling` is `release` without wasm-opt, which drops the names of functions.
+ * @typedef {'development' | 'profiling' | 'release'} Purpose
+ */
 
 /** Wasm and JavaScript together, gzipped: every isolate that starts downloads them. The platform's own limit is far higher. */
 export const SIZE_GZIPPED_BYTES_MAX = 2_000_000;
 
 /** Everything that the compiled Worker depends on. */
-const INPUTS = ['src', 'crates/command', 'crates/in-memory', 'crates/languages', 'crates/node', 'crates/provider-model', 'crates/templates', 'migrations', 'Cargo.toml', 'Cargo.lock', 'build.rs', 'scripts/lib/worker-build.mjs', 'package-lock.json'];
+const INPUTS = [
+  ...['src', 'migrations', 'Cargo.toml', 'Cargo.lock', 'build.rs', 'package-lock.json'],
+  ...['command', 'in-memory', 'languages', 'node', 'provider-model', 'templates', 'worker'].map((name) => `crates/${name}`),
+  ...['bindgen', 'lib/wasm.mjs', 'lib/worker-build.mjs'].map((name) => `scripts/${name}`),
+];
 
 /** What is deployed, of the build folder. */
 const OUTPUTS = ['index.js', 'project.js', 'worker.js', 'index_bg.wasm'];
@@ -30,91 +40,107 @@ const ENTRY = "import './project.js';\nexport { default, SealpostBinding, Sealpo
  */
 const ONE_CALLER_INLINE_SIZE_MAX = 15;
 
-/** Remembers which inputs the outputs were made from, and whether they were shrunk. */
+/** Remembers which inputs the outputs were made from, and for which purpose. */
 const STAMP = join(buildDir, '.inputs');
 
 /**
- * Builds the Worker unless the outputs belong to the inputs, and compiles the project; returns whether there was anything to do.
- * With `small` false the Worker may be as large as the compiler leaves it: for a stack on this machine, which is up sooner then.
+ * Whether the build with this stamp will do. An optimised build also serves development, but never the other way round.
+ * @param {string} stamp
+ * @param {string} inputs
+ * @param {Purpose} purpose
+ * @returns {boolean}
  */
-export async function buildWorker({ small = true } = {}) {
-  const inputs = hashOf(INPUTS.map((input) => join(root, input)));
-  const compiled = [join(buildDir, 'worker.js'), join(buildDir, 'index_bg.wasm'), join(programDir, 'index.js')].every((path) => existsSync(path));
-  const [known, shrunk] = existsSync(STAMP) ? readFileSync(STAMP, 'utf8').split(' ') : [];
-  const current = compiled && known === inputs;
-  if (!current) {
-    const ms = await compile();
-    await bundleEntry();
-    writeFileSync(join(buildDir, 'index.js'), ENTRY);
-    // It says that no module but one has an effect of its own, and the project would be left out.
-    rmSync(join(buildDir, 'package.json'), { force: true });
-    writeFileSync(STAMP, inputs);
-    sayPart('build', `built in ${seconds(ms)}`);
-  }
-  const shrinks = small && !(current && shrunk);
-  if (shrinks) {
-    await shrink();
-    writeFileSync(STAMP, `${inputs} shrunk`);
-  }
-  return writeProject(compileProject()) || !current || shrinks;
+export function serves(stamp, inputs, purpose) {
+  const [builtFrom, builtFor] = stamp.split(' ');
+  return builtFrom === inputs && (builtFor === purpose || purpose === 'development');
 }
 
-/** Compiles the Worker, and what the tools on Node take; returns how long it took, in ms. */
-async function compile() {
+/**
+ * Installs the npm packages, builds the Worker and compiles the project, each where needed. Returns whether the build has changed.
+ * @param {Purpose} purpose
+ * @returns {Promise<boolean>}
+ */
+export async function buildWorker(purpose = 'release') {
+  const inputs = hashOf(INPUTS.map((input) => join(root, input)));
+  const files = [STAMP, join(buildDir, 'worker.js'), join(buildDir, 'index_bg.wasm'), join(programDir, 'index.js')];
+  const isCurrent = () => files.every((path) => existsSync(path)) && serves(readFileSync(STAMP, 'utf8'), inputs, purpose);
+  if (isCurrent()) {
+    await ensureNodeModules();
+    return writeProject(compileProject());
+  }
+  const started = Date.now();
   await ensureRust();
-  const compiler = await ensureWasmTarget();
-  const { workerBuild, wasmBindgen } = await ensureWorkerTools();
-  const about = existsSync(wasmTargetDir) ? '3 min' : '5 min';
-  sayPart('build', `compiling the Worker in release mode (about ${about})`);
-  const env = { ...compiler, CARGO_TARGET_DIR: wasmTargetDir };
-  const explain = (said) =>
-    looksOffline(said) ? 'The crates registry cannot be reached, and some crates are not on this machine yet: check the network and try again.' : undefined;
-  const worker = await mustRun(`worker-build ${WORKER_BUILD_VERSION}`, workerBuild, ['--release', '--no-opt', '.', '--package', 'sealpost'], {
-    label: 'worker-build',
-    about,
-    env: {
-      ...env,
-      PATH: `${nodeModule('.bin')}${delimiter}${process.env.PATH}`,
-      WASM_BINDGEN_BIN: wasmBindgen,
-      ESBUILD_BIN: nodeModule('esbuild', 'bin', 'esbuild'),
-    },
-    explain,
-  });
-  const build = ['build', '--locked', '--release', '--lib', '--target', WASM_TARGET, '--package', 'sealpost-node'];
-  const tools = await mustRun('cargo build', 'cargo', build, { label: 'tools', about: '1 min', env, explain });
-  const wasm = join(wasmTargetDir, WASM_TARGET, 'release', 'sealpost_node.wasm');
-  mkdirSync(programDir, { recursive: true });
-  await mustRun('wasm-bindgen', wasmBindgen, ['--target', 'nodejs', '--out-dir', programDir, '--out-name', 'index', '--no-typescript', wasm]);
+  sayPart('build', `compiling the Worker for ${purpose} (about ${purpose === 'development' ? 3 : 5} min the first time)`);
+  const [wasm, bindgen] = await allEnded([compileWasm(purpose !== 'development'), compileBindgen(), ensureNodeModules()]);
+  const folder = mkdtempSync(join(wasmTargetDir, 'bindings-'));
+  try {
+    const [worker, node] = [join(folder, 'worker'), join(folder, 'node')];
+    await allEnded([mustRun('wasm-bindgen', bindgen, ['worker', wasm.worker, worker]), mustRun('wasm-bindgen', bindgen, ['node', wasm.node, node])]);
+    await bundleEntry(worker);
+    if (purpose === 'release') await shrink(join(worker, 'index_bg.wasm'));
+    // Another command may have finished a release build meanwhile, and be packing it.
+    if (!isCurrent()) replaceOutputs(worker, node, `${inputs} ${purpose}`);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+  sayPart('build', `built in ${seconds(Date.now() - started)}`);
+  writeProject(compileProject());
+  return true;
+}
+
+/**
+ * Like `Promise.all`, but it fails only when no step is still writing files or printing.
+ * @template {unknown[] | []} T
+ * @param {T} steps
+ */
+async function allEnded(steps) {
+  await Promise.allSettled(steps);
+  return Promise.all(steps);
+}
+
+/**
+ * Copies a finished build into place. A death in between leaves no stamp, so the next command builds again.
+ * @param {string} worker
+ * @param {string} node
+ * @param {string} stamp
+ */
+function replaceOutputs(worker, node, stamp) {
+  rmSync(STAMP, { force: true });
+  cpSync(node, programDir, { recursive: true });
   // The folder above may say that its files are modules; this one is none.
   writeFileSync(join(programDir, 'package.json'), '{ "type": "commonjs" }\n');
-  return worker.ms + tools.ms;
+  for (const name of ['worker.js', 'index_bg.wasm']) cpSync(join(worker, name), join(buildDir, name));
+  writeFileSync(join(buildDir, 'index.js'), ENTRY);
+  // An interrupted build of 0.5.0 leaves this file, with which a bundler drops the project.
+  rmSync(join(buildDir, 'package.json'), { force: true });
+  writeFileSync(STAMP, stamp);
 }
 
-/** Writes worker.js: our handlers around what worker-build wrote. */
-async function bundleEntry() {
-  const source = (name) => join(root, 'src', 'cloudflare', name);
+/**
+ * Writes worker.js, which is our handlers around the bindings in this folder.
+ * @param {string} folder
+ */
+async function bundleEntry(folder) {
+  const [bindings, sources] = [join(folder, 'index.js'), join(root, 'crates', 'worker', 'src')];
+  // In a Worker, a plain import of a Wasm file gives what the standard calls its source: the compiled module.
+  writeFileSync(bindings, readFileSync(bindings, 'utf8').replace('import source ', 'import '));
   await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [
-    ...[source('entry.ts'), `--inject:${source('recovery.ts')}`, `--alias:worker-build-shim=${join(buildDir, 'index.js')}`],
-    ...['--bundle', '--minify', '--format=esm', '--ignore-annotations', '--external:cloudflare:*', '--external:*.wasm', '--log-level=warning'],
-    `--outfile=${join(buildDir, 'worker.js')}`,
+    ...[join(sources, 'entry.ts'), `--inject:${join(sources, 'recovery.ts')}`, `--alias:wasm-bindings=${bindings}`],
+    ...['--bundle', '--minify', '--format=esm', '--external:cloudflare:*', '--external:*.wasm', '--log-level=warning'],
+    `--outfile=${join(folder, 'worker.js')}`,
   ]);
 }
 
 /**
- * worker-build's own pass of wasm-opt keeps the functions' names, which help nobody in a release and weigh 50 kB
- * gzipped; so the pass is ours. The features are those that worker-build allows, and workerd has.
+ * Runs wasm-opt with the features that workerd has. It also drops the names of functions, which weigh 50 kB gzipped.
+ * @param {string} wasm
  */
-async function shrink() {
-  const wasm = join(buildDir, 'index_bg.wasm');
+async function shrink(wasm) {
   const features = ['mutable-globals', 'sign-ext', 'nontrapping-float-to-int', 'bulk-memory', 'multivalue', 'reference-types', 'exception-handling'];
   const inline = `--one-caller-inline-max-function-size=${ONE_CALLER_INLINE_SIZE_MAX}`;
   // The copies of a generic function then lie side by side, where gzip finds what they share: about 100 kB.
   const flags = ['-Oz', inline, '--reorder-functions-by-name', '--strip-debug', '--strip-producers', ...features.map((feature) => `--enable-${feature}`)];
-  await mustRun('wasm-opt', process.execPath, [nodeModule('binaryen', 'bin', 'wasm-opt'), ...flags, wasm, '-o', wasm], {
-    label: 'wasm-opt',
-    about: '1 min',
-    env: { PATH: `${nodeModule('.bin')}${delimiter}${process.env.PATH}` },
-  });
+  await mustRun('wasm-opt', pinnedNode, [nodeModule('binaryen', 'bin', 'wasm-opt'), ...flags, wasm, '-o', wasm], { label: 'wasm-opt', about: '1 min' });
 }
 
 /** The sizes of the outputs in bytes: `[{ name, raw, gzipped }]`. */
@@ -126,15 +152,20 @@ export function measureWorker() {
 }
 
 /** Prints the sizes and fails where the Worker has outgrown its limit. */
-export function checkWorkerSize() {
+export function checkWorkerSize(print = sayPart) {
   const sizes = measureWorker();
   for (const { name, raw, gzipped } of sizes) {
-    sayPart('size', `${name.padEnd(14)} ${kilobytes(raw).padStart(10)}   gzipped ${kilobytes(gzipped).padStart(9)}`);
+    print('size', `${name.padEnd(14)} ${kilobytes(raw).padStart(10)}   gzipped ${kilobytes(gzipped).padStart(9)}`);
   }
   const raw = sizes.reduce((sum, size) => sum + size.raw, 0);
   const gzipped = sizes.reduce((sum, size) => sum + size.gzipped, 0);
-  sayPart('size', `${'together'.padEnd(14)} ${kilobytes(raw).padStart(10)}   gzipped ${kilobytes(gzipped).padStart(9)} (limit ${kilobytes(SIZE_GZIPPED_BYTES_MAX)})`);
+  print(
+    'size',
+    `${'together'.padEnd(14)} ${kilobytes(raw).padStart(10)}   gzipped ${kilobytes(gzipped).padStart(9)} (limit ${kilobytes(SIZE_GZIPPED_BYTES_MAX)})`,
+  );
   if (gzipped >= SIZE_GZIPPED_BYTES_MAX) {
-    throw new Failure(`The Worker is ${kilobytes(gzipped)} gzipped and must stay under ${kilobytes(SIZE_GZIPPED_BYTES_MAX)}: find out what was added (docs of the library, features, tables) and take it out.`);
+    throw new Failure(
+      `The Worker is ${kilobytes(gzipped)} gzipped and must stay under ${kilobytes(SIZE_GZIPPED_BYTES_MAX)}: find out what was added (docs of the library, features, tables) and take it out.`,
+    );
   }
 }

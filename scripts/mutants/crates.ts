@@ -36,9 +36,8 @@ export function writeCrates(folder: string): void {
     'src/lib.rs': [ALLOW, ...PURE.map((name) => `pub mod ${name};`)],
     'decisions/lib.rs': [ALLOW, `use sealpost::{${PURE}};`, ...DECISIONS.map((name) => `mod ${name};`)],
     'Cargo.toml': [
-      ...['package', 'dependencies', 'build-dependencies'].map(section),
+      ...['package', 'features', 'dependencies', 'build-dependencies'].map(section),
       forTests,
-      '[features]\nschemas = ["dep:schemars"]',
       '[profile.dev]\ndebug = false',
       '[workspace]\nmembers = ["decisions"]',
       ...sections.filter((text) => text.startsWith('[workspace.')),
@@ -46,7 +45,7 @@ export function writeCrates(folder: string): void {
     'decisions/Cargo.toml': [
       section('package').replace('"sealpost"', '"decisions"'),
       '[lib]\npath = "lib.rs"',
-      `${section('dependencies')}sealpost.workspace = true`,
+      `${section('dependencies')}sealpost = { path = ".." }`,
       forTests,
     ],
   };

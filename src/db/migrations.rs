@@ -31,7 +31,8 @@ pub struct Migration {
 }
 
 /// Every migration, in order.
-pub const MIGRATIONS: &[Migration] = &[
+// As a constant, its 80 kB would be copied into each crate that uses it.
+pub static MIGRATIONS: &[Migration] = &[
     Migration {
         version: 1,
         name: "0001_outbox",

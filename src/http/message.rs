@@ -59,7 +59,7 @@ pub struct Request<'a> {
 
 impl<'a> Request<'a> {
     /// A header, by its name in lower case.
-    pub(crate) fn header(&self, name: &str) -> Option<&'a str> {
+    pub fn header(&self, name: &str) -> Option<&'a str> {
         let found = self.headers.iter().find(|(other, _)| *other == name);
         found.map(|(_, value)| *value)
     }

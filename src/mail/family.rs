@@ -174,9 +174,9 @@ impl FamilyVersion {
 }
 
 /// The families compiled into the native program. A Worker installs its own.
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(feature = "built-in-project")]
 const BUILT_IN: &str = include_str!(concat!(env!("OUT_DIR"), "/families.json"));
-#[cfg(target_arch = "wasm32")]
+#[cfg(not(feature = "built-in-project"))]
 const BUILT_IN: &str = "[]";
 
 static FAMILIES: OnceLock<Vec<Family>> = OnceLock::new();

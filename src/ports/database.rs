@@ -244,7 +244,7 @@ pub trait DatabaseObject {
     fn room(&self) -> Room;
 }
 
-/// How full a Durable Object is. `cloudflare/object/room.ts` has the rules.
+/// How full a Durable Object is. `crates/worker/src/object/room.ts` has the rules.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Room {
     /// Its size, without free pages.

@@ -24,7 +24,7 @@ export default { async fetch(request, { DATABASE }) {
 } };`;
 
 export async function startObject() {
-  const stdin = { contents: SOURCE, resolveDir: join(root, 'src', 'cloudflare', 'object') };
+  const stdin = { contents: SOURCE, resolveDir: join(root, 'crates', 'worker', 'src', 'object') };
   const { outputFiles } = await build({ stdin, bundle: true, format: 'esm', external: ['cloudflare:*'], write: false });
   const durableObjects = { DATABASE: { className: 'Database', useSQLite: true } };
   const worker = { modules: true, script: outputFiles[0].text, compatibilityDate: '2026-11-01', compatibilityFlags: ['experimental'], durableObjects };

@@ -16,9 +16,6 @@ fn keys(table: Option<&toml::Value>) -> BTreeSet<String> {
 fn every_direct_dependency_says_why_it_is_there() {
     let manifest: toml::Value = toml::from_str(&read("Cargo.toml")).unwrap();
     let mut wanted = keys(manifest["workspace"].get("dependencies"));
-    for target in manifest["target"].as_table().unwrap().values() {
-        wanted.extend(keys(target.get("dependencies")));
-    }
     wanted.retain(|name| !name.starts_with("sealpost"));
     let package: serde_json::Value = serde_json::from_str(&read("package.json")).unwrap();
     for name in ["dependencies", "devDependencies"] {

@@ -21,7 +21,15 @@ registerHooks({
     return { format: 'module', source: 'export default globalThis.compiled;', shortCircuit: true };
   },
 });
-globalThis.addEventListener = () => {};
+
+/** The exports of the newest Wasm instance. */
+let exported;
+WebAssembly.Instance = class extends WebAssembly.Instance {
+  constructor(...args) {
+    super(...args);
+    exported = this.exports;
+  }
+};
 const { default: Worker } = await import(pathToFileURL(join(buildDir, 'index.js')).href);
 
 const log = mock.method(console, 'log', () => {});
@@ -69,6 +77,12 @@ async function cutOff(event, env, queue) {
 const WAYS = {
   'while Rust runs': (event) => cutOff(event, new Proxy({}, { get: terminate }), (task, real, done) => real(() => isTerminated(task) && done())),
   'while its next step waits among the microtasks, which are dropped': (event) => cutOff(event, {}, (_task, _real, done) => done()),
+  async 'by a trap, which is what a panic ends in'(event) {
+    // Rust's heap and statics become garbage, so the next call into this instance traps.
+    const memory = new Uint8Array(exported.memory.buffer);
+    for (let at = 0; at < memory.length; at += 1) if (memory[at] !== 0) memory[at] = 255;
+    await assert.rejects(event({}), WebAssembly.RuntimeError);
+  },
   async 'while a promise wakes Rust'() {
     // Rust waits for the body's first piece. The callback that it hands to that promise is terminated before it can queue a step.
     const { promise, resolve } = Promise.withResolvers();

@@ -1,7 +1,7 @@
 // The steps by which `deploy` keeps two databases from being open. Each jurisdiction is another database.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { objectOf } from '../../src/cloudflare/object/calls.ts';
+import { objectOf } from '../../crates/worker/src/object/calls.ts';
 import { notices, record, STEADY } from '../e2e/checks.mjs';
 import { startStack } from '../e2e/harness.mjs';
 

@@ -4,13 +4,13 @@ import { createHash, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 import { mailHtml } from '../../benches/html.ts';
+import { callObject } from '../../crates/worker/src/object/calls.ts';
+import { freeBytes } from '../../crates/worker/src/object/free-space.ts';
+import { DAY_MS, daysLeft, HOUR_MS, withSize } from '../../crates/worker/src/object/growth.ts';
+import { Room } from '../../crates/worker/src/object/room.ts';
 import { BackupFile } from '../../npm/backup/file.ts';
 import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
 import { mustRun } from '../../npm/lib/run.mjs';
-import { callObject } from '../../src/cloudflare/object/calls.ts';
-import { freeBytes } from '../../src/cloudflare/object/free-space.ts';
-import { DAY_MS, daysLeft, HOUR_MS, withSize } from '../../src/cloudflare/object/growth.ts';
-import { Room } from '../../src/cloudflare/object/room.ts';
 import { assertSentOnce, notices, record, STEADY, settled } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { after, before, test } from 'node:test';
 import { Webhook } from 'svix';
@@ -173,6 +174,19 @@ test('the package has the documents that its README and its errors name', () => 
   });
   assert.ok(named.includes(join(inPackage, 'docs', 'api.md')));
   assert.deepEqual(named.filter((path) => !existsSync(path)), []);
+});
+
+test('the package has the optimised build, and no path of the machine that built it', () => {
+  const dist = at('node_modules', 'sealpost', 'dist');
+  // Only wasm-opt removes the names of functions.
+  assert.deepEqual(WebAssembly.Module.customSections(new WebAssembly.Module(readFileSync(join(dist, 'worker', 'index_bg.wasm'))), 'name'), []);
+  // With a subfolder, since a short name such as /app also occurs in URLs.
+  const folders = [...['crates', 'node_modules', 'src', 'target'].map((name) => join(root, name)), join(homedir(), '.cargo'), join(homedir(), '.rustup'), '/registry/src/'];
+  const files = readdirSync(dist, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  for (const path of files.map(({ parentPath, name }) => join(parentPath, name))) {
+    const bytes = readFileSync(path);
+    assert.deepEqual(folders.filter((each) => bytes.includes(each)), [], path);
+  }
 });
 
 test('one version of Node.js is named everywhere', () => {

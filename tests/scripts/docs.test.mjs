@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { root } from '../../npm/lib/paths.mjs';
 import { readSettings } from '../../npm/lib/settings.mjs';
 import { KINDS } from '../../npm/local/faults.ts';
+import { lintStages } from '../../scripts/lib/lint-stages.mjs';
 import { stages } from '../../scripts/lib/stages.mjs';
 
 /** The names in the first column of the table that has this first heading, below the section's heading. */
@@ -18,6 +19,7 @@ function listed(document, section, column) {
 
 test('every stage of the gate is described', () => {
   assert.deepEqual(listed('testing.md', '## Stages', 'Stage'), stages.map(({ name }) => name).sort());
+  assert.deepEqual(listed('testing.md', '## Linters', 'Stage'), lintStages.map(({ name }) => name).sort());
 });
 
 test('every fault of the database is described', () => {

@@ -14,7 +14,7 @@ import { loadSecrets, secretBindings } from '../../npm/lib/secrets.mjs';
 import { projectVariables, readSettings } from '../../npm/lib/settings.mjs';
 import { connectWebhook } from '../../npm/lib/stack.mjs';
 import { prepareLocalConfig, writeEnvFile } from '../../npm/lib/wrangler.mjs';
-import { stampOf } from '../../src/cloudflare/object/calls.ts';
+import { stampOf } from '../../crates/worker/src/object/calls.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'sealpost-files-'));
 after(() => rmSync(folder, { recursive: true }));

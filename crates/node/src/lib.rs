@@ -2,6 +2,7 @@
 #![cfg(target_arch = "wasm32")]
 
 mod command;
+#[cfg(feature = "testing")]
 mod memory;
 mod project;
 mod provider;

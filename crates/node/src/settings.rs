@@ -1,8 +1,8 @@
 //! Settings, read for the tools by the code that reads them in the Worker. Objects and lists travel as JSON.
 #![allow(unreachable_pub, reason = "JavaScript reaches them")]
 
-use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsError, JsValue};
 
 use sealpost::config::inspect;
 use sealpost::mail::family;
@@ -38,4 +38,14 @@ pub fn dropped_rules(before: &str, after: &str) -> String {
 pub fn nearest_name(name: &str, names: &str) -> Result<Option<String>, JsError> {
     let names: Vec<String> = serde_json::from_str(names)?;
     Ok(inspect::nearest(name, &names).map(str::to_owned))
+}
+
+/// A TOML file as JSON. Wrangler takes a second to load, which each test file would wait.
+///
+/// # Errors
+/// Where it is no TOML.
+#[wasm_bindgen(js_name = tomlToJson)]
+pub fn toml_to_json(text: &str) -> Result<String, JsValue> {
+    let value: serde_json::Value = toml::from_str(text).map_err(|error| error.to_string())?;
+    Ok(value.to_string())
 }

@@ -30,7 +30,7 @@ pub struct Options {
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Webhook {
-    /// An `http` or `https` address.
+    /// An `http` address; under Node.js also an `https` one.
     pub url: String,
     /// As Svix writes it: `whsec_` and base64.
     pub secret: String,

@@ -1,5 +1,7 @@
 //! What the native tests share: the Worker's own code in one process, with the real database engine, the provider model, a clock
 //! that the test moves, and a way to make each of them fail.
+// It has no tests of its own, and `cargo test --lib` would compile it a second time to find that out.
+#![cfg(not(test))]
 #![allow(
     missing_docs,
     unreachable_pub,

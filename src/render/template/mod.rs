@@ -273,9 +273,9 @@ fn translation(wanted: &str, is_own: IsOwn, has: impl Fn(&String) -> bool) -> Op
 }
 
 /// The templates compiled into the native program. A Worker installs its own.
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(feature = "built-in-project")]
 const BUILT_IN: &str = include_str!(concat!(env!("OUT_DIR"), "/templates.json"));
-#[cfg(target_arch = "wasm32")]
+#[cfg(not(feature = "built-in-project"))]
 const BUILT_IN: &str = "";
 
 static TEMPLATES: OnceLock<Templates> = OnceLock::new();

@@ -2,7 +2,7 @@
 
 mod world;
 
-use serde_json::{Value, json};
+use serde_json::json;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -28,17 +28,6 @@ use world::{Host, MemoryWorld};
 pub fn install_project(families: &str, templates: &str) -> Result<(), JsValue> {
     family::install(families)?;
     Ok(template::install(templates, &RuntimeIntl)?)
-}
-
-/// A TOML file as JSON. Wrangler takes a second to load, which each test file would wait.
-///
-/// # Errors
-/// Where it is no TOML.
-#[wasm_bindgen(js_name = tomlToJson)]
-#[allow(unreachable_pub, reason = "JavaScript reaches it")]
-pub fn toml_to_json(text: &str) -> Result<String, JsValue> {
-    let value: Value = toml::from_str(text).map_err(|error| error.to_string())?;
-    Ok(value.to_string())
 }
 
 /// One Sealpost. Its methods must be called one after the other.

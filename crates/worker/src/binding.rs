@@ -1,0 +1,83 @@
+//! Sends through a binding of the platform.
+
+use core::pin::pin;
+use core::time::Duration;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use futures_util::future::{Either, select};
+use js_sys::{Array, Function, JSON, Promise, Reflect, Uint8Array};
+use serde_json::json;
+use wasm_bindgen::{JsCast as _, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use worker::{Delay, Env};
+
+use sealpost::ports::MailAnswer;
+use sealpost::provider::BINDING_MISSING;
+
+/// How the answer stands in [`MailAnswer`], as `provider::Call::Binding` says.
+const GIVEN: u16 = 200;
+const THROWN: u16 = 400;
+/// The class of a queue's binding. It has a `send`, too, which would put the mail into that queue.
+const QUEUE_CLASS: &str = "WorkerQueue";
+
+/// Calls `send` of the binding once, with this JSON as an object.
+pub(super) async fn send(env: &Env, name: &str, body: &str, timeout: Duration) -> MailAnswer {
+    // A failure before the call begins is not ambiguous, and is reported with a code of ours.
+    let Some(message) = message(body) else {
+        return answer(THROWN, json!({ "code": "E_VALIDATION_ERROR" }).to_string());
+    };
+    let promise = match begin(env, name, &message) {
+        Ok(promise) => promise,
+        Err(thrown) => {
+            let code = text(&thrown, "code").unwrap_or_else(|| BINDING_MISSING.to_owned());
+            return answer(THROWN, json!({ "code": code }).to_string());
+        }
+    };
+    match select(pin!(JsFuture::from(promise)), pin!(Delay::from(timeout))).await {
+        Either::Left((Ok(given), _)) => answer(GIVEN, json!({ "messageId": text(&given, "messageId") }).to_string()),
+        Either::Left((Err(thrown), _)) => {
+            let error = json!({ "code": text(&thrown, "code"), "message": text(&thrown, "message") });
+            answer(THROWN, error.to_string())
+        }
+        Either::Right(_) => MailAnswer::TimedOut,
+    }
+}
+
+/// The frozen request as an object. It holds its files in base64, and the binding would send a text as the file's own bytes.
+fn message(body: &str) -> Option<JsValue> {
+    let message = JSON::parse(body).ok()?;
+    let files = Reflect::get(&message, &"attachments".into()).ok()?;
+    for file in files.dyn_into::<Array>().unwrap_or_default() {
+        let bytes = STANDARD.decode(text(&file, "content")?).ok()?;
+        Reflect::set(&file, &"content".into(), &Uint8Array::from(bytes.as_slice())).ok()?;
+    }
+    Some(message)
+}
+
+/// Begins the call. Fails where there is no such binding, or one of another kind.
+fn begin(env: &Env, name: &str, message: &JsValue) -> Result<Promise, JsValue> {
+    let binding = Reflect::get(env, &name.into())?;
+    if text(&Reflect::get(&binding, &"constructor".into())?, "name").as_deref() == Some(QUEUE_CLASS) {
+        return Err(JsValue::UNDEFINED);
+    }
+    let send: Function = Reflect::get(&binding, &"send".into())?.dyn_into()?;
+    // The binding may be an RPC stub, where `send.call` would be the name of another remote method.
+    Ok(Promise::resolve(&Reflect::apply(
+        &send,
+        &binding,
+        &Array::of1(message),
+    )?))
+}
+
+fn text(object: &JsValue, member: &str) -> Option<String> {
+    Reflect::get(object, &member.into()).ok()?.as_string()
+}
+
+fn answer(status: u16, body: String) -> MailAnswer {
+    MailAnswer::Response {
+        status,
+        headers: Vec::new(),
+        body: Some(body.into_bytes()),
+    }
+}

@@ -1,0 +1,37 @@
+//! Time and randomness.
+
+use core::time::Duration;
+
+use az::SaturatingAs;
+
+use sealpost::mail::time::Millis;
+use sealpost::ports::{Clock, Random};
+
+/// The Worker's clock. It stands still between IO, which suits a program that reads it once a step.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct EdgeClock;
+
+impl Clock for EdgeClock {
+    fn now(&self) -> Millis {
+        Millis::new(worker::Date::now().as_millis().saturating_as::<i64>())
+    }
+
+    async fn sleep(&self, duration: Duration) {
+        worker::Delay::from(duration).await;
+    }
+}
+
+/// The platform's cryptographic randomness.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct EdgeRandom;
+
+impl Random for EdgeRandom {
+    fn fill(&self, buffer: &mut [u8]) {
+        if getrandom::fill(buffer).is_err() {
+            // It cannot fail in workerd. If it ever does, the database refuses ids that collide.
+            for byte in buffer {
+                *byte = (js_sys::Math::random() * 256.0) as u8;
+            }
+        }
+    }
+}

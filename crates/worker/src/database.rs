@@ -1,0 +1,164 @@
+//! The way to the database: Turso over HTTP, or the Durable Object in `object/`.
+
+use core::cell::{Cell, RefCell};
+use core::time::Duration;
+use std::rc::Rc;
+
+use az::SaturatingAs as _;
+use js_sys::{Reflect, Uint8Array};
+use wasm_bindgen::{JsCast as _, JsValue};
+
+use super::clock::EdgeClock;
+use super::log::EdgeLog;
+use super::net::DatabaseServer;
+use super::script;
+use sealpost::db::guard::SCHEMA_VERSION;
+use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
+use sealpost::db::migrations::{MIGRATIONS, MigrateError, migrate};
+use sealpost::mail::codes::LogCode;
+use sealpost::ports::database::{DatabaseObject, Room};
+use sealpost::ports::{Clock as _, Field, Level, Log as _};
+
+/// The status for a request of which nothing ran, and that may be sent again.
+const TRY_AGAIN: u16 = 429;
+/// The status for a database that will not serve this program.
+const REFUSED: u16 = 409;
+
+pub(super) enum DatabaseTransport {
+    Server(DatabaseServer),
+    /// The object, which is migrated when its schema is behind.
+    Object(Rc<Object>),
+    /// The object as it is, for the migrations themselves.
+    Unmigrated(Rc<Object>),
+}
+
+/// The Durable Object, and what it has told this invocation.
+pub(super) struct Object {
+    /// The Worker's bindings, or within the object the object itself.
+    target: JsValue,
+    timeout: Duration,
+    limit_bytes: u64,
+    offered: RefCell<Option<(String, bool)>>,
+    has_taken: Cell<bool>,
+    room: Cell<Room>,
+}
+
+impl Transport for DatabaseTransport {
+    async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
+        let answered = match self {
+            Self::Server(server) => return server.post(base_url, path, body).await,
+            Self::Unmigrated(object) => object.call(&body, 0, None).await?,
+            Self::Object(object) => {
+                let offered = object.offered.borrow().clone();
+                let mut answered = object.call(&body, SCHEMA_VERSION, offered.as_ref()).await?;
+                if answered.is_none() {
+                    if let Err(status) = Box::pin(bring_up_to_date(Rc::clone(object))).await {
+                        return Ok(Reply {
+                            status,
+                            body: Vec::new(),
+                        });
+                    }
+                    answered = object.call(&body, SCHEMA_VERSION, offered.as_ref()).await?;
+                }
+                object.offered.take();
+                answered
+            }
+        };
+        let status = if answered.is_some() { 200 } else { TRY_AGAIN };
+        Ok(Reply {
+            status,
+            body: answered.unwrap_or_default(),
+        })
+    }
+}
+
+/// The Worker brings the migrations, because after a deployment the object may still run the code of the version before.
+async fn bring_up_to_date(object: Rc<Object>) -> Result<(), u16> {
+    let database = Hrana::new(DatabaseTransport::Unmigrated(object), EdgeClock);
+    let Err(error) = migrate(&database, MIGRATIONS, EdgeClock.now()).await else {
+        return Ok(());
+    };
+    EdgeLog.write(
+        Level::Alarm,
+        LogCode::MigrationFailed,
+        &[("error", Field::Id(&error.to_string()))],
+    );
+    Err(if matches!(error, MigrateError::OtherHistory { .. }) {
+        REFUSED
+    } else {
+        TRY_AGAIN
+    })
+}
+
+impl Object {
+    pub(super) fn new(target: JsValue, timeout: Duration, limit_mb: u64) -> Self {
+        Self {
+            target,
+            timeout,
+            limit_bytes: limit_mb.saturating_mul(1_000_000),
+            offered: RefCell::default(),
+            has_taken: Cell::default(),
+            room: Cell::default(),
+        }
+    }
+
+    /// `None` if its schema is older than `version`; nothing has run then. After any error the transaction may have been committed.
+    async fn call(
+        &self,
+        body: &str,
+        version: i64,
+        offered: Option<&(String, bool)>,
+    ) -> Result<Option<Vec<u8>>, TransportError> {
+        let (id, is_urgent) = offered.map_or((None, false), |(id, is_urgent)| (Some(id.as_str()), *is_urgent));
+        let timeout_ms = self.timeout.as_secs_f64() * 1_000.0;
+        let arguments = [
+            self.target.clone(),
+            body.into(),
+            version.saturating_as::<u32>().into(),
+            timeout_ms.into(),
+            (self.limit_bytes as f64).into(),
+            id.into(),
+            is_urgent.into(),
+        ];
+        let answer = script::call("callObject", &arguments).await;
+        let answer = answer.map_err(|fault| failed(&fault))?;
+        let member = |name: &str| Reflect::get(&answer, &name.into()).unwrap_or_default();
+        self.has_taken
+            .set(self.has_taken.get() || member("hasTaken").is_truthy());
+        let number = |name: &str| member(name).as_f64().filter(|number| number.is_finite());
+        self.room.set(Room {
+            bytes: number("bytes").map_or(0, az::saturating_cast),
+            limit_bytes: number("limitBytes").map_or(self.limit_bytes, az::saturating_cast),
+            is_full: member("isFull").is_truthy(),
+            is_short: member("isShort").is_truthy(),
+            days_left: number("daysLeft").map(az::saturating_cast),
+        });
+        Ok(member("body").dyn_ref().map(Uint8Array::to_vec))
+    }
+}
+
+/// Logs a `Fault` of `object/calls.ts`.
+fn failed(fault: &JsValue) -> TransportError {
+    let (line, error) = match fault.as_string().as_deref() {
+        Some("overloaded") => (LogCode::DatabaseOverloaded, TransportError::Overloaded),
+        Some("full") => (LogCode::DatabaseFull, TransportError::Disconnected),
+        Some("reset") => (LogCode::DatabaseReset, TransportError::Disconnected),
+        _ => return TransportError::Disconnected,
+    };
+    EdgeLog.write(Level::Warn, line, &[]);
+    error
+}
+
+impl DatabaseObject for Object {
+    fn offer(&self, id: &str, is_urgent: bool) {
+        self.offered.replace(Some((id.to_owned(), is_urgent)));
+    }
+
+    fn has_taken(&self) -> bool {
+        self.has_taken.get()
+    }
+
+    fn room(&self) -> Room {
+        self.room.get()
+    }
+}

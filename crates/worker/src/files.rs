@@ -1,0 +1,85 @@
+//! The file store: the R2 bucket behind the binding `FILES`.
+
+use core::pin::pin;
+use core::time::Duration;
+
+use az::SaturatingAs;
+use futures_util::StreamExt as _;
+use futures_util::future::{Either, select};
+use worker::{Bucket, Delay, Env};
+
+use super::stream::with_stream;
+use sealpost::mail::message::attachment::Bytes;
+use sealpost::mail::time::Millis;
+use sealpost::ports::file_store::{FileStore, Listed, Listing, StoreError};
+
+const BINDING: &str = "FILES";
+/// How long one request to R2 may take, with its 20 MiB.
+const TIMEOUT: Duration = Duration::from_secs(30);
+
+pub(super) struct EdgeFileStore(Bucket);
+
+impl EdgeFileStore {
+    /// `None` where the Worker has no such binding.
+    pub(super) fn of(env: &Env) -> Option<Self> {
+        env.bucket(BINDING).ok().map(Self)
+    }
+}
+
+async fn in_time<T>(request: impl Future<Output = worker::Result<T>>) -> Result<T, StoreError> {
+    match select(pin!(request), pin!(Delay::from(TIMEOUT))).await {
+        Either::Left((Ok(answer), _)) => Ok(answer),
+        Either::Left((Err(_), _)) | Either::Right(_) => Err(StoreError),
+    }
+}
+
+impl FileStore for EdgeFileStore {
+    async fn put(&self, key: &str, bytes: &Bytes) -> Result<(), StoreError> {
+        let put = with_stream(bytes.len(), bytes.pieces(), async |stream| {
+            in_time(self.0.put(key, stream).execute()).await
+        });
+        put.await.ok_or(StoreError)?.map(drop)
+    }
+
+    async fn get(&self, key: &str, bytes_max: usize) -> Result<Option<Bytes>, StoreError> {
+        in_time(async {
+            let Some(object) = self.0.get(key).execute().await? else {
+                return Ok(None);
+            };
+            let mut stream = object.body().ok_or(worker::Error::BodyUsed)?.stream()?;
+            let mut bytes = Bytes::default();
+            while bytes.len() <= bytes_max
+                && let Some(part) = stream.next().await
+            {
+                bytes.push(&part?);
+            }
+            Ok(Some(bytes))
+        })
+        .await
+    }
+
+    async fn delete(&self, keys: &[String]) -> Result<(), StoreError> {
+        in_time(self.0.delete_multiple(keys.to_vec())).await
+    }
+
+    async fn list(&self, prefix: &str, after: &str, limit: usize) -> Result<Listing, StoreError> {
+        let list = self.0.list().prefix(prefix).limit(limit.saturating_as::<u32>());
+        let page = in_time(
+            if after.is_empty() {
+                list
+            } else {
+                list.start_after(after)
+            }
+            .execute(),
+        )
+        .await?;
+        let listed = |object: worker::Object| Listed {
+            key: object.key(),
+            written_at: Millis::new(object.uploaded().as_millis().saturating_as::<i64>()),
+        };
+        Ok(Listing {
+            objects: page.objects().into_iter().map(listed).collect(),
+            has_more: page.truncated(),
+        })
+    }
+}

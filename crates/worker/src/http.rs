@@ -1,0 +1,131 @@
+//! The fetch handler: the Worker's request as plain values, and the answer back.
+
+use wasm_bindgen::{JsCast as _, JsValue};
+use worker::worker_sys::Context as JsContext;
+use worker::{Context, Env, Headers, Response as HttpResponse};
+
+use super::broker::QueueBroker;
+use super::charset::in_utf8;
+use super::stream::{Chunks, RequestBody};
+use super::world::EdgeWorld;
+use super::{script, settings, webhook};
+use sealpost::api::{Body, answer, file_key, not_configured, with_body};
+use sealpost::http::{Content, Request, Response};
+use sealpost::mail::message::attachment::FileContent;
+use sealpost::pipeline::after_intake::publish_and_send;
+use sealpost::pipeline::relay::sweep;
+
+/// Answers, and publishes after the answer.
+pub(super) async fn handle(
+    request: worker::Request,
+    bound_app: Option<&str>,
+    env: Env,
+    context: Context,
+) -> worker::Result<HttpResponse> {
+    // The platform gives the names in lower case.
+    let headers: Vec<(String, String)> = request.headers().entries().collect();
+    let headers: Vec<(&str, &str)> = headers.iter().map(|(name, value)| (&**name, &**value)).collect();
+    // As it was sent: the binding takes every method that it does not know for GET.
+    let (method, path) = (request.inner().method(), request.path());
+    // The platform has parsed and written the URL: a parser of our own would find the same, and weigh 10 kB.
+    let url = request.inner().url();
+    let query = url
+        .split('#')
+        .next()
+        .and_then(|url| url.split_once('?'))
+        .map(|(_, query)| query);
+    let plain = Request {
+        method: &method,
+        path: &path,
+        query,
+        bound_app,
+        headers: &headers,
+        body: Some(&[]),
+        ..Request::default()
+    };
+    let plain = Request {
+        authorization: plain.header("authorization"),
+        content_type: plain.header("content-type"),
+        origin: plain.header("origin"),
+        visitor: plain.header("cf-connecting-ip"),
+        cookie: plain.header("cookie"),
+        ..plain
+    };
+    let config = match settings::config(&env).await {
+        Ok(config) => config,
+        Err(error) => return respond(&not_configured(&error, &settings::of(&env), &plain)),
+    };
+    let own: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
+    if let Some(handover) = webhook::handover(&url).filter(|_| bound_app.is_none()) {
+        context.wait_until(async move { webhook::run(&config, &env, &own, handover).await });
+        return Ok(HttpResponse::empty()?.with_status(202));
+    }
+    let world = EdgeWorld::with_form_users(&config, &env).sharing(&env);
+    match file_key(&world, &config, &plain).await {
+        Some(Ok(key)) => return Ok(transfer(&env, &key, &request).await?.into()),
+        Some(Err(refusal)) => return respond(&refusal),
+        None => {}
+    }
+    let parts = RequestBody(request.inner().body().map(|body| Chunks::of(&body)));
+    let handle = async |Body { text, uploads }| {
+        let body = text.map(|body| in_utf8(plain.content_type, body));
+        let whole = Request {
+            body: body.as_deref(),
+            uploads: &uploads,
+            ..plain.clone()
+        };
+        answer(&world, &config, &whole).await
+    };
+    let mut answer = with_body(&world, &config, &plain, parts, handle).await;
+    if let Some(Content::File(file)) = answer.content.as_deref()
+        && let FileContent::Stored(file) = &file.content
+    {
+        let response = transfer(&env, &file.key, &request).await?;
+        if response.ok() {
+            for (name, value) in &answer.headers {
+                response.headers().set(name, value)?;
+            }
+        }
+        return Ok(response.into());
+    }
+    let (starts_webhook, sweeps) = (answer.starts_webhook(&method), answer.sweeps);
+    let to_publish = core::mem::take(&mut answer.to_publish);
+    if sweeps || starts_webhook || !to_publish.is_empty() {
+        context.wait_until(async move {
+            let broker = QueueBroker::of(&env);
+            publish_and_send(&world, &broker, &config, &to_publish).await;
+            if starts_webhook {
+                webhook::start(&config, &env, &own).await;
+            }
+            if sweeps {
+                sweep(&world, &broker, &config).await;
+            }
+        });
+    }
+    respond(&answer)
+}
+
+/// Streams a file between R2 and the caller, past the Wasm's memory.
+async fn transfer(env: &Env, key: &str, request: &worker::Request) -> worker::Result<web_sys::Response> {
+    let arguments = [JsValue::clone(env), key.into(), request.inner().into()];
+    Ok(script::call("transferFile", &arguments).await?.unchecked_into())
+}
+
+fn respond(answer: &Response) -> worker::Result<HttpResponse> {
+    let headers = Headers::new();
+    headers.set("content-type", answer.content_type)?;
+    headers.set("x-content-type-options", "nosniff")?;
+    for (name, value) in &answer.headers {
+        if *name == "set-cookie" {
+            headers.append(name, value)?
+        } else {
+            headers.set(name, value)?
+        }
+    }
+    // The platform refuses a body with these statuses, which an answer of Resend may have.
+    let response = match answer.status {
+        204 | 205 | 304 => HttpResponse::empty()?,
+        _ => HttpResponse::from_bytes(answer.bytes())?,
+    };
+    Ok(response.with_status(answer.status).with_headers(headers))
+}

@@ -1,0 +1,19 @@
+// The Rust handlers, on a Wasm instance that is whole.
+import * as handlers from 'wasm-bindings';
+import { wasCutOff } from './recovery.ts';
+
+// The default of ten frames ends before the stack of a panic reaches our code.
+Object.assign(Error, { stackTraceLimit: 100 });
+
+/** Stays set if the replacement fails too, so that the next event tries again. */
+let isBroken = false;
+
+export async function wholeInstance(): Promise<typeof handlers> {
+  if (await wasCutOff()) isBroken = true;
+  if (isBroken) {
+    console.log('Reinitializing Wasm application');
+    handlers.__wbg_reset_state();
+    isBroken = false;
+  }
+  return handlers;
+}

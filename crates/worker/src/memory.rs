@@ -1,0 +1,27 @@
+//! The memory that all invocations of this instance share.
+
+use sealpost::ports::key_cache::KeyCache;
+use sealpost::ports::memory::Memory;
+
+#[allow(
+    clippy::disallowed_macros,
+    reason = "the memory is what all events of an instance share"
+)]
+mod shared {
+    use core::cell::OnceCell;
+
+    use super::{KeyCache, Memory};
+
+    thread_local! {
+        pub(super) static MEMORY: OnceCell<Memory> = const { OnceCell::new() };
+        pub(super) static KEYS: OnceCell<KeyCache> = const { OnceCell::new() };
+    }
+}
+
+pub(super) fn of_instance() -> Memory {
+    shared::MEMORY.with(|memory| memory.get_or_init(Memory::default).clone())
+}
+
+pub(super) fn key_cache() -> KeyCache {
+    shared::KEYS.with(|keys| keys.get_or_init(KeyCache::default).clone())
+}

@@ -1,0 +1,257 @@
+//! Outgoing requests: one fetch each, bounded in time and size, body included.
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+
+use az::SaturatingAs;
+use wasm_bindgen::{JsCast as _, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{RequestInit, RequestRedirect, Response, WorkerGlobalScope};
+use worker::{AbortSignal, Env, Headers};
+
+use super::binding;
+use super::clock::EdgeClock;
+use super::socket::EdgeSockets;
+use super::stream::{Chunks, with_stream};
+use sealpost::db::hrana::{Reply, Transport, TransportError};
+use sealpost::mail::proof::frozen::Assembled;
+use sealpost::ports::handover::Handover;
+use sealpost::ports::proxy::{Passed, Proxy, Returned};
+use sealpost::ports::{Clock as _, LookUp, MailAnswer, MailRequest, Mailer};
+use sealpost::provider::{self, Access, Call, smtp};
+
+/// Bytes of a provider answer that are read; a real one has a few hundred.
+const PROVIDER_ANSWER_BYTES_MAX: usize = 64 * 1024;
+/// Bytes of an answer to a look-up that are read: a page of a hundred mails, or one mail with all its text.
+const LOOK_UP_ANSWER_BYTES_MAX: usize = 6 * 1024 * 1024;
+/// Bytes of a database answer that are read; a claim brings 4 MiB of letters, escaped at worst twice that and more.
+const DATABASE_ANSWER_BYTES_MAX: usize = 16 * 1024 * 1024;
+/// Bytes of an answer that is passed on to an app: a list of some ten thousand contacts, or a received mail.
+const PASSED_ANSWER_BYTES_MAX: usize = 8 * 1024 * 1024;
+/// Named in every request to others: the provider and many firewalls refuse requests without one.
+const USER_AGENT: &str = concat!("sealpost/", env!("CARGO_PKG_VERSION"));
+
+/// The database server.
+#[derive(Clone, Debug)]
+pub(super) struct DatabaseServer {
+    pub(super) url: String,
+    pub(super) token: Option<String>,
+    pub(super) timeout: Duration,
+}
+
+/// The providers: over HTTP, by SMTP, or as bindings of this Worker.
+pub(super) struct ProviderMailer {
+    pub(super) access: BTreeMap<&'static str, Access>,
+    pub(super) bindings: Env,
+    pub(super) smtp: smtp::Client<EdgeSockets>,
+    pub(super) timeout: Duration,
+}
+
+impl Transport for DatabaseServer {
+    async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
+        if self.url.is_empty() {
+            // The warm-up ends here.
+            return core::future::pending().await;
+        }
+        let url = format!("{}{path}", base_url.unwrap_or(&self.url).trim_end_matches('/'));
+        let headers = Headers::new();
+        let mut set = headers.set("content-type", "application/json");
+        if let Some(token) = &self.token {
+            set = set.and(headers.set("authorization", &format!("Bearer {token}")));
+        }
+        set.map_err(|_| TransportError::Disconnected)?;
+        let signal = time_limit(self.timeout);
+        let response = post(&url, headers, body, &signal).await.map_err(|_| failure(&signal))?;
+        let status = response.status();
+        match read(response, DATABASE_ANSWER_BYTES_MAX).await {
+            Some(body) => Ok(Reply { status, body }),
+            None => Err(failure(&signal)),
+        }
+    }
+}
+
+impl Mailer for ProviderMailer {
+    async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
+        self.make(self.sending(&request), Some(request.body), PROVIDER_ANSWER_BYTES_MAX)
+            .await
+    }
+
+    async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> MailAnswer {
+        let Some(Call::Smtp(server, mail)) = self.sending(&request) else {
+            return MailAnswer::Disconnected;
+        };
+        self.smtp
+            .send_in_dialogue(&server, &mail, &EdgeClock, self.timeout, handover)
+            .await
+    }
+
+    async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> MailAnswer {
+        let call = provider::named(provider)
+            .zip(self.access.get(provider))
+            .and_then(|(provider, access)| provider.looking_up(access, &query));
+        self.make(call, None, LOOK_UP_ANSWER_BYTES_MAX).await
+    }
+
+    async fn get(&self, url: &str) -> MailAnswer {
+        let (url, headers) = (url.to_owned(), Vec::new());
+        let call = Call::Http {
+            method: "GET",
+            url,
+            headers,
+        };
+        self.make(Some(call), None, PROVIDER_ANSWER_BYTES_MAX).await
+    }
+}
+
+impl ProviderMailer {
+    fn sending<'a>(&self, request: &MailRequest<'a>) -> Option<Call<'a>> {
+        provider::named(request.provider)?.sending(self.access.get(request.provider)?, request, EdgeClock.now())
+    }
+
+    /// Makes a call, exactly once. One that cannot be made has no answer.
+    async fn make(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> MailAnswer {
+        let (method, url, further, own_body) = match call {
+            Some(Call::Http { method, url, headers }) => (method, url, headers, None),
+            Some(Call::Post {
+                url,
+                headers,
+                bytes,
+                pieces,
+            }) => ("POST", url, headers, Some((bytes, pieces))),
+            Some(Call::Smtp(server, mail)) => {
+                return self.smtp.send(&server, &mail, &EdgeClock, self.timeout).await;
+            }
+            Some(Call::Binding(name)) => {
+                let body = body.map(|body| body.whole()).unwrap_or_default();
+                return binding::send(&self.bindings, name, &body, self.timeout).await;
+            }
+            None => return MailAnswer::Disconnected,
+        };
+        let Ok(headers) = headers_with(&further) else {
+            return MailAnswer::Disconnected;
+        };
+        let signal = time_limit(self.timeout);
+        let call =
+            async |body| mail_answer(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
+        let (bytes, pieces): (_, Box<dyn Iterator<Item = String>>) = match (own_body, body.filter(Assembled::has_files))
+        {
+            (None, None) => return call(body.map(|body| JsValue::from(&*body.whole()))).await,
+            (Some((_, pieces)), None) => return call(Some(pieces.collect::<String>().into())).await,
+            (None, Some(body)) => (body.size(), Box::new(body.pieces().map(|piece| piece.into_owned()))),
+            (Some(own), Some(_)) => own,
+        };
+        let answer = with_stream(bytes, pieces, async |stream| call(Some(stream.into())).await);
+        answer.await.unwrap_or(MailAnswer::Disconnected)
+    }
+}
+
+impl Proxy for ProviderMailer {
+    async fn pass(&self, request: Passed<'_>) -> Option<Returned> {
+        let (headers, signal) = (headers_with(request.headers).ok()?, time_limit(self.timeout));
+        let body = (!request.body.is_empty()).then(|| js_sys::Uint8Array::from(request.body).into());
+        let response = fetch(request.url, request.method, headers, body, &signal).await.ok()?;
+        Some(Returned {
+            status: response.status(),
+            headers: Headers(response.headers()).entries().collect(),
+            body: read(response, PASSED_ANSWER_BYTES_MAX).await?,
+        })
+    }
+}
+
+/// These headers, and `User-Agent`.
+pub(super) fn headers_with(further: &[(&str, String)]) -> worker::Result<Headers> {
+    let headers = Headers::new();
+    headers.set("user-agent", USER_AGENT)?;
+    further.iter().try_for_each(|(name, value)| headers.set(name, value))?;
+    Ok(headers)
+}
+
+/// What came back of one call to the provider.
+async fn mail_answer(response: worker::Result<Response>, signal: &AbortSignal, bytes_max: usize) -> MailAnswer {
+    match response {
+        Ok(response) => MailAnswer::Response {
+            status: response.status(),
+            headers: if response.ok() {
+                Vec::new()
+            } else {
+                Headers(response.headers()).entries().collect()
+            },
+            body: read(response, bytes_max).await,
+        },
+        Err(_) if signal.aborted() => MailAnswer::TimedOut,
+        Err(_) => MailAnswer::Disconnected,
+    }
+}
+
+/// One limit for the whole exchange: the signal also ends the reading of the body.
+pub(super) fn time_limit(timeout: Duration) -> AbortSignal {
+    let ms = timeout.as_millis().saturating_as::<u32>();
+    AbortSignal::from(web_sys::AbortSignal::timeout_with_u32(ms))
+}
+
+fn failure(signal: &AbortSignal) -> TransportError {
+    if signal.aborted() {
+        TransportError::TimedOut
+    } else {
+        TransportError::Disconnected
+    }
+}
+
+/// Posts a body. One that is passed by value is freed before the answer is awaited, since it may have megabytes.
+pub(super) async fn post(
+    url: &str,
+    headers: Headers,
+    body: impl Into<JsValue>,
+    signal: &AbortSignal,
+) -> worker::Result<Response> {
+    fetch(url, "POST", headers, Some(body.into()), signal).await
+}
+
+async fn fetch(
+    url: &str,
+    method: &str,
+    headers: Headers,
+    body: Option<JsValue>,
+    signal: &AbortSignal,
+) -> worker::Result<Response> {
+    // With an address and options: the library's own function makes a request and then copies it.
+    let global: WorkerGlobalScope = js_sys::global().unchecked_into();
+    let response =
+        JsFuture::from(global.fetch_with_str_and_init(url, &options(method, headers, body, Some(signal)))).await?;
+    Ok(response.unchecked_into())
+}
+
+/// Redirects are not followed: a body with personal data and a token goes to one address only.
+pub(super) fn options(
+    method: &str,
+    headers: Headers,
+    body: Option<JsValue>,
+    signal: Option<&AbortSignal>,
+) -> RequestInit {
+    // The platform's own types: those of the library carry its caching and image options along.
+    let init = RequestInit::new();
+    init.set_method(method);
+    init.set_headers(&headers.0);
+    if let Some(body) = body {
+        init.set_body(&body);
+    }
+    init.set_redirect(RequestRedirect::Manual);
+    init.set_signal(signal.map(|signal| &**signal));
+    init
+}
+
+/// The whole body, or nothing: a body that stalls, breaks off or grows too long has not arrived.
+pub(super) async fn read(response: Response, bytes_max: usize) -> Option<Vec<u8>> {
+    let Some(stream) = response.body() else {
+        return Some(Vec::new());
+    };
+    let mut chunks = Chunks::of(&stream);
+    let mut body = Vec::new();
+    while let Some(chunk) = chunks.next().await.ok()? {
+        if body.len().saturating_add(chunk.len()) > bytes_max {
+            return None;
+        }
+        body.extend_from_slice(&chunk);
+    }
+    Some(body)
+}

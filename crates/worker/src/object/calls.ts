@@ -1,0 +1,111 @@
+// How the Worker calls the object. A new Worker can meet the object of the version before, so what is sent here may only grow.
+import { isFull, isPlanLimit } from './free-space.ts';
+import type { Report } from './room.ts';
+
+/** A mail that the transaction records, and that leaves at once. */
+export interface Offer {
+  id: string;
+  isUrgent: boolean;
+  /** The caller's `stampOf`. */
+  stamp: string;
+}
+
+export interface Answer extends Report {
+  /** Nothing if the schema is older than the caller needs; the request has not run then. */
+  body: Uint8Array | undefined;
+  hasTaken: boolean;
+}
+
+export interface Database {
+  /** Runs a request of Turso's protocol, if the schema has at least this version. RPC would count a string's characters twice. */
+  run(body: string | Uint8Array, version: number, offer?: Offer, limitBytes?: number, wasRefused?: boolean): Promise<Answer>;
+}
+
+interface Namespace {
+  idFromName(name: string): unknown;
+  get(id: unknown): Database;
+  jurisdiction(name: string): Namespace;
+}
+
+interface Env {
+  DATABASE: Namespace;
+  DATABASE_JURISDICTION?: unknown;
+}
+
+/** The name of the one object. Another name would be another, empty database. */
+const NAME = 'sealpost';
+
+/** What the local runtime throws for every jurisdiction. Cloudflare's has them. */
+const NO_JURISDICTIONS = 'Jurisdiction restrictions are not implemented in workerd.';
+
+/** The one object. Each jurisdiction has its own, and where the runtime knows none, a name stands in for it. */
+export function objectOf({ DATABASE, DATABASE_JURISDICTION }: Env): Database {
+  const jurisdiction = String(DATABASE_JURISDICTION ?? '').trim();
+  const named = (namespace: Namespace, name: string): Database => namespace.get(namespace.idFromName(name));
+  try {
+    return named(jurisdiction ? DATABASE.jurisdiction(jurisdiction) : DATABASE, NAME);
+  } catch (error) {
+    if ((error as Error).message !== NO_JURISDICTIONS) throw error;
+    return named(DATABASE, `${NAME}-${jurisdiction}`);
+  }
+}
+
+const stamps = new WeakMap<object, string>();
+
+/** A hash of the program, the project and the settings. For some minutes after a deployment, the object can have the earlier ones. */
+export async function stampOf(env: object): Promise<string> {
+  const known = stamps.get(env);
+  if (known) return known;
+  const settings = Object.entries(env).filter(([, value]) => Array.isArray(value) || ['string', 'number', 'boolean'].includes(typeof value));
+  const text = JSON.stringify([sealpost.stamp, settings.sort(([one], [other]) => (one < other ? -1 : 1))]);
+  const stamp = new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text))).toBase64();
+  stamps.set(env, stamp);
+  return stamp;
+}
+
+/** How long this isolate leaves an overloaded object alone, in ms. Each call waits up to as long again, so that they do not come together. */
+const OVERLOAD_PAUSE_MS = 1_000;
+let pausedUntil = 0;
+/** Whether Cloudflare has refused a commit for the object's size, and the object has not answered since. */
+let wasRefused = false;
+
+/** What a failed call is rejected with. */
+type Fault = 'overloaded' | 'full' | 'reset' | 'other';
+
+function faultOf(error: unknown): Fault {
+  const { overloaded, retryable, durableObjectReset, message } = Object(error) as Record<string, unknown>;
+  if (overloaded) return 'overloaded';
+  if (isFull(message)) return 'full';
+  return retryable || durableObjectReset ? 'reset' : 'other';
+}
+
+/** For database.rs. `target` is the Worker's bindings, or within the object the object itself. */
+export async function callObject(
+  target: Env | Database,
+  body: string,
+  version: number,
+  timeoutMs: number,
+  limitBytes: number,
+  id: string | undefined,
+  isUrgent: boolean,
+): Promise<Answer> {
+  if (!('DATABASE' in target)) return target.run(body, version);
+  const offer = id ? { id, isUrgent, stamp: await stampOf(target) } : undefined;
+  const { promise: late, reject } = Promise.withResolvers<never>();
+  const timer = setTimeout(reject, timeoutMs);
+  try {
+    const pauseMs = pausedUntil - Date.now();
+    if (pauseMs > 0) await Promise.race([new Promise((resolve) => setTimeout(resolve, pauseMs + Math.random() * OVERLOAD_PAUSE_MS)), late]);
+    // A stub that has failed stays broken, so each call takes a new one.
+    const answer = await Promise.race([objectOf(target).run(new TextEncoder().encode(body), version, offer, limitBytes, wasRefused), late]);
+    wasRefused = false;
+    return answer;
+  } catch (error) {
+    wasRefused ||= isPlanLimit(error);
+    const fault = faultOf(error);
+    if (fault === 'overloaded') pausedUntil = Date.now() + OVERLOAD_PAUSE_MS;
+    throw fault;
+  } finally {
+    clearTimeout(timer);
+  }
+}

@@ -1,0 +1,40 @@
+//! The kinds of mail and templates of a project, which its own module hands over before the Worker starts: one compiled program
+//! serves every project.
+
+use js_sys::{JSON, Reflect};
+use wasm_bindgen::JsValue;
+
+use sealpost::intl::RuntimeIntl;
+use sealpost::mail::family;
+use sealpost::render::template;
+
+/// The name under which the module leaves them.
+const NAME: &str = "sealpost";
+
+/// Loads the project's families and templates, if its module has handed some over.
+///
+/// # Errors
+/// What is wrong with it, for the person who deploys.
+pub(super) fn take() -> Result<(), String> {
+    let project = Reflect::get(&js_sys::global(), &NAME.into()).unwrap_or(JsValue::UNDEFINED);
+    if project.is_undefined() {
+        return Err(
+            "sealpost: there is no project: import the module that sealpost build wrote before the Worker".to_owned(),
+        );
+    }
+    let part = |name: &str| {
+        let part = Reflect::get(&project, &name.into()).map_err(|_| missing(name))?;
+        let text = JSON::stringify(&part).ok().and_then(|text| text.as_string());
+        text.ok_or_else(|| missing(name))
+    };
+    family::install(&part("families")?).map_err(|error| unreadable("families", &error))?;
+    template::install(&part("templates")?, &RuntimeIntl).map_err(|error| unreadable("templates", &error))
+}
+
+fn missing(name: &str) -> String {
+    format!("sealpost: the project has no {name}: run sealpost build again")
+}
+
+fn unreadable(name: &str, error: &str) -> String {
+    format!("sealpost: the project's {name} were made by another version, run sealpost build again ({error})")
+}

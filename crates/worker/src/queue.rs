@@ -1,0 +1,127 @@
+//! The queue handler, exported by hand: the crate's own macro hides how often a message was delivered, and turns an
+//! error into a panic that takes every other request of the instance with it.
+
+use js_sys::{ArrayBuffer, JSON, Object, Reflect, Uint8Array};
+use wasm_bindgen::prelude::*;
+use worker::Env;
+use worker::worker_sys::{Context, Message, MessageBatch};
+
+use super::log::EdgeLog;
+use super::world::EdgeWorld;
+use super::{settings, webhook};
+use sealpost::mail::codes::LogCode;
+use sealpost::mail::envelope::NOT_TEXT_MARK;
+use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage, consume, redelivery_delay};
+use sealpost::pipeline::dead_letter::consume_dead_letters;
+use sealpost::pipeline::receipts::consume_events;
+use sealpost::ports::{Field, Level, Log as _};
+use sealpost::provider::cloudflare::Cloudflare;
+
+/// Main and dead-letter queue, and that of the provider's events. Resolves whatever happens to the messages: each gets exactly one of ack and retry. Only a
+/// batch that has no readable list of messages is rejected, since an answer without decisions would acknowledge them all.
+#[wasm_bindgen]
+#[allow(unreachable_pub, reason = "an export to JavaScript has to be public")]
+pub async fn queue(batch: MessageBatch, env: Env, context: Context) -> Result<JsValue, JsValue> {
+    let messages: Vec<Message> = batch
+        .messages()?
+        .iter()
+        .map(|message| message.unchecked_into::<Message>())
+        .collect();
+    let received: Vec<ReceivedMessage> = messages.iter().map(read_message).collect();
+    let name = batch.queue().map(String::from).unwrap_or_default();
+    let decisions = route_batch(&name, &env, &context, &received).await;
+    for (message, decision) in messages.iter().zip(decisions) {
+        ack_or_retry(message, decision);
+    }
+    Ok(JsValue::UNDEFINED)
+}
+
+async fn route_batch(name: &str, env: &Env, context: &Context, received: &[ReceivedMessage]) -> Vec<AckOrRetry> {
+    let config = match settings::config(env).await {
+        // Their mails are still on their way here.
+        Ok(config) if config.awaited_backup.is_some() => return retry_all(received),
+        Ok(config) => config,
+        Err(error) => {
+            EdgeLog.write(
+                Level::Alarm,
+                LogCode::ConfigurationInvalid,
+                &[
+                    ("error", Field::Code(error.code())),
+                    ("messages", Field::count(received.len())),
+                ],
+            );
+            return retry_all(received);
+        }
+    };
+    let world = EdgeWorld::new(&config, env).sharing(env);
+    let decisions = if name == config.queue_name {
+        consume(&world, &config, received).await
+    } else if name == config.dead_letter_queue_name {
+        consume_dead_letters(&world, &config, received).await
+    } else if config.events_queue_name.as_deref() == Some(name) {
+        consume_events(&world, &config, &Cloudflare, received).await
+    } else {
+        // The Worker consumes a queue that no setting names, so it must not guess what the messages are.
+        EdgeLog.write(Level::Alarm, LogCode::QueueUnknown, &[]);
+        retry_all(received)
+    };
+    webhook::start(&config, env, context).await;
+    decisions
+}
+
+fn retry_all(received: &[ReceivedMessage]) -> Vec<AckOrRetry> {
+    received
+        .iter()
+        .map(|message| redelivery_delay(message.attempts))
+        .collect()
+}
+
+fn read_message(message: &Message) -> ReceivedMessage {
+    let attempts = Reflect::get(message, &"attempts".into())
+        .ok()
+        .and_then(|value| value.as_f64())
+        .unwrap_or(1.0);
+    ReceivedMessage {
+        body: message.body().ok().map(|body| text_of(&body)),
+        attempts: attempts as u32,
+    }
+}
+
+/// The body, or what stands for one that is no text: it is kept, and must still be readable there.
+fn text_of(body: &JsValue) -> String {
+    if let Some(text) = body.as_string() {
+        return text;
+    }
+    let bytes = match body.dyn_ref::<ArrayBuffer>() {
+        Some(buffer) => Some(Uint8Array::new(buffer)),
+        None => body.dyn_ref::<Uint8Array>().cloned(),
+    };
+    let shown = match bytes {
+        Some(bytes) => Some(hex::encode(bytes.to_vec())),
+        None => JSON::stringify(body).ok().and_then(|json| json.as_string()),
+    };
+    format!("{NOT_TEXT_MARK}{}", shown.unwrap_or_default())
+}
+
+/// If the call throws, the message has no decision, which the platform takes for an ack. So that is logged, and a plain
+/// retry is tried.
+fn ack_or_retry(message: &Message, decision: AckOrRetry) {
+    let done = match decision {
+        AckOrRetry::Acknowledge => message.ack(),
+        AckOrRetry::Retry { delay_seconds } => message.retry(delayed(delay_seconds)),
+    };
+    if done.is_err() {
+        EdgeLog.write(Level::Alarm, LogCode::DecisionNotTaken, &[]);
+        if message.retry(JsValue::UNDEFINED).is_err() {
+            EdgeLog.write(Level::Alarm, LogCode::MessageWithoutDecision, &[]);
+        }
+    }
+}
+
+fn delayed(seconds: u32) -> JsValue {
+    let options = Object::new();
+    match Reflect::set(&options, &"delaySeconds".into(), &seconds.into()) {
+        Ok(_) => options.into(),
+        Err(_) => JsValue::UNDEFINED,
+    }
+}

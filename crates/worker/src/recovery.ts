@@ -1,0 +1,63 @@
+// Notices that the Wasm instance was cut off in the middle of its work, by the platform or by a trap.
+//
+// The platform ends an invocation that has used up its CPU time at any point, runs no `finally`, drops the waiting microtasks, and
+// goes on sending events to the same isolate. Rust's executor then never runs again, and its allocator may be half changed. The build
+// puts the two exports below in place of the globals of those names in wasm-bindgen's glue, so that work which began and never ended
+// is seen here.
+
+/** Calls into the instance that have not returned, or have trapped. */
+let calls = 0;
+
+/** Runs of Rust's executor that are queued or running. One that throws stays, too. */
+const tasks = new Set<object>();
+
+export function queueMicrotask(run: () => void): void {
+  const task = {};
+  tasks.add(task);
+  globalThis.queueMicrotask(() => {
+    run();
+    tasks.delete(task);
+  });
+}
+
+class Instance {
+  readonly exports: Record<string, unknown> = {};
+
+  constructor(module: WebAssembly.Module, imports: WebAssembly.Imports) {
+    for (const [name, value] of Object.entries(new globalThis.WebAssembly.Instance(module, imports).exports)) {
+      this.exports[name] = typeof value === 'function' ? counted(value as (...args: unknown[]) => unknown) : value;
+    }
+  }
+}
+
+export { Instance as 'WebAssembly.Instance' };
+
+function counted(call: (...args: unknown[]) => unknown): (...args: unknown[]) => unknown {
+  return (...args) => {
+    calls += 1;
+    try {
+      return call(...args);
+    } catch (error) {
+      // A trap, such as a panic, also leaves Rust's work half done, so this call stays counted.
+      if (error instanceof WebAssembly.RuntimeError) {
+        calls += 1;
+        console.error('Critical', error);
+      }
+      throw error;
+    } finally {
+      calls -= 1;
+    }
+  };
+}
+
+/** Whether the instance was cut off since this was last asked. The caller must then replace it. */
+export async function wasCutOff(): Promise<boolean> {
+  if (calls === 0 && tasks.size === 0) return false;
+  // Tasks of another event may just be waiting for their turn: they are over before one that is queued now.
+  const waiting = [...tasks];
+  await new Promise<void>((resolve) => globalThis.queueMicrotask(resolve));
+  if (calls === 0 && !waiting.some((task) => tasks.has(task))) return false;
+  calls = 0;
+  tasks.clear();
+  return true;
+}

@@ -1,0 +1,74 @@
+//! TCP connections, through `socket.ts`.
+
+use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
+use wasm_bindgen::{JsCast as _, JsValue};
+use wasm_bindgen_futures::JsFuture;
+
+use super::script;
+use sealpost::ports::socket::{Broken, Security, Socket, Sockets};
+
+pub(super) struct EdgeSockets;
+
+pub(super) struct EdgeSocket {
+    connection: JsValue,
+    /// What is written before it is closed.
+    last: Vec<u8>,
+}
+
+impl Sockets for EdgeSockets {
+    type Socket = EdgeSocket;
+
+    async fn connect(&self, host: &str, port: u16, security: Security) -> Result<EdgeSocket, Broken> {
+        let transport = match security {
+            Security::Tls => "on",
+            Security::StartTls => "starttls",
+            Security::Plain => "off",
+        };
+        let connection = script::call("connectSocket", &[host.into(), port.into(), transport.into()]).await;
+        let socket = EdgeSocket {
+            connection: connection.map_err(|_| Broken)?,
+            last: Vec::new(),
+        };
+        socket.call("opened", &[]).await?;
+        Ok(socket)
+    }
+}
+
+impl EdgeSocket {
+    fn begin(&self, method: &str, bytes: &[u8]) -> Result<Promise, JsValue> {
+        let function: Function = Reflect::get(&self.connection, &method.into())?.dyn_into()?;
+        let promise = function.apply(&self.connection, &Array::of1(&Uint8Array::from(bytes)))?;
+        Ok(promise.unchecked_into())
+    }
+
+    async fn call(&self, method: &str, bytes: &[u8]) -> Result<JsValue, Broken> {
+        JsFuture::from(self.begin(method, bytes).map_err(|_| Broken)?)
+            .await
+            .map_err(|_| Broken)
+    }
+}
+
+impl Socket for EdgeSocket {
+    async fn read(&mut self) -> Result<Vec<u8>, Broken> {
+        let bytes = self.call("read", &[]).await?;
+        bytes.dyn_ref().map(Uint8Array::to_vec).ok_or(Broken)
+    }
+
+    async fn write(&mut self, bytes: &[u8]) -> Result<(), Broken> {
+        self.call("write", bytes).await.map(drop)
+    }
+
+    async fn start_tls(&mut self) -> Result<(), Broken> {
+        self.call("startTls", &[]).await.map(drop)
+    }
+
+    fn close_after(mut self, bytes: &[u8]) {
+        self.last = bytes.to_vec();
+    }
+}
+
+impl Drop for EdgeSocket {
+    fn drop(&mut self) {
+        drop(self.begin("close", &self.last));
+    }
+}

@@ -1,0 +1,88 @@
+//! Passes bodies to and from the platform piece by piece, so that megabytes never exist twice.
+
+use core::future::pending;
+use core::pin::pin;
+
+use futures_util::future::{Either, select};
+use js_sys::Uint8Array;
+use wasm_bindgen::{JsCast as _, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{ReadableStream, ReadableStreamDefaultReader, ReadableStreamReadResult};
+use worker::worker_sys::FixedLengthStream;
+
+use sealpost::ports::{BodyParts, BrokeOff};
+
+/// Runs `reader` with a stream of these pieces, which have `length` bytes together. Both R2 and the provider need to know the length.
+/// `None` if the stream cannot be made.
+pub(super) async fn with_stream<T>(
+    length: usize,
+    pieces: impl Iterator<Item = impl AsRef<[u8]>>,
+    reader: impl AsyncFnOnce(ReadableStream) -> T,
+) -> Option<T> {
+    let stream = FixedLengthStream::new(u32::try_from(length).ok()?).ok()?;
+    let writer = stream.writable().get_writer().ok()?;
+    let write = async {
+        for piece in pieces {
+            // It fails if the reader has given up, and the reader's own result then says why.
+            if JsFuture::from(writer.write_with_chunk(&Uint8Array::from(piece.as_ref())))
+                .await
+                .is_err()
+            {
+                return pending().await;
+            }
+        }
+        let _ = JsFuture::from(writer.close()).await;
+        pending().await
+    };
+    let (Either::Left((result, _)) | Either::Right((result, _))) =
+        select(pin!(reader(stream.readable())), pin!(write)).await;
+    Some(result)
+}
+
+/// Reads a body chunk by chunk. Unlike the library's stream it never releases its lock, for which the platform makes an error with a
+/// stack trace: that was a fourteenth of a mail's CPU time.
+pub(super) struct Chunks {
+    reader: ReadableStreamDefaultReader,
+    has_ended: bool,
+}
+
+impl Chunks {
+    pub(super) fn of(stream: &ReadableStream) -> Self {
+        Self {
+            reader: stream.get_reader().unchecked_into(),
+            has_ended: false,
+        }
+    }
+
+    /// The next chunk; `None` at the end.
+    pub(super) async fn next(&mut self) -> Result<Option<Vec<u8>>, JsValue> {
+        let read = JsFuture::from(self.reader.read()).await;
+        self.has_ended = true;
+        let read: ReadableStreamReadResult = read?.unchecked_into();
+        let chunk = read.get_value().dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);
+        self.has_ended = chunk.is_none();
+        Ok(chunk)
+    }
+}
+
+/// The body of a request, if it has one.
+pub(super) struct RequestBody(pub(super) Option<Chunks>);
+
+impl BodyParts for RequestBody {
+    async fn next(&mut self) -> Result<Option<Vec<u8>>, BrokeOff> {
+        match &mut self.0 {
+            Some(chunks) => chunks.next().await.map_err(|_| BrokeOff),
+            None => Ok(None),
+        }
+    }
+}
+
+impl Drop for Chunks {
+    /// A body that is not read to its end would hold its connection.
+    fn drop(&mut self) {
+        if !self.has_ended {
+            // It takes a rejection, which would otherwise be logged as uncaught.
+            drop(JsFuture::from(self.reader.cancel()));
+        }
+    }
+}

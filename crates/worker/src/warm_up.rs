@@ -1,0 +1,86 @@
+//! Runs the busiest paths once at start-up, as far as their first request to the database.
+//!
+//! V8 compiles each function of the Wasm at its first call. That would cost an isolate's first invocation more CPU time than the
+//! free plan allows, while the start-up has a second of its own. V8 keeps that code for the isolate. A Wasm instance that
+//! replaces a broken one starts within an invocation, and skips this.
+
+use core::hint::black_box;
+
+use futures_util::FutureExt as _;
+use js_sys::Reflect;
+use sha2::{Digest as _, Sha256};
+use wasm_bindgen::JsCast as _;
+use worker::Env;
+
+use super::broker::QueueBroker;
+use super::world::EdgeWorld;
+use sealpost::api::{BodyReader, answer};
+use sealpost::config::Config;
+use sealpost::db::hrana::read_answer;
+use sealpost::http::Request;
+use sealpost::mail::envelope::Envelope;
+use sealpost::mail::family::families;
+use sealpost::pipeline::consume::{ReceivedMessage, consume};
+use sealpost::pipeline::relay::tick;
+use sealpost::render::template::templates;
+
+/// The global that says that this isolate is warm.
+const MARK: &str = "sealpostIsWarm";
+
+const INTENTS: &str = r#"{"intents":[{"family":"emails","idempotencyKey":"a","to":{"email":"a@example.com","name":"A"},
+    "content":{"subject":"a","html":"<p>a</p>","text":"a"}}]}"#;
+const EMAIL: &str = r#"{"from":"A <a@example.com>","to":["a@example.com"],"subject":"a","html":"<p>a</p>"}"#;
+const DATABASE_ANSWER: &str = r#"{"baton":null,"base_url":null,"results":[{"type":"ok","response":{"type":"batch","result":{
+    "step_results":[{"cols":[{"name":"a"}],"rows":[[{"type":"text","value":"a"}],[{"type":"integer","value":"1"}]],
+    "affected_row_count":0}],"step_errors":[null]}}}]}"#;
+
+/// It does no IO: its world has no bindings, and its database has no address and never answers.
+pub(super) fn run() {
+    let (global, mark) = (js_sys::global(), MARK.into());
+    if Reflect::has(&global, &mark).unwrap_or(true) || Reflect::set(&global, &mark, &true.into()).is_err() {
+        return;
+    }
+    let urgent = families().iter().filter(|family| family.urgent);
+    templates().warm_up(&Vec::from_iter(urgent.filter_map(|family| family.template)));
+    let Ok(config) = Config::read(&setting) else {
+        return;
+    };
+    let config = Config {
+        database_url: Some(String::new()),
+        ..config
+    };
+    let env: Env = js_sys::Object::new().unchecked_into();
+    let world = EdgeWorld::with_form_users(&config, &env);
+    for (path, body) in [("/v1/intents", INTENTS), ("/emails", EMAIL)] {
+        let request = Request {
+            method: "POST",
+            path,
+            authorization: Some("Bearer a"),
+            content_type: Some("application/json"),
+            body: Some(body.as_bytes()),
+            ..Request::default()
+        };
+        let mut reader = BodyReader::new(&config, &request);
+        reader.push(body.as_bytes());
+        black_box((reader.finish(), answer(&world, &config, &request).now_or_never()));
+    }
+    let message = ReceivedMessage {
+        body: Some(Envelope::to_row("em_000000000000000000000000").to_body()),
+        attempts: 1,
+    };
+    black_box(consume(&world, &config, &[message]).now_or_never());
+    black_box(tick(&world, &QueueBroker::of(&env), &config).now_or_never());
+    black_box(read_answer(DATABASE_ANSWER.as_bytes(), 1));
+}
+
+fn setting(name: &str) -> Option<String> {
+    Some(match name {
+        "ENVIRONMENT" | "QUEUE_NAME" | "DEAD_LETTER_QUEUE_NAME" | "RESEND_API_KEY" => "a".to_owned(),
+        "DATABASE_URL" | "PROVIDER_URL" | "PUBLIC_URL" => "http://localhost".to_owned(),
+        "MAIL_FROM" => "A <a@example.com>".to_owned(),
+        "KEY_SECRETS" => format!("a:{}", "A".repeat(24)),
+        "RECIPIENT_SECRET" => "A".repeat(24),
+        "PRODUCER_TOKENS" => hex::encode(Sha256::digest("a")),
+        _ => return None,
+    })
+}

@@ -1,0 +1,145 @@
+//! Posts events to the app, and starts the invocations that do so.
+
+use core::pin::pin;
+
+use futures_util::future::{Either, select};
+use js_sys::Reflect;
+use wasm_bindgen::{JsCast as _, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use worker::worker_sys::{Context, Fetcher};
+use worker::{AbortController, Delay, Env, Headers};
+
+use super::net::{headers_with, options, post};
+use super::script;
+use super::world::EdgeWorld;
+use sealpost::config::Config;
+use sealpost::pipeline::app_events::webhook::{Handover, deliver_events};
+use sealpost::ports::webhook::{Post, PostError, WebhookSender};
+
+/// The address at which the Worker calls itself, followed by what the run before hands over. No request from outside has this
+/// host, and one that had would only start a run.
+const RUN_URL: &str = "https://sealpost.internal/deliver-events/";
+
+/// Posts with the Worker's `fetch`, or through a service binding.
+pub(super) struct EdgeWebhookSender(pub(super) Env);
+
+/// Ends a request that is dropped before its answer, which would otherwise keep its connection.
+struct OpenRequest(Option<AbortController>);
+
+impl Drop for OpenRequest {
+    fn drop(&mut self) {
+        if let Some(controller) = self.0.take() {
+            controller.abort();
+        }
+    }
+}
+
+impl WebhookSender for EdgeWebhookSender {
+    async fn post(&self, event: Post<'_>) -> Result<u16, PostError> {
+        let status = async {
+            if event.is_for_handler {
+                self.call_handler(event).await
+            } else {
+                self.fetch(event).await
+            }
+        };
+        match select(pin!(status), pin!(Delay::from(event.timeout))).await {
+            Either::Left((status, _)) => status,
+            Either::Right(_) => Err(PostError::TimedOut),
+        }
+    }
+}
+
+impl EdgeWebhookSender {
+    /// What the app throws may hold personal data, and is not looked at here.
+    async fn call_handler(&self, event: Post<'_>) -> Result<u16, PostError> {
+        let arguments = [
+            JsValue::clone(&self.0),
+            event.binding.into(),
+            event.event_id.into(),
+            event.body.into(),
+        ];
+        match script::call("callHandler", &arguments).await {
+            Ok(has_handler) if has_handler.is_truthy() => Ok(200),
+            Ok(_) => Err(PostError::HandlerMissing),
+            Err(_) => Err(PostError::HandlerFailed),
+        }
+    }
+
+    async fn fetch(&self, event: Post<'_>) -> Result<u16, PostError> {
+        let controller = AbortController::default();
+        let signal = controller.signal();
+        let mut open = OpenRequest(Some(controller));
+        let status = async {
+            let headers = headers_with(event.headers)?;
+            headers.set("content-type", "application/json")?;
+            let Some(binding) = event.binding else {
+                return Ok(released(post(event.url, headers, event.body, &signal).await?));
+            };
+            let options = options("POST", headers, Some(event.body.into()), Some(&signal));
+            call(&Reflect::get(&self.0, &binding.into())?, event.url, &options).await
+        };
+        let status = status.await;
+        open.0.take();
+        status.map_err(|_: worker::Error| PostError::Unreachable)
+    }
+}
+
+/// Calls another Worker, or this one, and returns the status.
+async fn call(worker: &JsValue, url: &str, options: &web_sys::RequestInit) -> worker::Result<u16> {
+    let request = &web_sys::Request::new_with_str_and_init(url, options)?;
+    let response = JsFuture::from(worker.unchecked_ref::<Fetcher>().fetch(request)?).await?;
+    Ok(released(response.unchecked_into()))
+}
+
+/// The status. The body is not read, and would hold one of the invocation's six connections.
+fn released(response: web_sys::Response) -> u16 {
+    if let Some(body) = response.body() {
+        drop(body.cancel());
+    }
+    response.status()
+}
+
+/// If the Worker has called itself with this address: what the run before has handed over.
+pub(super) fn handover(url: &str) -> Option<Handover> {
+    Handover::from_text(url.strip_prefix(RUN_URL)?)
+}
+
+/// Runs the webhook in this invocation.
+pub(super) async fn run(config: &Config, env: &Env, context: &Context, before: Handover) {
+    let start_next = async |next| {
+        start_invocation(context, &next).await;
+    };
+    deliver_events(&EdgeWorld::new(config, env), config, before, start_next).await;
+}
+
+/// Starts a run without waiting for its end, if there is an endpoint. A project whose compatibility date has no `ctx.exports`
+/// cannot call itself, and runs it after this invocation's own work.
+pub(super) async fn start(config: &Config, env: &Env, context: &Context) {
+    let is_idle = config.app_endpoints.is_empty() || config.awaited_backup.is_some();
+    if is_idle || start_invocation(context, &Handover::default()).await {
+        return;
+    }
+    let (config, env) = (config.clone(), env.clone());
+    let own: Context = JsValue::from(context).unchecked_into();
+    let running = wasm_bindgen_futures::future_to_promise(core::panic::AssertUnwindSafe(async move {
+        run(&config, &env, &own, Handover::default()).await;
+        Ok(JsValue::UNDEFINED)
+    }));
+    // If this fails, the run may be cut off, and the next one makes up for it.
+    drop(context.wait_until(&running));
+}
+
+/// Calls this Worker, which answers at once and then runs the webhook. Returns whether that worked.
+async fn start_invocation(context: &Context, handover: &Handover) -> bool {
+    let called = async {
+        let worker = Reflect::get(&Reflect::get(context, &"exports".into())?, &"default".into())?;
+        call(
+            &worker,
+            &format!("{RUN_URL}{}", handover.to_text()),
+            &options("POST", Headers::new(), None, None),
+        )
+        .await
+    };
+    called.await.is_ok()
+}

@@ -1,0 +1,166 @@
+//! The Worker's ports, made afresh for every invocation: nothing that does IO outlives the event that made it.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsValue;
+use worker::Env;
+
+use super::alarms::EdgeAlarmSink;
+use super::clock::{EdgeClock, EdgeRandom};
+use super::database::{DatabaseTransport, Object};
+use super::files::EdgeFileStore;
+use super::gate::EdgeGate;
+use super::log::EdgeLog;
+use super::memory;
+use super::net::{DatabaseServer, ProviderMailer};
+use super::socket::EdgeSockets;
+use super::webhook::EdgeWebhookSender;
+use super::zones::EdgeZones;
+use sealpost::config::Config;
+use sealpost::db::hrana::Hrana;
+use sealpost::ports::database::DatabaseObject;
+use sealpost::ports::file_store::FileStore;
+use sealpost::ports::groups::{Call, Groups, Member};
+use sealpost::ports::key_cache::KeyCache;
+use sealpost::ports::memory::Memory;
+use sealpost::ports::proxy::Proxy;
+use sealpost::ports::webhook::WebhookSender;
+use sealpost::ports::{AlarmSink, Clock as _, World};
+use sealpost::provider::smtp;
+
+/// Everything that a path asks of the Worker.
+pub(super) struct EdgeWorld {
+    database: Hrana<DatabaseTransport, EdgeClock>,
+    object: Option<Rc<Object>>,
+    mailer: ProviderMailer,
+    zones: EdgeZones,
+    gate: EdgeGate,
+    file_store: Option<EdgeFileStore>,
+    memory: Memory,
+    groups: Option<Rc<Groups>>,
+    webhook_sender: EdgeWebhookSender,
+}
+
+impl EdgeWorld {
+    /// A world that also has the rate limiter of public forms.
+    pub(super) fn with_form_users(config: &Config, env: &Env) -> Self {
+        Self {
+            gate: EdgeGate::of(env),
+            ..Self::new(config, env)
+        }
+    }
+
+    /// The same world, whose transactions may be shared with other invocations.
+    pub(super) fn sharing(self, env: &Env) -> Self {
+        Self {
+            groups: super::groups::of(env),
+            ..self
+        }
+    }
+
+    /// A world for one invocation.
+    pub(super) fn new(config: &Config, env: &Env) -> Self {
+        Self::with_object(config, env, env)
+    }
+
+    /// The same, where `object` leads to the Durable Object: see `object/calls.ts`.
+    pub(super) fn with_object(config: &Config, env: &Env, object: &JsValue) -> Self {
+        let timeout = config.timing.database_timeout;
+        let (database, object) = match config.database_url.clone() {
+            Some(url) => {
+                let token = config.credentials.database.clone();
+                (DatabaseTransport::Server(DatabaseServer { url, token, timeout }), None)
+            }
+            None => {
+                let object = Rc::new(Object::new(object.clone(), timeout, config.database_limit_mb));
+                (DatabaseTransport::Object(Rc::clone(&object)), Some(object))
+            }
+        };
+        Self {
+            database: Hrana::new(database, EdgeClock),
+            object,
+            mailer: ProviderMailer {
+                access: config.credentials.providers.clone(),
+                bindings: env.clone(),
+                smtp: smtp::Client::new(EdgeSockets),
+                timeout: config.timing.provider_timeout,
+            },
+            zones: EdgeZones::default(),
+            gate: EdgeGate::default(),
+            file_store: EdgeFileStore::of(env),
+            memory: memory::of_instance(),
+            groups: None,
+            webhook_sender: EdgeWebhookSender(env.clone()),
+        }
+    }
+}
+
+impl World for EdgeWorld {
+    type Database = Hrana<DatabaseTransport, EdgeClock>;
+    type Mailer = ProviderMailer;
+    type Clock = EdgeClock;
+    type Random = EdgeRandom;
+    type Log = EdgeLog;
+    type Zones = EdgeZones;
+    type Gate = EdgeGate;
+
+    fn database(&self) -> &Self::Database {
+        &self.database
+    }
+
+    fn mailer(&self) -> &Self::Mailer {
+        &self.mailer
+    }
+
+    fn clock(&self) -> &Self::Clock {
+        &EdgeClock
+    }
+
+    fn random(&self) -> &Self::Random {
+        &EdgeRandom
+    }
+
+    fn log(&self) -> &Self::Log {
+        &EdgeLog
+    }
+
+    fn zones(&self) -> &Self::Zones {
+        &self.zones
+    }
+
+    fn gate(&self) -> &Self::Gate {
+        &self.gate
+    }
+
+    fn database_object(&self) -> Option<&dyn DatabaseObject> {
+        self.object.as_deref().map(|object| object as _)
+    }
+
+    fn file_store(&self) -> Option<&impl FileStore> {
+        self.file_store.as_ref()
+    }
+
+    fn key_cache(&self) -> KeyCache {
+        super::memory::key_cache()
+    }
+
+    fn memory(&self) -> Option<&Memory> {
+        Some(&self.memory)
+    }
+
+    fn join_group(&self, call: Call) -> Option<Member> {
+        self.groups.as_ref()?.join(call, EdgeClock.now())
+    }
+
+    fn webhook_sender(&self) -> &impl WebhookSender {
+        &self.webhook_sender
+    }
+
+    fn proxy(&self) -> &impl Proxy {
+        &self.mailer
+    }
+
+    fn alarm_sink(&self) -> &impl AlarmSink {
+        &EdgeAlarmSink
+    }
+}
