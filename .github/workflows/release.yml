@@ -12,7 +12,7 @@ defaults:
 env:
   PRERELEASE: ${{ contains(github.ref_name, '-') }}
 jobs:
-  lint:
+  version:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
@@ -20,23 +20,6 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with: { persist-credentials: false }
-      - name: Extract the manual's workflows
-        run: awk '/^```/ { file = "" } /^# \.github\/workflows\// { file = $2 } file { print > file }' docs/*.md
-      # The image includes shellcheck.
-      - uses: docker://rhysd/actionlint:1.7.12
-
-  # Only this job runs the code of dependencies, so it has no permission to write or publish.
-  test:
-    needs: lint
-    runs-on: ubuntu-24.04
-    timeout-minutes: 120
-    permissions:
-      contents: read
-    steps:
-      - uses: actions/checkout@v6
-        with: { persist-credentials: false }
-      - uses: actions/setup-node@v6
-        with: { node-version: 24, package-manager-cache: false }
       - name: Compare the tag with the versions
         run: |
           version=${GITHUB_REF_NAME#v}
@@ -46,24 +29,13 @@ jobs:
           done
           grep -qxF "version = \"$version\"" Cargo.toml || fail Cargo.toml
           grep -qxF "## ${version%%-*}" CHANGELOG.md || fail CHANGELOG.md
-      # npm accepts provenance only if the package names the repository that built it.
-      - name: Name the repository in the package
-        run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
-      # A fixed version, because each new warning of clippy fails the gate.
-      - name: Install Rust
-        run: |
-          rustup default 1.95.0
-          rustup component add clippy rustfmt
-      # The tests read the output of Vite and wrangler, which these two variables change.
-      - name: Test and pack
-        run: env -u CI -u GITHUB_ACTIONS .ci/run
-      - name: Require that the browser tests have run
-        run: test -f target/gate/guide.log
-      - uses: actions/upload-artifact@v6
-        with: { name: package, path: target/sealpost-*.tgz, if-no-files-found: error, overwrite: true }
-      - if: failure()
-        uses: actions/upload-artifact@v6
-        with: { name: gate-logs, path: target/gate, overwrite: true }
+
+  # Only this job runs the code of dependencies, so it has no permission to write or publish.
+  test:
+    needs: version
+    permissions:
+      contents: read
+    uses: ./.github/workflows/ci.yml
 
   attach:
     needs: test

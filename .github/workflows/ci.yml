@@ -1,0 +1,65 @@
+# Lints, tests and checks the advisories. For a version tag, release.yml calls it and publishes the tarball that it has tested.
+name: CI
+on:
+  push:
+    branches: ['**']
+  pull_request:
+  workflow_call:
+permissions:
+  contents: read
+concurrency:
+  group: ci-${{ github.ref_name == 'main' && github.run_id || github.ref }}
+  cancel-in-progress: true
+defaults:
+  run:
+    shell: bash
+jobs:
+  workflows:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
+      - name: Extract the manual's workflows
+        run: awk '/^```/ { file = "" } /^# \.github\/workflows\// { file = $2 } file { print > file }' docs/*.md
+      # The image includes shellcheck.
+      - uses: docker://rhysd/actionlint:1.7.12
+
+  advisories:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
+      - uses: EmbarkStudios/cargo-deny-action@v2
+        with: { arguments: --workspace --all-features --locked }
+      - name: Check the npm packages that users install
+        if: ${{ !cancelled() }}
+        run: npm audit --omit=dev
+
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
+      - uses: actions/setup-node@v6
+        with: { node-version: 24, package-manager-cache: false }
+      # npm accepts provenance only if the package names the repository that built it.
+      - name: Name the repository in the package
+        run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
+      # A fixed version, because each new warning of clippy fails the gate.
+      - name: Install Rust
+        run: |
+          rustup default 1.95.0
+          rustup component add clippy rustfmt
+      # The tests read the output of Vite and wrangler, which these two variables change.
+      - name: Lint, test and pack
+        run: env -u CI -u GITHUB_ACTIONS .ci/run
+      - name: Require that the browser tests have run
+        run: test -f target/gate/guide.log
+      - uses: actions/upload-artifact@v6
+        with: { name: package, path: target/sealpost-*.tgz, if-no-files-found: error, overwrite: true }
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with: { name: gate-logs, path: target/gate, overwrite: true }
