@@ -17,7 +17,8 @@ use crate::db::operate::unreadable::State;
 use crate::http::answers::{Paged, Time};
 use crate::http::message::Response;
 use crate::mail::app_event::AppEventType;
-use crate::mail::explain::{INVALID_DATA_CAUSES, KEPT_BACK};
+use crate::mail::explain::INVALID_DATA_CAUSES;
+use crate::mail::wait::can_be_tried_now;
 use crate::operate::catalogue::Need;
 use crate::operate::mails::Mail;
 use crate::operate::queues::{DeadMail, QueueStats};
@@ -127,7 +128,7 @@ pub(super) fn waiting(listed: &Listed<'_>, items: &[Mail]) -> Markup {
     let (family, cause) = (visit.given.get("family"), visit.given.get("cause"));
     let has_failed = |mail: &Mail| {
         let is_later = mail.waits_until.is_some_and(|Time(until)| until > visit.now);
-        is_later && mail.status == "retry" && !KEPT_BACK.contains(&mail.cause.as_str())
+        is_later && mail.status == "retry" && can_be_tried_now(&mail.cause)
     };
     let mut actions = Vec::new();
     if items.iter().any(has_failed) {

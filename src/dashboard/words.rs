@@ -7,6 +7,7 @@ use crate::http::answers::Time;
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::{Millis, whole_ms};
+use crate::mail::wait::Wait;
 
 const DAY_MS: i64 = 86_400_000;
 const MONTHS: [&str; 12] = [
@@ -111,11 +112,13 @@ pub(super) fn scope(family: &str) -> &str {
 
 /// Says what a cause or another code means. Most codes say it themselves, once they are written as words.
 pub(super) fn phrase(code: &str) -> String {
+    if let Some(entry) = Wait::entry_of(code) {
+        return entry.label.to_owned();
+    }
     let known = match code {
         "recorded" => "Just recorded",
         "published" => "In the queue",
         "claimed" => "Being sent",
-        "provider_down" => "Its provider is paused",
         "bounces_high" => "Too many bounces in the family",
         "complaints_high" => "Too many complaints in the family",
         "fallback_refused" => "The fallback refused it",
@@ -123,15 +126,10 @@ pub(super) fn phrase(code: &str) -> String {
         "second_copy" => "Its family prefers a second copy to none",
         "tls_failed" => "No secure connection to the mail server",
         "unreachable" => "The mail server could not be reached",
-        "held" => "Its family is on hold",
-        "paced" | "provider_braked" => "Waits for the rate limit",
-        "app_limit" => "Its app has reached its daily limit",
-        "outside_hours" => "Quiet hours of the recipient",
+        "provider_braked" => "Waits for the rate limit",
         "frozen_anew" | "batch_stopped" => "Needs a new call to the provider",
-        "worker_busy" => "Waits for memory for its files",
         "lease_too_short" | "invocation_full" => "Its Worker ran out of time",
         "queue_exhausted" => "The queue gave up its message",
-        "provider_scope_changed" => "Waits for a former provider account",
         "copies_left_out" => "The provider suppresses a recipient, so cc and bcc are left out",
         "suppressed_recipient_unclear" => "The provider suppresses one of its recipients",
         "window_missed" => "Its time to be sent ran out",

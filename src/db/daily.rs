@@ -10,6 +10,7 @@ use super::row::{derive_with, row};
 use super::transaction::{Handle, TransactionBuilder};
 use crate::mail::daily::{DailyLimit, NEVER, Place, day_of};
 use crate::mail::time::Millis;
+use crate::mail::wait::Wait;
 
 /// The most old counts that one tick removes.
 const PRUNED_ROWS_MAX: i64 = 5_000;
@@ -114,6 +115,7 @@ pub(super) fn release(transaction: &mut TransactionBuilder, by: &Release<'_>, no
     if has_limits {
         transaction.add(query!(
             "daily/prune",
+            kept_back = json(&Wait::causes(|entry| !entry.is_late)),
             held_families = by.held_families,
             day = day,
             rows_max = PRUNED_ROWS_MAX

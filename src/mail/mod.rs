@@ -29,3 +29,4 @@ pub mod search;
 pub mod state_changes;
 pub mod status;
 pub mod time;
+pub mod wait;

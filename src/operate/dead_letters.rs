@@ -65,7 +65,9 @@ fn decide(mail: &Mail, unsendable: &[i64], mut around: Surroundings<'_>, now: Mi
         match next_step(&anew, &around, now) {
             NextStep::Stop(Status::DeadLetter, cause) => ("still_unreadable", cause.as_str(), None),
             NextStep::Stop(status, cause) => (status.as_str(), cause.as_str(), Some(status)),
-            NextStep::Send(_) | NextStep::Wait(_, _) | NextStep::Nothing if unsendable.contains(&mail.seq) => {
+            NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing
+                if unsendable.contains(&mail.seq) =>
+            {
                 let cause = Cause::ALL.iter().find(|cause| **cause == mail.cause.as_str());
                 (
                     "still_unreadable",
@@ -73,7 +75,7 @@ fn decide(mail: &Mail, unsendable: &[i64], mut around: Surroundings<'_>, now: Mi
                     None,
                 )
             }
-            NextStep::Send(_) | NextStep::Wait(_, _) | NextStep::Nothing => {
+            NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing => {
                 ("retried", "retried_by_operator", Some(Status::Retry))
             }
         }

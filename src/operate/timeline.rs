@@ -12,6 +12,7 @@ use crate::mail::delivery::EventKind;
 use crate::mail::order::Order;
 use crate::mail::reach::Reach;
 use crate::mail::status::{Standing, Status};
+use crate::mail::wait::Wait;
 use crate::ports::World;
 
 /// A step with its time in Unix ms.
@@ -161,15 +162,11 @@ fn states(story: &Story) -> Vec<Timed> {
 }
 
 fn state_text(status: Status, cause: &str) -> Option<&'static str> {
+    if let (Status::Pending | Status::Retry, Some(entry)) = (status, Wait::entry_of(cause)) {
+        return Some(entry.history);
+    }
     Some(match (status, cause) {
-        (Status::Pending | Status::Retry, "held") => "It waited, because its family was on hold.",
-        (Status::Retry, "paused") => "It waited, because sending was paused.",
-        (Status::Retry, "provider_down") => "It waited, because its provider was paused.",
         (Status::Retry, "fallback_refused") => "The fallback refused it, so it waited for its own provider.",
-        (Status::Retry, "app_limit") => "It waited, because its app had reached its daily limit.",
-        (Status::Retry, "paced") => "It waited for its turn under the rate limit.",
-        (Status::Retry, "outside_hours") => "It waited for the end of the recipient's quiet hours.",
-        (Status::Retry, "worker_busy") => "It waited, because other large files held the memory.",
         (Status::Retry, "files_unavailable") => "It waited, because its files could not be read.",
         (Status::Retry, "retried_by_operator") => "An operator gave it new tries.",
         (Status::Pending | Status::Enqueued | Status::Processing | Status::Retry, _) => return None,

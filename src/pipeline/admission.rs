@@ -6,7 +6,8 @@ use az::SaturatingAs;
 use crate::config::{Config, Timing};
 use crate::db::publish::Haste;
 use crate::db::publish::{Page, Reservation, Waiting};
-use crate::mail::family::Mode;
+use crate::mail::facts::{Mail, Surroundings};
+use crate::mail::next_step::kept_back;
 use crate::mail::order::Order;
 use crate::mail::time::pace::{Buckets, Takes};
 use crate::mail::time::{Millis, whole_ms};
@@ -80,14 +81,19 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
                 .saturating_mul(BATCH_MAILS),
         );
     }
+    let around = Surroundings {
+        pauses: page.pauses.clone(),
+        suppressions: Vec::new(),
+        program: config.program(),
+        is_dequeued: false,
+    };
     let may_go = |mail: &&Waiting| {
-        let is_kept_back = family_of(&mail.family).is_some_and(|family| family.mode != Mode::Live);
-        let in_force = |scope: &str| scope == "*" || scope == mail.family;
-        let is_paused = page
-            .pauses
-            .iter()
-            .any(|pause| pause.until > now.get() && in_force(&pause.scope));
-        !is_kept_back && !is_paused
+        let mail = Mail {
+            family: mail.family.clone(),
+            bulk: true,
+            ..Mail::default()
+        };
+        kept_back(&mail, &around, now).is_none()
     };
     let waiting: Vec<&Waiting> = page.waiting.iter().filter(may_go).collect();
     let takes = waiting.iter().map(|mail| {

@@ -8,6 +8,7 @@ use crate::db::transaction::{Handle, TransactionBuilder};
 use crate::mail::attempt::{GivesUp, Outcome, Refusals};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
+use crate::mail::wait::Wait;
 
 /// The next state of a claimed mail, and the outcome of its attempt.
 #[derive(Clone, Debug, Serialize)]
@@ -142,7 +143,13 @@ pub(in crate::db) fn add(
         transaction.add(query!("consume/rule_out", changes = refused, token = token, now = now));
     }
     if let Some(others) = those(|change| change.outcome != Some(Outcome::Accepted)) {
-        transaction.add(query!("consume/change", changes = others, token = token, now = now));
+        transaction.add(query!(
+            "consume/change",
+            changes = others,
+            without_backoff = json(&Wait::causes(|entry| !entry.backs_off)),
+            token = token,
+            now = now
+        ));
     }
     if let Some(given_up) = those(|change| change.gives_up.is_some()) {
         transaction.add(query!("consume/give_up", changes = given_up, now = now));

@@ -4,7 +4,7 @@ use super::operator_log::Attribution;
 use super::pauses::WAKE_ROWS_MAX;
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::explain::KEPT_BACK;
+use crate::mail::wait::{Entry, Wait};
 use crate::ports::database::{Database, DatabaseError};
 
 /// The result of [`try_now`].
@@ -32,7 +32,7 @@ pub async fn try_now(
         rows_max = WAKE_ROWS_MAX,
         family = family,
         ids = ids.as_ref(),
-        kept_back = json(&KEPT_BACK)
+        kept_back = json(&Wait::causes(Entry::ignores_try_now))
     ));
     transaction.add(query!(
         "operate/try_now_line",
@@ -48,7 +48,7 @@ pub async fn try_now(
         rows_max = WAKE_ROWS_MAX,
         family = family,
         ids = ids.as_ref(),
-        kept_back = json(&KEPT_BACK)
+        kept_back = json(&Wait::causes(Entry::ignores_try_now))
     ));
     let results = transaction.run(database).await?;
     Ok(Woken {

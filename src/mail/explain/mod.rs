@@ -8,10 +8,11 @@ use serde::Serialize;
 
 use super::delivery::EventKind;
 use super::facts::{Mail, Pause, Surroundings};
-use super::next_step::{NextStep, Reason, StopCause, kept_back, later, next_step};
+use super::next_step::{NextStep, StopCause, kept_back, later, next_step};
 use super::rates::{PAUSED_FOR_RATE, is_rate_reason};
 use super::status::Status;
 use super::time::Millis;
+use super::wait::can_be_tried_now;
 pub use why::Why;
 
 /// An operation that applies to the mail now. The values are serialised as the names of operations.
@@ -71,16 +72,6 @@ impl Explanation<'_> {
         (code == "refusal_unexplained").then_some(advice)
     }
 }
-
-/// Causes of a wait that follows no failure. Trying such a mail at once would change nothing.
-pub const KEPT_BACK: [&str; 6] = [
-    "app_limit",
-    "paused",
-    "held",
-    "outside_hours",
-    "provider_scope_changed",
-    "paced",
-];
 
 /// Causes of a dead letter whose producer sent invalid data. A retry cannot help.
 pub const INVALID_DATA_CAUSES: [&str; 7] = [
@@ -149,21 +140,10 @@ fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanati
             stop = Some(cause);
             (Why::Stopped, None)
         }
-        NextStep::Wait(reason, until) => {
-            let why = match reason {
-                Reason::Claimed => Why::BeingSent,
-                Reason::TooEarly => Why::TooEarly,
-                Reason::NextTry | Reason::OutsideHours => Why::WaitsForTry,
-                Reason::Paused(by) => {
-                    pause = Some(by);
-                    Why::Paused
-                }
-                Reason::AppLimit => Why::AppLimit,
-                Reason::OnHold => Why::OnHold,
-                Reason::OtherAccount => Why::OtherAccount,
-                Reason::Admission => Why::WaitsForPace,
-            };
-            (why, until)
+        NextStep::NotDue(why, until) => (why, until),
+        NextStep::Wait(waiting) => {
+            pause = waiting.pause;
+            (waiting.wait.entry().why, waiting.until)
         }
         NextStep::Send(_) | NextStep::Nothing if mail.status == Status::Processing => (Why::ClaimLost, None),
         NextStep::Send(_) | NextStep::Nothing if mail.status == Status::Enqueued => (Why::Queued, None),
@@ -173,7 +153,7 @@ fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanati
     if pause.is_some() {
         may.push(May::LiftPause);
     }
-    if why == Why::WaitsForTry && !KEPT_BACK.contains(&mail.cause.as_str()) {
+    if why == Why::WaitsForTry && can_be_tried_now(&mail.cause) {
         may.push(May::TryNow);
     }
     if why == Why::Stopped && around.suppression_of(mail, now).is_some() {
@@ -199,7 +179,7 @@ fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanati
 /// Returns the next step. For a mail that is not due yet, it returns what will still hold it back when it is due.
 fn outlook<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> NextStep<'a> {
     let step = next_step(mail, around, now);
-    let NextStep::Wait(Reason::TooEarly | Reason::NextTry | Reason::OutsideHours, _) = step else {
+    let NextStep::NotDue(Why::TooEarly | Why::WaitsForTry, _) = step else {
         return step;
     };
     // A mail that waits for a pause becomes due when the pause ends.
@@ -210,10 +190,7 @@ fn outlook<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> NextSt
         mail.due_at()
     };
     let last_moment = later(due, now).map_or(now, |due| due.minus(Duration::from_millis(1)));
-    match kept_back(mail, around, last_moment) {
-        Some((reason, until)) => NextStep::Wait(reason, until),
-        None => step,
-    }
+    kept_back(mail, around, last_moment).map_or(step, NextStep::Wait)
 }
 
 #[cfg(test)]

@@ -4,19 +4,23 @@
 //! to it that they are sent, delayed and stopped together.
 
 use super::codes::Cause;
-use super::facts::{Mail, Pause, Program, Surroundings};
+use super::explain::Why;
+use super::facts::{Mail, Program, Surroundings};
 use super::family::Mode;
 use super::providers::pause_scope;
 use super::status::{Standing, Status};
 use super::time::Millis;
+use super::wait::{Wait, Waiting};
 
 /// What happens to a mail next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NextStep<'a> {
     /// It goes to the provider.
     Send(Payload),
-    /// It waits until this time; without a time, until somebody removes the reason.
-    Wait(Reason<'a>, Option<Millis>),
+    /// Its turn has not come, so no claim takes it.
+    NotDue(Why, Option<Millis>),
+    /// A guard holds it back.
+    Wait(Waiting<'a>),
     /// It must not be sent any more, and ends in this state.
     Stop(Status, StopCause),
     /// It has come to its end, or a person has to decide.
@@ -32,29 +36,6 @@ pub enum Payload {
     New,
     /// The same, although the frozen one may have been accepted.
     SecondCopy,
-}
-
-/// Why a mail waits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reason<'a> {
-    /// A worker is sending it.
-    Claimed,
-    /// Its window has not opened.
-    TooEarly,
-    /// The time of its next try has not come.
-    NextTry,
-    /// Its family has quiet hours now.
-    OutsideHours,
-    /// This pause is in force.
-    Paused(&'a Pause),
-    /// Its family is not live in this version, or not known.
-    OnHold,
-    /// Its app had no room under `per_day`, and the relay has not released it yet.
-    AppLimit,
-    /// Its frozen request is for another account, which may have accepted it.
-    OtherAccount,
-    /// It is a bulk mail that the relay has not admitted yet.
-    Admission,
 }
 
 /// Why a mail must not be sent any more.
@@ -119,7 +100,7 @@ pub fn next_step<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> 
         return NextStep::Nothing;
     }
     if let Some(end) = later(mail.claim_expires_at, now) {
-        return NextStep::Wait(Reason::Claimed, Some(end));
+        return NextStep::NotDue(Why::BeingSent, Some(end));
     }
     if let Some(cause) = stop_cause(mail, around, now) {
         let state = if mail.may_have_been_accepted() || mail.first_copy_provider.is_some() {
@@ -130,26 +111,24 @@ pub fn next_step<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> 
         return NextStep::Stop(state, cause);
     }
     if mail.cause == Cause::AppLimit.as_str() {
-        return NextStep::Wait(Reason::AppLimit, None);
+        return NextStep::Wait(Waiting::open_ended(Wait::AppLimit));
     }
     if let Some(due) = later(mail.due_at(), now) {
-        let reason = if mail.not_before >= mail.next_attempt_at {
-            Reason::TooEarly
-        } else if mail.cause == Cause::OutsideHours.as_str() {
-            Reason::OutsideHours
+        let why = if mail.not_before >= mail.next_attempt_at {
+            Why::TooEarly
         } else {
-            Reason::NextTry
+            Why::WaitsForTry
         };
-        return NextStep::Wait(reason, Some(due));
+        return NextStep::NotDue(why, Some(due));
     }
     if needs_second_copy(mail, around, now) {
         return NextStep::Send(Payload::SecondCopy);
     }
-    if let Some((reason, until)) = kept_back(mail, around, now) {
-        return NextStep::Wait(reason, until);
+    if let Some(waiting) = kept_back(mail, around, now) {
+        return NextStep::Wait(waiting);
     }
     if mail.needs_admission() && !around.is_dequeued {
-        return NextStep::Wait(Reason::Admission, None);
+        return NextStep::NotDue(Why::WaitsForPace, None);
     }
     let names_nobody_suppressed = around.suppression_in_request(mail, now).is_none();
     NextStep::Send(if keeps_its_request(mail, &around.program) && names_nobody_suppressed {
@@ -202,11 +181,7 @@ fn needs_second_copy(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> boo
 }
 
 /// Why a mail that is due must wait, and until when.
-pub(super) fn kept_back<'a>(
-    mail: &Mail,
-    around: &'a Surroundings<'_>,
-    now: Millis,
-) -> Option<(Reason<'a>, Option<Millis>)> {
+pub fn kept_back<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Option<Waiting<'a>> {
     let program = &around.program;
     let keeps_its_request = keeps_its_request(mail, program);
     let is_held = match program.mode_of(&mail.family) {
@@ -216,11 +191,11 @@ pub(super) fn kept_back<'a>(
         None => keeps_its_request && !mail.may_have_been_accepted(),
     };
     if let Some(pause) = around.pause_of(&mail.family, now) {
-        Some((Reason::Paused(pause), Some(Millis::new(pause.until))))
+        Some(Waiting::for_pause(Wait::Paused, pause, Millis::new(pause.until)))
     } else if is_held {
-        Some((Reason::OnHold, None))
+        Some(Waiting::open_ended(Wait::OnHold))
     } else if keeps_its_request && !program.has_account_of(mail) {
-        Some((Reason::OtherAccount, None))
+        Some(Waiting::open_ended(Wait::OtherAccount))
     } else {
         None
     }

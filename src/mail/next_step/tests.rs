@@ -10,7 +10,7 @@ use proptest::prelude::*;
 use super::super::family::Family;
 use super::super::family::families;
 use super::*;
-use crate::mail::facts::Suppression;
+use crate::mail::facts::{Pause, Suppression};
 use crate::mail::family::FamilyVersion;
 use crate::mail::providers::Account;
 use crate::mail::providers::Providers;
@@ -187,7 +187,8 @@ fn a_mail_that_is_due_is_sent() {
 #[test]
 #[rustfmt::skip]
 fn a_mail_waits_for_its_time_or_for_what_keeps_it_back() {
-    use NextStep::Wait;
+    use NextStep::NotDue;
+    let held = |wait| NextStep::Wait(Waiting::open_ended(wait));
     let soon = SOON.map(Millis::new);
     let opens_soon = Mail {
         not_before: SOON,
@@ -198,14 +199,14 @@ fn a_mail_waits_for_its_time_or_for_what_keeps_it_back() {
     check(
         &around(),
         vec![
-            ("a worker has it", claimed(SOON), Wait(Reason::Claimed, soon)),
-            ("its window opens soon", opens_soon, Wait(Reason::TooEarly, soon)),
-            ("its try comes soon", waits("timed_out", SOON), Wait(Reason::NextTry, soon)),
-            ("it is night", waits("outside_hours", SOON), Wait(Reason::OutsideHours, soon)),
-            ("its family is on hold", of_family("held", mail()), Wait(Reason::OnHold, None)),
-            ("unknown family", of_family("gone", frozen(mail())), Wait(Reason::OnHold, None)),
-            ("another account may have it", accepted_elsewhere, Wait(Reason::OtherAccount, None)),
-            ("bulk mail", bulk.clone(), Wait(Reason::Admission, None)),
+            ("a worker has it", claimed(SOON), NotDue(Why::BeingSent, soon)),
+            ("its window opens soon", opens_soon, NotDue(Why::TooEarly, soon)),
+            ("its try comes soon", waits("timed_out", SOON), NotDue(Why::WaitsForTry, soon)),
+            ("it is night", waits("outside_hours", SOON), NotDue(Why::WaitsForTry, soon)),
+            ("its family is on hold", of_family("held", mail()), held(Wait::OnHold)),
+            ("unknown family", of_family("gone", frozen(mail())), held(Wait::OnHold)),
+            ("another account may have it", accepted_elsewhere, held(Wait::OtherAccount)),
+            ("bulk mail", bulk.clone(), NotDue(Why::WaitsForPace, None)),
         ],
     );
     let admitted = Surroundings {
@@ -221,7 +222,11 @@ fn the_longest_pause_of_its_family_or_of_everything_keeps_a_mail_back() {
         pauses: vec![pause("*", NOW + 5), pause("news", NOW + 9), pause("held", NOW + 99)],
         ..around()
     };
-    let wanted = NextStep::Wait(Reason::Paused(&paused.pauses[1]), Some(Millis::new(NOW + 9)));
+    let wanted = NextStep::Wait(Waiting::for_pause(
+        Wait::Paused,
+        &paused.pauses[1],
+        Millis::new(NOW + 9),
+    ));
     check(&paused, vec![("paused", mail(), wanted)]);
     let over = Surroundings {
         pauses: vec![pause("*", NOW)],
@@ -342,7 +347,9 @@ proptest! {
         match step {
             NextStep::Stop(state, _) if mail.may_have_been_accepted() => prop_assert_eq!(state, Status::Unknown),
             NextStep::Stop(state, _) => prop_assert!(state.reached_nobody() || state == Status::DeadLetter),
-            NextStep::Wait(_, until) => prop_assert!(until.is_none_or(|until| until > now), "a wait ends later"),
+            NextStep::NotDue(_, until) | NextStep::Wait(Waiting { until, .. }) => {
+                prop_assert!(until.is_none_or(|until| until > now), "a wait ends later");
+            }
             NextStep::Send(request) => {
                 prop_assert!(mail.not_before <= Some(NOW) && mail.not_after.is_none_or(|end| end > NOW));
                 prop_assert!(around.suppression_of(&mail, now).is_none());

@@ -10,7 +10,7 @@ use crate::mail::attempt::GivesUp;
 use crate::mail::codes::Cause;
 use crate::mail::daily::day_of;
 use crate::mail::facts::Surroundings;
-use crate::mail::next_step::{NextStep, Payload, Reason, next_step};
+use crate::mail::next_step::{NextStep, Payload, next_step};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
@@ -77,7 +77,7 @@ fn why_not_called(
     }
     let stops = steps.iter().map(|step| match step {
         NextStep::Stop(status, stop) => Some((*status, stop.cause())),
-        NextStep::Send(_) | NextStep::Wait(_, _) | NextStep::Nothing => None,
+        NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing => None,
     });
     let stops: Vec<_> = stops.collect();
     if request.is_in_doubt() && request.key_first_seen_at().is_some() && !request.can_be_repeated(config, now, now) {
@@ -87,10 +87,15 @@ fn why_not_called(
         return Some(stop_request(request, &stops, Cause::BatchStopped));
     }
     let waits = steps.iter().filter_map(|step| match step {
-        NextStep::Wait(reason @ Reason::Paused(pause), _) if pause.probing => {
-            Some((cause_of(reason), now.plus(PROBE_POLL)))
+        NextStep::Wait(waiting) if waiting.pause.is_some_and(|pause| pause.probing) => {
+            Some((waiting.wait.entry().cause, now.plus(PROBE_POLL)))
         }
-        NextStep::Wait(reason, until) => Some((cause_of(reason), until.unwrap_or(now.plus(BLOCKED_WAIT_MAX)))),
+        NextStep::Wait(waiting) => Some((
+            waiting.wait.entry().cause,
+            waiting.until.unwrap_or(now.plus(BLOCKED_WAIT_MAX)),
+        )),
+        // A claim takes only mails that are due, so this needs a clock that has gone back.
+        NextStep::NotDue(_, until) => Some((Cause::Paced, until.unwrap_or(now))),
         NextStep::Send(_) | NextStep::Stop(_, _) | NextStep::Nothing => None,
     });
     if let Some((cause, until)) = waits.max_by_key(|(_, until)| *until) {
@@ -129,19 +134,6 @@ fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], ca
         None => NotCalled::BatchStopped,
     };
     Withheld::Each(stops.iter().map(of_one).collect())
-}
-
-/// The cause that is stored for a mail that waits for this reason.
-const fn cause_of(reason: &Reason<'_>) -> Cause {
-    match reason {
-        Reason::Paused(_) => Cause::Paused,
-        Reason::OnHold => Cause::Held,
-        Reason::AppLimit => Cause::AppLimit,
-        Reason::OtherAccount => Cause::ProviderScopeChanged,
-        Reason::OutsideHours => Cause::OutsideHours,
-        // These cannot occur: a claim only takes mails that are due and that nobody else has.
-        Reason::Claimed | Reason::TooEarly | Reason::NextTry | Reason::Admission => Cause::Paced,
-    }
 }
 
 /// Applies quiet hours. The mails of one request wait until all of them may go out. If their quiet hours end at

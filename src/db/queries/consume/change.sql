@@ -1,6 +1,6 @@
 -- processing -> the state that the program has decided, only for the claim that holds the mail. A mail that may have
 -- been accepted ends as unknown, whatever else would have ended it. A poison message (`suspect`) that is released
--- without an attempt stays one. A claim that ends in a pause, or finds no memory, does not lengthen later waits.
+-- without an attempt stays one. A claim that ends with a cause :without_backoff does not lengthen later waits.
 -- :changes lists only mails that were not accepted.
 UPDATE outbox SET
   status = change.status, cause = change.cause, last_error = coalesce(change.error, last_error),
@@ -8,7 +8,7 @@ UPDATE outbox SET
   settled_at = iif(change.status IN ('failed', 'suppressed', 'expired', 'canceled'), :now, NULL),
   next_attempt_at = change.next_attempt_at, relay_at = change.relay_at,
   attempt_count = attempt_count + change.counts_as_try,
-  claims_before = claims_before + (change.cause IN ('paused', 'provider_down', 'worker_busy', 'app_limit')),
+  claims_before = claims_before + (change.cause IN (SELECT value FROM json_each(:without_backoff))),
   refusals = coalesce(change.refusals, outbox.refusals),
   template_version = coalesce(outbox.template_version, change.template_version),
   suspect = iif(change.was_opened OR change.status <> 'retry', 0, lone_claim), lone_claim = 0,
