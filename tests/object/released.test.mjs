@@ -1,8 +1,8 @@
-// The backup that 0.4.0 wrote (see tests/stored/README.md), restored into today's Durable Object.
+// The backups that 0.4.0 and 0.5.0 wrote (see tests/stored/README.md), restored into today's Durable Object.
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
 import { BackupFile } from '../../npm/backup/file.ts';
 import { exchange } from '../../npm/lib/http.mjs';
@@ -16,65 +16,70 @@ import { clockModule } from '../stored/stages.mjs';
 const HOUR_MS = 3_600_000;
 
 const stored = (name) => readFileSync(join(root, 'tests', 'stored', name));
-const { settings, frozen } = JSON.parse(stored('backup-15.json'));
 
-const stack = await startStack({ isObject: true, isGated: false, hasWorker: false });
-after(() => stack.stop());
-const servers = await startMimeServers(true);
-after(servers.close);
+for (const schema of [15, 21]) test(`the backup of schema ${schema}`, (context) => restores(schema, context));
 
-writeFileSync(join(stack.home, 'released.db'), gunzipSync(stored('backup-15.db.gz')));
-const released = new BackupFile(join(stack.home, 'released.db'));
-const { id } = released.info();
-// By then the pauses that the providers caused have run out.
-const ahead = released.column('SELECT max(updated_at) FROM outbox')[0] + HOUR_MS - Date.now();
+async function restores(schema, context) {
+  const { settings, frozen } = JSON.parse(stored(`backup-${schema}.json`));
 
-const build = join(stack.home, 'build');
-cpSync(buildDir, build, { recursive: true });
-writeFileSync(join(build, 'index.js'), clockModule(ahead));
-await stack.startWorker({ ...settings, ...servers.vars, APP_WEBHOOK_URL: undefined, APP_WEBHOOK_SECRETS: undefined, AWAITED_BACKUP: id }, { build });
+  const stack = await startStack({ isObject: true, isGated: false, hasWorker: false });
+  context.after(() => stack.stop());
+  const servers = await startMimeServers(true);
+  context.after(servers.close);
 
-/** The rows of each table of the backup, with the columns that they have there. */
-async function tablesOf(read) {
-  const own = "'backup_info', 'backup_files', 'schema_migrations', 'sqlite_sequence', 'outbox_backup'";
-  const tables = {};
-  for (const table of released.column(`SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN (${own})`)) {
-    const cells = released.column(`SELECT 'quote(' || name || ')' FROM pragma_table_info('${table}')`);
-    tables[table] = await read(`SELECT ${cells} FROM ${table} ORDER BY ${cells}`);
+  writeFileSync(join(stack.home, 'released.db'), gunzipSync(stored(`backup-${schema}.db.gz`)));
+  const released = new BackupFile(join(stack.home, 'released.db'));
+  const { id } = released.info();
+  // By then the pauses that the providers caused have run out.
+  const ahead = released.column('SELECT max(updated_at) FROM outbox')[0] + HOUR_MS - Date.now();
+
+  const build = join(stack.home, 'build');
+  cpSync(buildDir, build, { recursive: true });
+  writeFileSync(join(build, 'index.js'), clockModule(ahead));
+  await stack.startWorker({ ...settings, ...servers.vars, APP_WEBHOOK_URL: undefined, APP_WEBHOOK_SECRETS: undefined, AWAITED_BACKUP: id }, { build });
+
+  /** The rows of each table of the backup, with the columns that they have there. */
+  async function tablesOf(read) {
+    const own = "'backup_info', 'backup_files', 'schema_migrations', 'sqlite_sequence', 'outbox_backup'";
+    const tables = {};
+    for (const table of released.column(`SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN (${own})`)) {
+      const cells = released.column(`SELECT 'quote(' || name || ')' FROM pragma_table_info('${table}')`);
+      tables[table] = await read(`SELECT ${cells} FROM ${table} ORDER BY ${cells}`);
+    }
+    return tables;
   }
-  return tables;
-}
 
-test('every row and every file is restored', async (context) => {
-  let loaded;
-  const between = await serve('127.0.0.1:0', async (call, answer) => {
-    // After this step, the waiting mails go on.
-    if (call.url.endsWith('/finish')) loaded = await tablesOf(async (sql) => (await stack.sql(sql)).map(Object.values));
-    const { method, headers } = call;
-    const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, { method, headers, body: await bodyOf(call), timeoutMs: 60_000 });
-    answer.writeHead(status).end(bytes);
+  await context.test('every row and every file is restored', async () => {
+    let loaded;
+    const between = await serve('127.0.0.1:0', async (call, answer) => {
+      // After this step, the waiting mails go on.
+      if (call.url.endsWith('/finish')) loaded = await tablesOf(async (sql) => (await stack.sql(sql)).map(Object.values));
+      const { method, headers } = call;
+      const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, { method, headers, body: await bodyOf(call), timeoutMs: 60_000 });
+      answer.writeHead(status).end(bytes);
+    });
+    context.after(between.close);
+    const words = [sealpostCommand, 'restore', '--file', 'released.db', '--url', between.url, '--token', stack.secrets.operatorToken];
+    assert.match((await mustRun('the restore', pinnedNode, words, { cwd: stack.home })).stdout, /waiting mails go on/);
+    assert.deepEqual(loaded, await tablesOf((sql) => released.all(sql)));
+    assert.ok(loaded.pauses.flat().includes("'provider:resend'"));
+    const [[key], bucket] = [released.column('SELECT key FROM backup_files'), await stack.worker.bucket()];
+    assert.equal(await (await bucket.get(key)).text(), released.readFile(key).toString());
   });
-  context.after(between.close);
-  const words = [sealpostCommand, 'restore', '--file', 'released.db', '--url', between.url, '--token', stack.secrets.operatorToken];
-  assert.match((await mustRun('the restore', pinnedNode, words, { cwd: stack.home })).stdout, /waiting mails go on/);
-  assert.deepEqual(loaded, await tablesOf((sql) => released.all(sql)));
-  assert.ok(loaded.pauses.flat().includes("'provider:resend'"));
-  const [[key], bucket] = [released.column('SELECT key FROM backup_files'), await stack.worker.bucket()];
-  assert.equal(await (await bucket.get(key)).text(), released.readFile(key).toString());
-});
 
-test("the requests that it froze for SMTP and SES go out once with their bytes, and its provider's pause ends", async () => {
-  const isOver = async () => {
-    await stack.tick();
-    const sql = "SELECT cause FROM outbox WHERE id IN (?, ?) AND status <> 'sent' UNION SELECT scope FROM pauses WHERE scope LIKE 'provider:%'";
-    assert.deepEqual(await stack.sql(sql, [frozen.smtp.id, frozen.ses.id]), []);
-    return true;
-  };
-  await until(isOver, { what: 'both are sent, and no provider is paused' });
-  for (const [provider, mail] of Object.entries(frozen)) {
-    assert.deepEqual(
-      servers.offered[provider].filter((bytes) => bytes.includes(mail.id)),
-      [mail.bytes],
-    );
-  }
-});
+  await context.test("the requests that it froze for SMTP and SES go out once with their bytes, and its provider's pause ends", async () => {
+    const isOver = async () => {
+      await stack.tick();
+      const sql = "SELECT cause FROM outbox WHERE id IN (?, ?) AND status <> 'sent' UNION SELECT scope FROM pauses WHERE scope LIKE 'provider:%'";
+      assert.deepEqual(await stack.sql(sql, [frozen.smtp.id, frozen.ses.id]), []);
+      return true;
+    };
+    await until(isOver, { what: 'both are sent, and no provider is paused' });
+    for (const [provider, mail] of Object.entries(frozen)) {
+      assert.deepEqual(
+        servers.offered[provider].filter((bytes) => bytes.includes(mail.id)),
+        [mail.bytes],
+      );
+    }
+  });
+}

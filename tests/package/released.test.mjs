@@ -1,4 +1,4 @@
-// The projects that `init` wrote in 0.3.0 and 0.4.0, with today's package. deploy-more.test.mjs and tokens.test.mjs deploy them.
+// The projects that `init` wrote in 0.3.0 to 0.5.0, with today's package. deploy-more.test.mjs and tokens.test.mjs deploy them.
 import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ const MAILS = [
   ['Ihr Beleg 2027-0042 von Acme', '8. Januar 2027', 'Gesamt', '1.414,00\u00a0€'],
 ];
 
-for (const commit of ['1770e08', '12fdd94']) {
+for (const commit of ['1770e08', '12fdd94', 'f319be2']) {
   test(`the project that ${commit} wrote builds without a warning, and its mails say what they said`, async () => {
     const cwd = mkdtempSync(join(folder, 'released-'));
     cpSync(join(import.meta.dirname, `released-${commit}`), cwd, { recursive: true });

@@ -107,7 +107,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
   });
 
   test('tells of the mails that a leaked token leaves, keeps their limit, and prints the command that cancels them', async (context) => {
-    const project = await newProject(context, { released: 'released-12fdd94' });
+    const project = await newProject(context, { released: 'released-f319be2' });
     const { says } = project;
     const { url } = await project.edge('sealpost-staging');
     const token = (words) => `npx sealpost token ${words} --env staging`;

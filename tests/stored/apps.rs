@@ -155,7 +155,7 @@ async fn every_event_that_no_endpoint_has_accepted_is_posted() {
 /// Opens a record after a deployment that names every token, keeps all apps apart, drops the rule about senders and changes
 /// the provider. The app `producer` stays as it is, since an app with `mails=own` cannot decide applications.
 async fn open_with_other_settings(record: &Json) -> Program {
-    let apps = ["bare", "shop", "blog", "club", "store"];
+    let apps = ["bare", "shop", "blog", "club", "store", "capped"];
     let tokens = apps.map(|app| format!("{app}:{}", sha256(app))).join(",");
     let tokens = format!("{},{tokens}", sha256("producer"));
     let rules = apps.map(|app| format!("{app}: mails=own")).join("; ");

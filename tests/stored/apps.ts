@@ -18,8 +18,11 @@ export interface Steps {
   ask(stages: string[], path: string, body: unknown, caller?: Caller): Promise<unknown>;
   send(path: string, body: unknown, token?: string, headers?: Caller['headers']): Promise<{ id: string }>;
   order(path: string, body?: Json): Promise<{ id: string }>;
-  reach(stage: string, status: string, how?: { ticks: boolean }): Promise<unknown>;
+  reach(stage: string, status: string, how?: { ticks?: boolean; fits?(mail: Json): boolean }): Promise<unknown>;
   hear(type: string, stage: string, how: { data: Json }): Promise<unknown>;
+  addFaults(faults: Json[]): Promise<void>;
+  tickAfter(ms: number): Promise<void>;
+  restart(vars: Json): Promise<void>;
 }
 
 const HOUR = 3_600_000;
@@ -37,14 +40,14 @@ export const EARLIER_RULES = 'blog: mails=own; store: senders=example.org';
 
 /** Each token is its app's word. `producer` and `bare` have no name, and `shop` has no rule. */
 export const APP_SETTINGS = {
-  PRODUCER_TOKENS: [sha256('producer'), sha256('bare'), ...['shop', 'blog', 'club', 'store'].map((app) => `${app}:${sha256(app)}`)].join(','),
-  PRODUCER_RULES: `${EARLIER_RULES}; club: mails=own`,
+  PRODUCER_TOKENS: [sha256('producer'), sha256('bare'), ...['shop', 'blog', 'club', 'store', 'capped'].map((app) => `${app}:${sha256(app)}`)].join(','),
+  PRODUCER_RULES: `${EARLIER_RULES}; club: mails=own; capped: per_day=2`,
   FORM_ORIGINS: PAGE_ORIGIN,
 };
 
-const keyed = (token: string, key: string, more = {}): Caller => ({ token, headers: { 'idempotency-key': key, ...more } });
+export const keyed = (token: string, key: string, more = {}): Caller => ({ token, headers: { 'idempotency-key': key, ...more } });
 
-function email({ address }: Steps, stage: string, more: Json = {}): Json {
+export function email({ address }: Steps, stage: string, more: Json = {}): Json {
   return { from: 'mail@example.org', to: address(stage), subject: `The mail "${stage}"`, text: 'Good news.', ...more };
 }
 

@@ -12,7 +12,8 @@ export async function startMimeServers(isUp: boolean) {
   const offered = { smtp: [] as string[], ses: [] as string[] };
   const take = async (mime: Buffer) => {
     const id = `smtp-${offered.smtp.push(mime.toString())}`;
-    return isUp ? { status: 200, isTaken: true, id } : { status: 503, isTaken: false };
+    // Only a set-up error leaves the request frozen.
+    return isUp ? { status: 200, isTaken: true, id } : { status: 401, isTaken: false, message: '5.7.0 Authentication required' };
   };
   const smtp = await startSmtp(0, take, async () => undefined);
   const ses = await serve('127.0.0.1:0', async (request, response) => {
@@ -24,8 +25,8 @@ export async function startMimeServers(isUp: boolean) {
 }
 
 /** Makes these stages, and returns each provider's frozen mail with its bytes. */
-export async function providersFail(steps: Steps, restart: (vars: object) => Promise<void>, addFaults: (faults: object[]) => Promise<void>) {
-  const { address, ask, mails, notice, reach } = steps;
+export async function providersFail(steps: Steps) {
+  const { addFaults, address, ask, mails, notice, reach, restart } = steps;
   const email = async (stage: string) => {
     await ask([stage], '/emails', { from: 'mail@example.org', to: address(stage), subject: 'Hello', text: 'Good news.' });
     await reach(stage, 'sent');

@@ -11,6 +11,7 @@
 )]
 
 mod apps;
+mod guards;
 mod program;
 
 use std::collections::BTreeSet;
@@ -20,11 +21,12 @@ use program::{Mail, Program, unix_ms};
 use serde_json::{Map, Value as Json, json};
 
 /// Each release's tables, and its record.
-const RELEASES: [(&str, &str); 4] = [
+const RELEASES: [(&str, &str); 5] = [
     (include_str!("schema-5.sql"), include_str!("schema-5.json")),
     (include_str!("schema-7.sql"), include_str!("schema-7.json")),
     (include_str!("schema-11.sql"), include_str!("schema-11.json")),
     (include_str!("schema-15.sql"), include_str!("schema-15.json")),
+    (include_str!("schema-21.sql"), include_str!("schema-21.json")),
 ];
 const HOUR: Duration = Duration::from_secs(3_600);
 
@@ -50,14 +52,24 @@ const ENDS: &[(&str, &str)] = &[
          waiting_batch_other",
     ),
     (
+        "sent",
+        "resend_of_resend resend_waiting copy_of_copy copy_waiting counted_one counted_other bcc_left_out \
+         waiting_bcc_left_out capped_one capped_other capped_email capped_intent streak_first streak_second streak_third \
+         fell_back",
+    ),
+    ("unknown", "chain chain_to_failed chain_to_waiting resend_unknown"),
+    (
         "unknown",
         "unknown unknown_then_sent_again bound_unknown shared_unknown_other",
     ),
-    ("failed", "unknown_then_not_sent failed"),
+    ("failed", "unknown_then_not_sent failed resend_failed copy_failed"),
     ("dead_letter", "dead_recipient dead_pipeline dead_recipient_copied"),
-    ("suppressed", "suppressed unsubscribed waiting_to_suppressed"),
+    ("suppressed", "suppressed unsubscribed waiting_to_suppressed over_limit"),
     ("expired", "expired"),
-    ("canceled", "canceled"),
+    (
+        "canceled",
+        "canceled dead_recipient_chain dead_recipient_to_waiting copy_dead",
+    ),
     ("shadowed", "shadowed"),
     ("external", "external"),
 ];
@@ -253,7 +265,11 @@ async fn the_rates_count_the_mails_that_a_release_has_sent() {
 async fn a_migration_that_loses_a_column_is_told_by_name() {
     for record in records() {
         let losses = [LOSSES, if apps::has_apps(&record) { apps::LOSSES } else { &[] }].concat();
-        let changes: Vec<&str> = losses.iter().map(|(change, _)| *change).collect();
+        let mut changes: Vec<&str> = losses.iter().map(|(change, _)| *change).collect();
+        // From schema 16 on, a mail's own row tells of its publication.
+        if text(&record["tables"]).contains("outbox_first_events") {
+            changes.push("UPDATE outbox SET published_at = 0 WHERE published_at > 0");
+        }
         let program = open(&record, &changes.join(";\n"), &[]).await;
         let told = faults(&program, &record).await;
         for (change, fault) in losses {
@@ -347,6 +363,8 @@ async fn every_mail_comes_to_its_end() {
                 "*" => "",
                 "invitation" => "<inv_",
                 "report" => "rpt_",
+                "report_test" => "<rpx_",
+                "provider:resend" => "<",
                 other => panic!("a pause of {other}"),
             };
             let is_paused = |sent: &&Mail| sent.message_id.starts_with(prefix);

@@ -12,7 +12,7 @@ use sealpost_provider_model::list::Validation;
 use sealpost_provider_model::model::{Call, Next};
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{OPERATOR, PRODUCER, TestWorld, config_with, look};
+use sealpost_testkit::{OPERATOR, PRODUCER, TestWorld, config_with, look, policy_with};
 
 /// A mail that the provider took.
 #[derive(Debug)]
@@ -57,6 +57,13 @@ impl Program {
             .await
             .expect("the migrations apply to what is stored");
         Self { world }
+    }
+
+    /// Gives the families the `max_per_recipient` that a record has under their names.
+    pub fn limit(&mut self, limits: &Json) {
+        self.world.config.policy = policy_with(|family| {
+            family.max_per_recipient = serde_json::from_value(limits[family.name].clone()).expect("a limit or none");
+        });
     }
 
     /// The answer to a GET, with the token that the path wants.

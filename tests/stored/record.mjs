@@ -7,12 +7,13 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { BACKUP_SETTINGS } from './backup.ts';
+import { LIMITS } from './guards.ts';
 import { SETTINGS, makeStages } from './stages.mjs';
 
 const { values: options } = parseArgs({
   options: {
     /** The commit whose Worker writes. */
-    commit: { type: 'string', default: '12fdd94' },
+    commit: { type: 'string', default: 'f319be2' },
     /** A checkout of that commit that is built already, instead of a fresh one. */
     checkout: { type: 'string' },
     /** Where the files go. */
@@ -45,7 +46,7 @@ const LISTS = [
 ];
 
 /** The apps whose own view is recorded: their mails of Resend's API, and their feed. */
-const APPS = ['producer', 'bare', 'shop', 'blog', 'club', 'store'];
+const APPS = ['producer', 'bare', 'shop', 'blog', 'club', 'store', 'capped'];
 
 /** Those of them that read the feed; the others would find the same events as the first. */
 const FEED_READERS = ['producer', 'blog', 'club'];
@@ -97,7 +98,7 @@ async function record(folder) {
     const build = mkdtempSync(join(stack.home, 'build-'));
     cpSync(join(folder, 'build'), build, { recursive: true });
     const project = compileProject(folder);
-    for (const family of project.families) family.mode = modes[family.name] ?? family.mode;
+    for (const family of project.families) Object.assign(family, { mode: modes[family.name] ?? family.mode, max_per_recipient: LIMITS[family.name] });
     writeProject(project, build);
     return build;
   };
@@ -117,7 +118,9 @@ async function record(folder) {
       console.log(`${stage.padEnd(24)} ${mail.answer.status} (${mail.answer.cause})`);
     }
     const lists = {};
-    for (const path of LISTS) lists[path] = await look(path);
+    // Asked in this way, a mail has the state of whatever was sent in its place.
+    const replaced = Object.values(mails).flatMap(({ answer }) => answer.resendOf ?? []);
+    for (const path of [...LISTS, `/v1/intents?ids=${[...new Set(replaced)]}`]) lists[path] = await look(path);
     const [views, feeds, files] = [{}, {}, {}];
     for (const token of APPS) {
       const list = await look('/emails?limit=100', token);
@@ -135,7 +138,7 @@ async function record(folder) {
     }
     const [{ version }] = await stack.sql('SELECT max(version) AS version FROM schema_migrations');
     writeFileSync(join(options.out, `schema-${version}.sql`), await dump(stack));
-    writeFileSync(join(options.out, `schema-${version}.json`), inLines({ commit, recordedAt, settings: SETTINGS, mails, lists, business, views, feeds, posted: [...posted], files }));
+    writeFileSync(join(options.out, `schema-${version}.json`), inLines({ commit, recordedAt, settings: SETTINGS, limits: LIMITS, mails, lists, business, views, feeds, posted: [...posted], files }));
 
     const backup = { commit, settings: { ...SETTINGS, ...BACKUP_SETTINGS }, frozen: await goOn() };
     const words = ['backup', '--close', '--file', 'backup.db', '--url', stack.settings.workerUrl, '--token', stack.secrets.operatorToken];

@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { APP_SETTINGS, EARLIER_RULES, appsSend, appsWait, clubAsks, sendLargeFile } from './apps.ts';
 import { providersFail } from './backup.ts';
+import { chainsGrow, chainsWait, limitsAreReached, providerRefuses, sendCopy, useUpTries } from './guards.ts';
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
@@ -157,7 +158,9 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   const letter = (id, intent) =>
     stack.sql('INSERT INTO letterbox (id, intent, created_at) VALUES (?, ?, ?) ON CONFLICT (id) DO NOTHING', [id, JSON.stringify(intent), now()]);
   const wake = (id) => send('/v1/wake', { ids: [id] }, SECRETS.producerToken);
-  const steps = { mails, address, notice, time, ask, send, order, reach, hear };
+  const restart = (more) => stack.stopWorker().then(() => start(SETTINGS.KEY_SECRETS, undefined, more));
+  const tickAfter = (ms) => moveTo(now() + ms).then(() => stack.tick());
+  const steps = { mails, address, notice, time, ask, send, order, reach, hear, restart, tickAfter, addFaults: stack.faults.provider };
 
   // ---- Day 1: under the first key secret alone -------------------------------------------------------------------------
   // Tomorrow's morning, so that no campaign meets its quiet hours and nothing is older than the schema.
@@ -194,22 +197,18 @@ export async function makeStages(stack, buildWith, until, appUrl) {
       to: address(`${name}_${contactId}`),
       content: { subject: 'Spring', text: 'It is here.' },
     }));
-  const dead = ['dead_recipient', 'dead_recipient_copied'];
+  const dead = ['dead_recipient', 'dead_recipient_copied', 'dead_recipient_chain', 'dead_recipient_to_waiting'];
   for (const stage of dead) await owe(stage, report(stage));
   for (const stage of unknown) await reach(stage, 'retry');
   // Two mails that share a call.
   const shared = ['shared_unknown_one', 'shared_unknown_other'];
   await ask(shared, '/v1/intents', { intents: campaign('shared_unknown') });
   for (const stage of shared) await reach(stage, 'retry', { ticks: true });
-  // Its family has five tries; each wait is an hour at most.
-  for (let tries = 1; tries < 5; tries += 1) {
-    for (const stage of dead) await reach(stage, 'retry', { fits: ({ attemptCount }) => attemptCount === tries });
-    await moveTo(now() + 2 * HOUR);
-    await stack.tick();
-  }
-  for (const stage of dead) await reach(stage, 'dead_letter');
+  await useUpTries(steps, dead);
   // An event of tomorrow's evening is not believed today.
   await hear('email.delivered', 'past_retention', { at: 30 * HOUR });
+  await sendCopy(steps, 'dead_recipient_chain', 'copy_dead');
+  await useUpTries(steps, ['copy_dead']);
   await stack.stopWorker();
 
   // ---- Day 10: the second secret makes the keys --------------------------------------------------------------------------
@@ -346,6 +345,8 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   await reach('unsubscribed', 'suppressed', { ticks: true });
 
   await appsSend(steps);
+  await chainsGrow(steps);
+  await limitsAreReached(steps);
 
   // A family is paused. The last tick of the recording links the log of orders so far, and brings what is to be frozen.
   await order('/v1/pauses', { scope: 'invitation', until: time(5 * HOUR), reason: 'wrong_content', note: 'a wrong link', orderId: 'pause-invitations' });
@@ -391,6 +392,7 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   await owe('waiting_with_code', renewal('second', 1));
   await owe('waiting_to_suppressed', notice('waiting_to_suppressed', { to: address('sent_complained') }));
   await appsWait(steps);
+  await chainsWait(steps);
   await stack.knock('queue', { refuse: false });
   // The first mail is claimed and its Worker goes no further; the next one is in the queue behind it.
   await stack.faults.database([{ kind: 'hold_before', match: 'INSERT INTO attempts' }]);
@@ -400,9 +402,10 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   await owe('published');
   await reach('published', 'enqueued');
   await die();
+  await providerRefuses(steps);
 
   // Everything is paused, for two reasons, and an app has just written a letter.
-  await start(SETTINGS.KEY_SECRETS);
+  await restart();
   await order('/v1/pauses', { scope: '*', until: time(2 * HOUR), reason: 'maintenance' });
   await order('/v1/pauses', { scope: '*', until: time(HOUR), reason: 'reputation' });
   await letter('letter-waiting', notice('letter_waiting'));
@@ -410,8 +413,7 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   async function goOn() {
     // The pauses of everything and the claims are over.
     await moveTo(now() + 3 * HOUR);
-    const restart = (more) => stack.stopWorker().then(() => start(SETTINGS.KEY_SECRETS, undefined, more));
-    return providersFail(steps, restart, stack.faults.provider);
+    return providersFail(steps);
   }
   return { mails, now, look, goOn };
 }

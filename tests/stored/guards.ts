@@ -1,0 +1,96 @@
+// The stages of what schemas 16 to 21 added: limits, a streak of refusals and a provider's pause; and chains of resends and copies.
+import { serve } from '../../npm/local/serve.ts';
+import { email, keyed, type Steps } from './apps.ts';
+
+const HOUR_MS = 3_600_000;
+
+/** The `max_per_recipient` of the recording's families. */
+export const LIMITS = { report_test: { mails: 2, window_s: 86_400 } };
+
+/** Makes dead letters of mails that the provider declines. Their family has five tries, and each wait is an hour at most. */
+export async function useUpTries({ reach, tickAfter }: Steps, stages: string[]): Promise<void> {
+  for (let tries = 1; tries < 5; tries += 1) {
+    for (const stage of stages) await reach(stage, 'retry', { fits: ({ attemptCount }) => attemptCount === tries });
+    await tickAfter(2 * HOUR_MS);
+  }
+  for (const stage of stages) await reach(stage, 'dead_letter');
+}
+
+/** Orders a copy of a stage's mail, as the stage `copy`. */
+export async function sendCopy({ mails, order }: Steps, stage: string, copy: string): Promise<void> {
+  mails[copy] = { id: (await order(`/v1/intents/${mails[stage]?.id}/send-again`, { orderId: copy })).id };
+}
+
+async function resend({ mails, order }: Steps, stage: string, again: string): Promise<void> {
+  mails[again] = { id: (await order(`/v1/unknown/${mails[stage]?.id}/resolve`, { verdict: 'send_again', note: 'it has not arrived' })).id };
+}
+
+/** Resends that end unknown, sent and failed. The dead copy of a dead letter gets a copy that fails, and that one a copy that is sent. */
+export async function chainsGrow(steps: Steps): Promise<void> {
+  const { addFaults, ask, notice, order, reach } = steps;
+  const ends = async (stage: string, status: 'unknown' | 'failed', send: () => Promise<unknown>) => {
+    await addFaults([{ kind: status === 'unknown' ? 'accept_then_drop' : 'refuse', match: { to: 'chain' } }]);
+    await send();
+    await reach(stage, status, { ticks: true });
+    if (status === 'unknown') await order('/v1/pauses/report/lift');
+  };
+  for (const stage of ['chain', 'chain_to_failed', 'chain_to_waiting']) {
+    await ends(stage, 'unknown', () => ask([stage], '/v1/intents', { intents: [notice(stage, { family: 'report' })] }));
+  }
+  await ends('resend_unknown', 'unknown', () => resend(steps, 'chain', 'resend_unknown'));
+  await resend(steps, 'resend_unknown', 'resend_of_resend');
+  await reach('resend_of_resend', 'sent', { ticks: true });
+  await ends('resend_failed', 'failed', () => resend(steps, 'chain_to_failed', 'resend_failed'));
+
+  await ends('copy_failed', 'failed', () => sendCopy(steps, 'copy_dead', 'copy_failed'));
+  await sendCopy(steps, 'copy_failed', 'copy_of_copy');
+  await reach('copy_of_copy', 'sent');
+}
+
+/** A resend and a copy that are ordered while the queue refuses. */
+export async function chainsWait(steps: Steps): Promise<void> {
+  await resend(steps, 'chain_to_waiting', 'resend_waiting');
+  await sendCopy(steps, 'dead_recipient_to_waiting', 'copy_waiting');
+}
+
+/** One person and an archive in `bcc` reach `max_per_recipient`, and the app `capped` its `per_day`. */
+export async function limitsAreReached(steps: Steps): Promise<void> {
+  const { address, ask, notice, reach, time } = steps;
+  const to = address('counted');
+  for (const [stage, status, more] of [
+    ['counted_one', 'sent', { to }],
+    ['counted_other', 'sent', { to }],
+    ['over_limit', 'suppressed', { to }],
+    ['bcc_left_out', 'sent', {}],
+    ['waiting_bcc_left_out', 'pending', { notBefore: time(10 * HOUR_MS) }],
+  ] as const) {
+    await ask([stage], '/v1/intents', { intents: [notice(stage, { family: 'report_test', bcc: address('archive'), ...more })] });
+    await reach(stage, status);
+  }
+  for (const [stage, status] of Object.entries({ capped_one: 'sent', capped_other: 'sent', capped_email: 'retry' })) {
+    await ask([stage], '/emails', email(steps, stage), keyed('capped', stage));
+    await reach(stage, status);
+  }
+  await ask(['capped_intent'], '/v1/intents', { intents: [notice('capped_intent')] }, { token: 'capped' });
+  await reach('capped_intent', 'retry');
+}
+
+/** Resend refuses three people without a reason, which pauses their family. Then it refuses its key beside a fallback, and is paused itself. */
+export async function providerRefuses({ addFaults, ask, notice, reach, restart }: Steps): Promise<void> {
+  const refuser = await serve('127.0.0.1:0', async (_request, response) => {
+    response.writeHead(400, { 'content-type': 'application/json' }).end('{"statusCode":400,"name":"validation_error","message":"Not today."}');
+  });
+  try {
+    await restart({ PROVIDER_URL: refuser.url });
+    for (const stage of ['streak_first', 'streak_second', 'streak_third']) {
+      await ask([stage], '/v1/intents', { intents: [notice(stage, { family: 'report_test' })] });
+      await reach(stage, 'retry');
+    }
+  } finally {
+    await refuser.close();
+  }
+  await restart({ FALLBACK_PROVIDER: 'cloudflare' });
+  await addFaults([{ kind: 'invalid_key', match: { to: 'fell-back' } }]);
+  await ask(['fell_back'], '/v1/intents', { intents: [notice('fell_back')] });
+  await reach('fell_back', 'sent');
+}
