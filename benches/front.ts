@@ -7,17 +7,26 @@ const STATE_PATH = '/__bench/state';
 const SQL_PATH = '/__bench/sql';
 
 /** As much of `WebAssembly` as is needed: Node's types have less. */
-declare const WebAssembly: { RuntimeError: new () => Error; Instance: new (module: unknown, imports: unknown) => { exports: { memory: { buffer: ArrayBuffer } } } };
+declare const WebAssembly: { RuntimeError: new () => Error; Instance: new (module: unknown, imports: unknown) => { exports: { memory: { buffer: ArrayBuffer }; fetch(...given: unknown[]): unknown } } };
 
 let memory: { buffer: ArrayBuffer } | undefined;
 /** Work that goes on after its answer. */
 let unfinished = 0;
+/** Whether the next request into the Wasm instance ends in a trap. */
+let traps = false;
 const RealDate = Date;
 
 WebAssembly.Instance = class extends WebAssembly.Instance {
   constructor(module: unknown, imports: unknown) {
     super(module, imports);
-    memory = this.exports.memory;
+    const real = this.exports;
+    memory = real.memory;
+    const fetch = (...given: unknown[]): unknown => {
+      if (!traps) return real.fetch(...given);
+      traps = false;
+      throw new WebAssembly.RuntimeError();
+    };
+    Object.defineProperty(this, 'exports', { value: { ...real, fetch } });
   }
 };
 
@@ -93,7 +102,10 @@ export default class extends Worker {
     if (pathname === STATE_PATH) {
       const { aheadMs, visit, breaks } = (await request.json()) as { aheadMs: number; visit?: string; breaks?: true };
       // The Worker then makes a new Wasm instance, as it does after an invocation that was ended for its CPU time.
-      if (breaks) (globalThis as unknown as EventTarget).dispatchEvent(Object.assign(new Event('error'), { error: new WebAssembly.RuntimeError() }));
+      if (breaks) {
+        traps = true;
+        await super.fetch(new Request(request.url)).catch(() => {});
+      }
       if (aheadMs > 0) setClockAhead(aheadMs);
       // The local runtime loads a formatter with the first line that it prints.
       if (visit) console.log((await fetch(visit)).status);

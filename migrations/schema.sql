@@ -286,6 +286,8 @@ CREATE INDEX outbox_unreached ON outbox (settled_at, seq)
 
 CREATE INDEX outbox_unreadable ON outbox (family, template, seq) WHERE status = 'dead_letter' AND dead_class = 'pipeline';
 
+CREATE INDEX outbox_waiting ON outbox (cause, family) WHERE status = 'retry' AND next_attempt_at IS NOT NULL;
+
 CREATE TRIGGER requests_given_up AFTER UPDATE OF request_sha256 ON outbox
 WHEN OLD.request_sha256 IS NOT NULL AND NEW.request_sha256 IS NULL
 BEGIN
@@ -434,7 +436,8 @@ CREATE TABLE pauses (
   created_at INTEGER NOT NULL
 ,
   set_by TEXT NOT NULL DEFAULT 'system' CHECK (set_by IN ('system', 'operator')),
-  outbox_id TEXT, mail_probes_at INTEGER) STRICT, WITHOUT ROWID;
+  outbox_id TEXT,
+  mail_probes_at INTEGER, mail_failed_at INTEGER) STRICT, WITHOUT ROWID;
 
 CREATE TABLE pace (
   name TEXT NOT NULL PRIMARY KEY,
@@ -970,7 +973,8 @@ CREATE TABLE outbox_streaks (
   since INTEGER NOT NULL,
   -- A JSON list of the hashes of the first few recipients whose mails it has refused since.
   recipients TEXT NOT NULL
-) STRICT, WITHOUT ROWID;
+,
+  mails INTEGER NOT NULL DEFAULT 0) STRICT, WITHOUT ROWID;
 
 CREATE TABLE outbox_deletion (
   -- It has a row only once DELETE_AFTER_DAYS has been set.

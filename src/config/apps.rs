@@ -135,11 +135,13 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
 }
 
 /// The limits in force. An app that has lost its last token, and is not bound, sends nothing more: that token may have leaked.
-pub(super) fn daily_limits(apps: &[App], producers: &TokenList) -> Vec<DailyLimit> {
+pub(super) fn daily_limits(apps: &[App], producers: &TokenList, policy: &Policy) -> Vec<DailyLimit> {
     let limit = |app: &App| {
         let per_day = app.per_day?;
         let has_token = producers.real_names().contains(&app.name);
+        let may_send = |name: &&str| app.families().is_none_or(|own| own.iter().any(|own| own == name));
         Some(DailyLimit {
+            urgent: policy.urgent_families().filter(may_send).collect(),
             names: app.names(),
             per_day: if has_token { per_day } else { 0 },
         })

@@ -72,6 +72,11 @@ impl Policy {
         &self.kinds
     }
 
+    /// The names of the urgent families.
+    pub fn urgent_families(&self) -> impl Iterator<Item = &'static str> {
+        self.families().filter(|family| family.urgent).map(|family| family.name)
+    }
+
     /// Every family of this version.
     pub fn families(&self) -> impl Iterator<Item = &Family> {
         self.kinds.iter().map(|kind| &kind.family)

@@ -78,6 +78,7 @@ pub(super) fn read(
             window: timing.window_of(provider.honours_keys_for()),
             takes_batches: provider.takes_batches(),
             reports_delivery: provider.reports_delivery(),
+            has_dialogue: provider.has_dialogue(),
             pace_per_second: pace.transpose()?.map(az::saturating_cast),
         });
         ways.extend(access.map(|access| (name, access)));

@@ -250,6 +250,10 @@ fn other(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) -> Markup {
             let own = raised.iter().find(|one| Some(one.alarm) == alarm);
             (title, own.map_or("", |own| own.text.as_str()))
         }
+        "urgent_mail_held" => (
+            "Urgent mails are held back",
+            "People are waiting for them. The list of waiting mails says what holds each.",
+        ),
         UNHEARD => ("Alarms reach nobody", UNHEARD_TEXT),
         "schema_mismatch" => (
             "The database does not fit this version",
@@ -324,6 +328,7 @@ const fn about(alarm: Alarm) -> (&'static str, &'static str) {
         Alarm::DeadLetters => ("Some mails cannot be sent", "dead_letters"),
         Alarm::MailsDropped => ("The provider dropped mails", "mails?which=unreached"),
         Alarm::MailsExpired => ("Mails expired after a failed try", "mails?which=unreached"),
+        Alarm::MailsFailing => ("Most mails of a family fail", "mails?which=unreached"),
         Alarm::RecipientLimit => ("A recipient has reached a family's limit", "mails?which=unreached"),
         Alarm::AppLimitNear => ("An app has used most of its daily limit", "mails"),
         Alarm::AppLimit => ("An app has reached its daily limit", "mails?cause=app_limit"),

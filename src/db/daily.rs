@@ -25,9 +25,11 @@ pub struct Allowance {
     pub app: usize,
     /// The day of the claim.
     pub day: i64,
-    /// The limit.
-    pub per_day: i64,
-    /// How much of it is counted, or may be by other claims.
+    /// The count at which the limit holds this mail.
+    pub ceiling: i64,
+    /// How much is counted.
+    pub counted: i64,
+    /// The same with all that other claims may be about to count.
     pub used: i64,
     /// If the mail is counted already: how much was used before it.
     pub place: Option<i64>,

@@ -51,6 +51,7 @@ row!(Pause {
     reason,
     until,
     created_at,
+    mail_failed_at,
     probing,
     mail_probes_at
 });

@@ -159,6 +159,12 @@ pub static MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0021_daily_limit.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 22,
+        name: "0022_waiting",
+        script: include_str!("../../migrations/0022_waiting.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

@@ -48,6 +48,8 @@ pub enum Alarm {
     MailsDropped,
     /// Mails reached their deadline after a failed try. With a short one, they never count as late.
     MailsExpired,
+    /// In so many families, the provider has refused most of the latest mails for good.
+    MailsFailing,
     /// In so many families, `max_per_recipient` has kept a mail from somebody.
     RecipientLimit,
     /// So many apps have used four fifths of their `per_day`.
@@ -70,7 +72,7 @@ pub enum Alarm {
 
 impl Alarm {
     /// Every alarm.
-    pub const ALL: [Self; 21] = [
+    pub const ALL: [Self; 22] = [
         Self::RowsLate,
         Self::LettersLate,
         Self::QueueStuck,
@@ -83,6 +85,7 @@ impl Alarm {
         Self::DeadLetters,
         Self::MailsDropped,
         Self::MailsExpired,
+        Self::MailsFailing,
         Self::RecipientLimit,
         Self::AppLimitNear,
         Self::AppLimit,
@@ -114,6 +117,7 @@ impl Alarm {
             Self::DeadLetters => "dead_letters",
             Self::MailsDropped => "mails_dropped",
             Self::MailsExpired => "mails_expired",
+            Self::MailsFailing => "mails_failing",
             Self::RecipientLimit => "recipient_limit",
             Self::AppLimitNear => "app_limit_near",
             Self::AppLimit => "app_limit",
@@ -145,7 +149,7 @@ impl Alarm {
                 "The provider gives errors or no answer, and these mails wait for their next try. Look at its status page; when it is well again, try-now spares them the wait."
             }
             Self::SendingPaused => {
-                "Sending is paused, and the mails wait. Run sealpost causes to see what to mend, then lift the pause."
+                "Sending is paused, and mails wait. Run sealpost causes to see what to mend, then lift the pause."
             }
             Self::ProviderDown => {
                 "A provider is paused. Mails that it has certainly not taken go through the fallback until it works again. Run sealpost causes to see whether there is something to mend."
@@ -165,11 +169,14 @@ impl Alarm {
             Self::MailsExpired => {
                 "These mails expired within the last day, after a try had failed. Each mail's page has the provider's answer."
             }
+            Self::MailsFailing => {
+                "The provider has refused most of a family's latest mails for good. Each mail's page has its answer. Mend the content or the account, and then send them again: none goes out by itself."
+            }
             Self::RecipientLimit => {
                 "Within the last hour, a family's max_per_recipient has kept mails from somebody. Look for a loop in the app or a bot at one of its forms. If the mails are wanted, raise the limit and send each of them again: none goes out by itself."
             }
             Self::AppLimitNear => {
-                "An app has used at least 80% of its per_day. At the limit its mails wait, urgent ones too. Raise the limit if they are wanted; otherwise look for a loop or a leaked token."
+                "An app has used at least 80% of its per_day. Its bulk mails wait from now on, and at the limit urgent ones do too. Raise the limit if they are wanted; otherwise look for a loop or a leaked token."
             }
             Self::AppLimit => {
                 "An app's mails wait because of its per_day, and will use up the room of the next days. If they are wanted, raise the limit; mails of a removed token need a new token and a limit. Otherwise run sealpost purge --app NAME."

@@ -16,6 +16,8 @@ pub struct DailyLimit {
     pub names: Vec<String>,
     /// A mail goes out only while fewer recipients are counted.
     pub per_day: u32,
+    /// The urgent families that the app may send. Other mail leaves room for them (`daily_ceiling.sql`).
+    pub urgent: Vec<&'static str>,
 }
 
 /// A claimed mail's place in its app's count.

@@ -1,10 +1,13 @@
 //! The facts from which [`next_step`](super::next_step::next_step) decides: a mail's row, and what surrounds it.
 
+use core::time::Duration;
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
 use super::attempt::{Refusal, Refusals};
+use super::codes::Cause;
+use super::codes::provider::ProviderCode;
 use super::delivery::EventKind;
 use super::family::{FamilyVersion, Mode};
 use super::providers::Providers;
@@ -85,7 +88,7 @@ pub struct Recipient {
     pub is_to: bool,
 }
 
-/// A circuit breaker: no mail in its scope is sent until it ends.
+/// A circuit breaker: unless it is partial, no mail in its scope is sent until it ends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pause {
     /// A family, a provider's scope, or `*` for everything.
@@ -94,12 +97,31 @@ pub struct Pause {
     pub reason: String,
     /// When it began (Unix ms).
     pub created_at: i64,
+    /// When a mail last met its fault (Unix ms).
+    pub mail_failed_at: i64,
     /// When it ends (Unix ms).
     pub until: i64,
     /// Whether a probe is running, so that the pause may end at any moment.
     pub probing: bool,
     /// Set if a health check may not show its fault. From then on (Unix ms) a mail probes, even one that has another provider.
     pub mail_probes_at: Option<i64>,
+}
+
+impl Pause {
+    /// Whether it holds only bulk mail and retries. Its evidence may be no more than a few junk addresses.
+    pub fn is_partial(&self) -> bool {
+        ProviderCode::pauses_in_part(&self.reason)
+    }
+
+    /// Whether an operator has lifted it, so that any mail may probe.
+    pub fn is_lifted(&self) -> bool {
+        self.mail_probes_at == Some(0)
+    }
+
+    /// Whether it waits for the provider's quota to be renewed.
+    pub fn is_for_a_quota(&self) -> bool {
+        Cause::ProviderDayQuota == self.reason.as_str() || Cause::ProviderMonthQuota == self.reason.as_str()
+    }
 }
 
 /// A recipient who must not be written to.
@@ -147,6 +169,8 @@ pub struct Program<'a> {
     pub provider_scope: &'a str,
     /// How many crashes in isolation make a mail a dead letter.
     pub isolated_crashes_max: u32,
+    /// `PAUSE_MS`.
+    pub pause: Duration,
 }
 
 /// What decides about a mail beside its own row.
@@ -184,6 +208,14 @@ impl Mail {
     /// How this provider has refused it.
     pub fn refusals_by(&self, provider: &str) -> Option<&Refusals> {
         self.refusals.iter().find(|refusals| refusals.provider == provider)
+    }
+
+    /// How often this provider has refused it; 0 if it was last only deferred, as by greylisting.
+    pub fn plain_refusals_by(&self, provider: &str) -> u32 {
+        let plain = self
+            .refusals_by(provider)
+            .filter(|refusals| refusals.deferrals.is_none());
+        plain.map_or(0, |refusals| refusals.count)
     }
 
     /// Its refusals with one more.
@@ -236,8 +268,22 @@ impl Program<'_> {
         is_open && mail.provider_scope.as_deref() == Some(self.provider_scope)
     }
 
+    /// Whether a partial pause lets this mail through. A first attempt risks nothing and is the best probe, and somebody is waiting
+    /// for an urgent mail.
+    pub fn passes_partial_pause(&self, mail: &Mail, provider: &str) -> bool {
+        let is_urgent = |kind: &FamilyVersion| kind.family.name == mail.family && kind.family.urgent;
+        !mail.bulk && (mail.plain_refusals_by(provider) == 0 || self.kinds.iter().any(is_urgent))
+    }
+
+    /// Whether the mail goes out with its frozen request. It gets a new one if that was frozen for another account or for a
+    /// former provider of its family, but never after an ambiguous attempt.
+    pub(super) fn keeps_request_of(&self, mail: &Mail) -> bool {
+        let fits = || self.has_account_of(mail) && self.sends_through(mail);
+        mail.request_sha256.is_some() && (mail.may_have_been_accepted() || fits())
+    }
+
     /// Whether the mail's family still uses the provider of its request. For an unknown family that is assumed.
-    pub(super) fn sends_through(&self, mail: &Mail) -> bool {
+    fn sends_through(&self, mail: &Mail) -> bool {
         let is_known = self.mode_of(&mail.family).is_some();
         !is_known
             || self
@@ -264,13 +310,9 @@ impl Program<'_> {
 }
 
 impl Surroundings<'_> {
-    /// The pause that keeps this family back for the longest.
-    pub(super) fn pause_of(&self, family: &str, now: Millis) -> Option<&Pause> {
-        let in_force = self
-            .pauses
-            .iter()
-            .filter(|pause| pause.until > now.get() && (pause.scope == "*" || pause.scope == family));
-        in_force.max_by_key(|pause| (pause.until, pause.scope == "*"))
+    /// The pause of this scope, even if it has run out.
+    pub fn pause(&self, scope: &str) -> Option<&Pause> {
+        self.pauses.iter().find(|pause| pause.scope == scope)
     }
 
     /// The suppression that stops this mail. One with several recipients is stopped if nobody in `to` is left, or if a request that

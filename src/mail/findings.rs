@@ -1,15 +1,15 @@
 //! What calls have shown about the providers. The circuit breaker gathers it, and the next transaction writes it.
 
 use core::time::Duration;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The findings of one round of calls.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Findings {
     /// The scopes that it has probed. A pause that is neither ended nor renewed is left to the next probe.
     pub probed: Vec<String>,
-    /// Those of them whose pause is over.
-    pub ended: Vec<String>,
+    /// The scopes whose pause is over.
+    pub ended: BTreeSet<String>,
     /// The pauses to begin or renew.
     pub pauses: Vec<NewPause>,
     /// The streaks that have changed or ended, by provider.
@@ -40,6 +40,8 @@ pub struct Streak {
     pub provider: String,
     /// When the first came (Unix ms).
     pub since: i64,
-    /// The recipient's hash for each of the first few mails that it had not refused before.
+    /// How many different mails it has refused.
+    pub mails: u32,
+    /// The hashes of the first few people to whom it has refused a new mail.
     pub recipients: Vec<String>,
 }

@@ -25,6 +25,7 @@ pub mod proof;
 pub mod providers;
 pub mod rates;
 pub mod reach;
+pub mod route;
 pub mod search;
 pub mod state_changes;
 pub mod status;

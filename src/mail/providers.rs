@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use super::codes::Cause;
+use super::codes::provider::{ProviderCode, ends_by_itself};
+use super::facts::Pause;
 use super::time::window::ProviderWindow;
 
 /// How the scope of a provider's own pause begins. Only a deployment with a fallback has such pauses.
@@ -25,6 +28,8 @@ pub struct Account {
     pub takes_batches: bool,
     /// Whether it has events about deliveries.
     pub reports_delivery: bool,
+    /// Whether it is a mail server, which shows an outage before it has the mail.
+    pub has_dialogue: bool,
     /// Its calls a second, if it has a pace of its own.
     pub pace_per_second: Option<u32>,
 }
@@ -115,6 +120,19 @@ impl Providers {
     pub fn takes_batches_of(&self, family: &str) -> bool {
         self.account(self.of_family(family))
             .is_some_and(|account| account.takes_batches)
+    }
+
+    /// Whether a provider's own pause is for a response that left a mail in doubt, or would have.
+    pub fn is_unclear(&self, pause: &Pause) -> bool {
+        let reason = pause.reason.as_str();
+        let account = pause
+            .scope
+            .strip_prefix(PAUSE_PREFIX)
+            .and_then(|name| self.account(name));
+        let is_down = ProviderCode::Unreachable == reason || ProviderCode::ServiceUnavailable == reason;
+        ends_by_itself(reason)
+            && Cause::ProviderRateLimited != reason
+            && account.is_some_and(|account| !(account.has_dialogue && is_down))
     }
 
     /// The provider of this name.

@@ -14,7 +14,7 @@ pub enum Ends {
     Time,
     /// An operator's `try-now`.
     TryNow,
-    /// `try-now`, or the end of any pause (`operate/wake_for_provider.sql`).
+    /// `try-now`, or the end of a pause (`operate/wake_for_provider.sql`).
     Provider,
     /// The end of the pauses that hold it (`operate/wake.sql`).
     Pause,
@@ -74,6 +74,11 @@ waits! {
         cause: Cause::ProviderDown, why: Why::Paused, ends: Ends::Provider, is_late: true, backs_off: false,
         label: "Its provider is paused", history: "It waited, because its provider was paused.",
     }
+    /// Its provider has refused several mails in a row, and it is a bulk mail or one of those.
+    ProviderRefuses {
+        cause: Cause::ProviderRefuses, why: Why::Paused, ends: Ends::Provider, is_late: true, backs_off: false,
+        label: "The provider refuses mails", history: "It waited, because the provider had refused several mails.",
+    }
     /// Its family is not live in this version, or not known.
     OnHold {
         cause: Cause::Held, why: Why::OnHold, ends: Ends::Relay, is_late: false, backs_off: true,
@@ -103,6 +108,11 @@ waits! {
     WorkerBusy {
         cause: Cause::WorkerBusy, why: Why::WaitsForTry, ends: Ends::TryNow, is_late: true, backs_off: false,
         label: "Waits for memory for its files", history: "It waited, because other large files held the memory.",
+    }
+    /// The file store fails.
+    FilesUnavailable {
+        cause: Cause::FilesUnavailable, why: Why::WaitsForTry, ends: Ends::TryNow, is_late: true, backs_off: true,
+        label: "Files unavailable", history: "It waited, because its files could not be read.",
     }
 }
 

@@ -12,8 +12,12 @@ use crate::mail::message::letter::Letter;
 use crate::mail::next_step::StopCause;
 use crate::mail::problem::FieldError;
 use crate::mail::status::Status;
+use crate::mail::wait::Wait;
 use crate::pipeline::intake::Families;
 use crate::ports::{Clock as _, World};
+
+/// What held a bulk mail that has expired before its admission, which leaves no cause.
+const NOT_ADMITTED: &str = "It was a bulk mail, and a pause, a hold or the rate limit kept it out of the queue.";
 
 /// Explains one intent.
 pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explained, Failure> {
@@ -44,6 +48,11 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explaine
         })
         .collect();
     let in_doubt = explanation.why.text_in_doubt().filter(|_| known.row.doubts > 0);
+    let waited = match known.last_wait.as_deref().map(Wait::entry_of) {
+        Some(Some(entry)) => Some(entry.history),
+        Some(None) => Some("It waited for another attempt."),
+        None => (mail.status == Status::Expired && mail.bulk).then_some(NOT_ADMITTED),
+    };
     Ok(Explained {
         id: mail.id.clone(),
         family: mail.family.clone(),
@@ -54,7 +63,9 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explaine
         text: in_doubt.unwrap_or_else(|| explanation.why.text_for(mail.recipients.len())),
         advice: explanation
             .advice(&mail)
+            .or(waited)
             .or((known.row.recipients_limited > 0).then_some(SOME_LIMITED)),
+        held_by: known.last_wait,
         second_copy: second_copy(&known.row),
         until: explanation.until.map(Time),
         stop: explanation.stop.map(StopCause::as_str),
@@ -93,9 +104,13 @@ answers! {
         delivery: Option<&'static str>,
         why: Why,
         text: &'static str,
-        /// What to do about a refusal that Sealpost cannot place, or about recipients who were over their limit.
+        /// What to do about a refusal that Sealpost cannot place, or about recipients who were over their limit. For an
+        /// expired mail, what held it.
         #[serde(skip_serializing_if = "Option::is_none")]
         advice: Option<&'static str>,
+        /// The cause for which an expired mail last waited.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        held_by: Option<String>,
         #[serde(skip_serializing_if = "Option::is_none")]
         second_copy: Option<SecondCopy>,
         until: Option<Time>,

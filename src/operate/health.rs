@@ -74,7 +74,8 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
     let now = world.clock().now();
     let mut troubles: Vec<Trouble> = Vec::new();
     let mut pauses = Vec::new();
-    let health = match inspect::health(world.database(), now).await {
+    let urgent = Vec::from_iter(config.policy.urgent_families());
+    let health = match inspect::health(world.database(), &urgent, now).await {
         Ok((health, list)) => {
             pauses = list;
             Some(health)
@@ -113,6 +114,7 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         if pauses.iter().any(|pause| stops_sending(pause, &pauses, config, now)) {
             troubles.push(Trouble::SendingPaused);
         }
+        troubles.extend(health.holds_urgent_mail.then_some(Trouble::UrgentMailHeld));
         if config.parked_alarm_at > 0 && health.parked >= i64::from(config.parked_alarm_at) {
             troubles.push(Trouble::InputParked);
         }

@@ -167,7 +167,6 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
     }
     Some(match (status, cause) {
         (Status::Retry, "fallback_refused") => "The fallback refused it, so it waited for its own provider.",
-        (Status::Retry, "files_unavailable") => "It waited, because its files could not be read.",
         (Status::Retry, "retried_by_operator") => "An operator gave it new tries.",
         (Status::Pending | Status::Enqueued | Status::Processing | Status::Retry, _) => return None,
         (Status::Sent, "verdict_sent") => "An operator found that the provider had accepted it.",

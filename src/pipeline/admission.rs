@@ -1,14 +1,16 @@
 //! Admission control for bulk mails. A queue has no priorities, so bulk mails wait in the database, and the relay
 //! publishes no more of them than the pace can send within two ticks.
 
+use std::collections::BTreeMap;
+
 use az::SaturatingAs;
 
 use crate::config::{Config, Timing};
 use crate::db::publish::Haste;
 use crate::db::publish::{Page, Reservation, Waiting};
 use crate::mail::facts::{Mail, Surroundings};
-use crate::mail::next_step::kept_back;
-use crate::mail::order::Order;
+use crate::mail::order::{Gather, Order};
+use crate::mail::route::route;
 use crate::mail::time::pace::{Buckets, Takes};
 use crate::mail::time::{Millis, whole_ms};
 
@@ -38,33 +40,58 @@ pub(super) struct Admission {
 
 /// Chooses at most `mails_max` bulk mails to publish now. Mails that are admitted and not settled come first in every
 /// bucket: the provider's, the family's and the domain's. A mail stays in the database if its slot is too far ahead, or
-/// if its family is paused or not live.
+/// if no provider would take it.
 ///
 /// The messages are delayed so that they arrive in bursts, each as large as one claim can send and in time for its
 /// first slot. That way the mails of a slow family or domain are spread among the others and delay none, an urgent mail
 /// waits for one burst only, and each queue batch is well filled.
 pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize) -> Admission {
     let timing = &config.timing_of(config.providers.usual);
-    let interval_ms = |family: &str| config.timing_of(config.providers.of_family(family)).pace_interval_ms();
-    let family_of = |name: &str| config.policy.family(name);
+    let around = Surroundings {
+        pauses: page.pauses.clone(),
+        suppressions: Vec::new(),
+        program: config.program(),
+        is_dequeued: false,
+    };
+    let ask = |family: &str| {
+        // At most one mail would probe a paused provider, so the question is about those that come after it.
+        let mail = Mail {
+            family: family.to_owned(),
+            bulk: true,
+            claim_count: u32::MAX,
+            ..Mail::default()
+        };
+        route(&mail, &around, now).ok()
+    };
+    let routes: BTreeMap<_, _> = config
+        .policy
+        .families()
+        .map(|family| (family.name, ask(family.name)))
+        .gather();
+    let routed = |family: &str| routes.get(family).copied().unwrap_or_else(|| ask(family));
+    let provider_of = |family: &str| routed(family).unwrap_or(config.providers.of_family(family));
+    let interval_ms = |family: &str| config.timing_of(provider_of(family)).pace_interval_ms();
     let calls = |family: &str, goes_alone: bool| {
         let is_batched = !goes_alone
-            && family_of(family).is_some_and(|family| family.batch)
-            && config.providers.takes_batches_of(family);
+            && config.policy.family(family).is_some_and(|family| family.batch)
+            && config
+                .providers
+                .account(provider_of(family))
+                .is_some_and(|account| account.takes_batches);
         if is_batched { 1 } else { BATCH_MAILS }
     };
     let family_cost = |family: &str| config.policy.interval_ms(family).saturating_mul(BATCH_MAILS);
     let domain_cost = timing.domain_interval_ms().saturating_mul(BATCH_MAILS);
 
     let mut buckets = Buckets::default();
-    let mut taken = std::collections::BTreeMap::<String, i64>::new();
+    let mut taken = BTreeMap::<String, i64>::new();
     for mails in &page.admitted {
         let mut take = |bucket: String, time: i64| {
             let until = taken.entry(bucket).or_default();
             *until = until.saturating_add(mails.mails.saturating_mul(time));
         };
         take(
-            config.providers.of_family(&mails.family).to_owned(),
+            provider_of(&mails.family).to_owned(),
             interval_ms(&mails.family).saturating_mul(calls(&mails.family, mails.goes_alone)),
         );
         take(format!("family:{}", mails.family), family_cost(&mails.family));
@@ -81,28 +108,18 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
                 .saturating_mul(BATCH_MAILS),
         );
     }
-    let around = Surroundings {
-        pauses: page.pauses.clone(),
-        suppressions: Vec::new(),
-        program: config.program(),
-        is_dequeued: false,
-    };
-    let may_go = |mail: &&Waiting| {
-        let mail = Mail {
-            family: mail.family.clone(),
-            bulk: true,
-            ..Mail::default()
-        };
-        kept_back(&mail, &around, now).is_none()
-    };
-    let waiting: Vec<&Waiting> = page.waiting.iter().filter(may_go).collect();
+    let waiting: Vec<&Waiting> = page
+        .waiting
+        .iter()
+        .filter(|mail| routed(&mail.family).is_some())
+        .collect();
     let takes = waiting.iter().map(|mail| {
         let mut bucket = |name: String| {
             let free_at = taken.get(&name).copied().unwrap_or(0);
             buckets.named(name, free_at)
         };
         let provider = (
-            bucket(config.providers.of_family(&mail.family).to_owned()),
+            bucket(provider_of(&mail.family).to_owned()),
             interval_ms(&mail.family).saturating_mul(calls(&mail.family, mail.goes_alone)),
         );
         let family = (bucket(format!("family:{}", mail.family)), family_cost(&mail.family));

@@ -5,20 +5,15 @@
 
 use core::time::Duration;
 
-use az::SaturatingAs;
-
 use super::code::ProviderCode;
 use crate::mail::codes::Cause;
 use crate::mail::message::address::Address;
-use crate::mail::time::Millis;
 
-/// The shortest wait after a quota's end. A `Retry-After` may be that of a rate limit, a second or so; believed here, it would
-/// turn a pause of hours into a call per second.
-pub const QUOTA_WAIT_FLOOR: Duration = Duration::from_secs(10 * 60);
-/// The longest wait: one day covers every quota's reset, and an absurd value must not silence a mail for good.
+/// The wait after any quota. Nobody knows when it has room again: it may count the last 24 hours, or be raised, and a `Retry-After`
+/// beside it may be that of a rate limit.
+pub const QUOTA_WAIT: Duration = Duration::from_secs(10 * 60);
+/// The longest wait that a provider can ask for: an absurd value must not silence a mail for good.
 pub const WAIT_CAP: Duration = Duration::from_secs(24 * 60 * 60);
-/// How far past midnight UTC a quota is taken to be open again: the provider's clock is not ours.
-pub const QUOTA_RESET_MARGIN: Duration = Duration::from_secs(60);
 
 /// Which limit throttled us: it decides how much is paused, and for how long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -124,18 +119,4 @@ pub struct RefusedRecipient {
     pub is_unknown: bool,
     /// Personal data: the reply that refused them.
     pub reply: String,
-}
-
-/// How long to wait for the end of a quota. One that names no time opens at midnight UTC; for a month's that is the next time
-/// worth asking.
-pub fn quota_wait(asked: Option<Duration>, now: Millis) -> Duration {
-    asked
-        .unwrap_or_else(|| until_midnight(now).saturating_add(QUOTA_RESET_MARGIN))
-        .clamp(QUOTA_WAIT_FLOOR, WAIT_CAP)
-}
-
-/// From now to the next midnight UTC, at most a day.
-pub(super) fn until_midnight(now: Millis) -> Duration {
-    const DAY_MS: i64 = 24 * 60 * 60 * 1000;
-    Duration::from_millis((DAY_MS - now.get().rem_euclid(DAY_MS)).saturating_as::<u64>())
 }

@@ -5,7 +5,6 @@
 
 pub mod answer;
 pub mod cloudflare;
-pub mod code;
 mod file_types;
 pub mod look_up;
 pub mod mime;
@@ -31,6 +30,7 @@ use self::settings::{BadSetting, Settings};
 use self::summary::MailSummary;
 use self::webhook::{EventWays, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
 use crate::mail::codes::RefusalCode;
+pub use crate::mail::codes::provider as code;
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::head::Head;
 use crate::mail::problem::FieldError;

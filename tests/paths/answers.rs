@@ -80,12 +80,11 @@ async fn a_refusal_ends_its_own_mail_and_no_other() {
 
 #[tokio::test]
 async fn a_fault_of_the_account_uses_up_no_try_and_everything_leaves_afterwards() {
-    // The world begins at midnight, and a quota opens again at the next one.
-    for (kind, alarm, calls_max, recovery) in [
-        ("rate_limit", "alarm_raised", 1_000, HOUR),
-        ("daily_quota", "sending_paused", 5, 24 * HOUR),
-        ("unverified_domain", "sending_paused", 11, HOUR),
-        ("invalid_key", "sending_paused", 11, HOUR),
+    for (kind, alarm, calls_max) in [
+        ("rate_limit", "alarm_raised", 1_000),
+        ("daily_quota", "sending_paused", 7),
+        ("unverified_domain", "sending_paused", 11),
+        ("invalid_key", "sending_paused", 11),
     ] {
         let world = TestWorld::new().await;
         let ids = world.notices(20).await;
@@ -98,8 +97,6 @@ async fn a_fault_of_the_account_uses_up_no_try_and_everything_leaves_afterwards(
             assert_eq!(world.intent(id).await["attemptCount"], 0, "{kind}");
         }
         world.mailer.clear_faults();
-        // Ticks may be far apart while everything is paused, and not when it ends.
-        world.run_queue_for(recovery - HOUR, 4 * HOUR).await;
         world.run_queue_for(HOUR, 3 * MINUTE).await;
         assert_eq!(
             world.statuses(&ids).await,

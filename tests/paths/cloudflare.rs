@@ -175,7 +175,7 @@ async fn headers_that_pass_its_limits_together_are_refused_on_every_way_in() {
 }
 
 #[tokio::test]
-async fn a_mistake_in_the_set_up_pauses_keeps_the_mail_and_says_what_to_do() {
+async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
     for (code, reason, advice) in [
         (
             "E_SENDER_DOMAIN_NOT_CONFIGURED",
@@ -191,11 +191,11 @@ async fn a_mistake_in_the_set_up_pauses_keeps_the_mail_and_says_what_to_do() {
         let id = world.notices(1).await.remove(0);
         world.mailer.throws(code);
         world.deliver().await;
-        assert_eq!(world.state(&id).await, state("retry", "paused"), "{code}");
+        let is_paused = reason != "testing_recipient";
+assert_eq!(world.state(&id).await, state("retry", if is_paused { "paused" } else { reason }), "{code}");
         let cause = look(&world, "/v1/causes").await.body["items"][0].clone();
-        assert_eq!(cause["pauseReason"], reason);
+        assert_eq!(cause[if is_paused { "pauseReason" } else { "cause" }], reason);
         assert!(cause["text"].as_str().expect("a text").contains(advice), "{cause}");
-        world.lift("notice").await;
         world.run_for(2 * MINUTE, MINUTE).await;
         assert_eq!(
             (world.status(&id).await.as_str(), world.mailer.accepted()),
@@ -316,8 +316,6 @@ async fn mails_to_a_recipient_that_is_not_allowed_are_kept_and_keep_no_other_bac
         world.deliver().await;
         let other = world.notices(1).await.remove(0);
         world.deliver().await;
-        assert_eq!(world.state(&other).await.1, "paused");
-        world.run_for(3 * MINUTE, MINUTE).await;
         assert_eq!(world.status(&other).await, "sent", "{provider}");
         // Longer than the tries of their family would last.
         world.run_for(13 * 60 * MINUTE, 60 * MINUTE).await;

@@ -126,7 +126,7 @@ async fn one_good_answer_among_errors_ends_no_pause() {
 
 #[tokio::test]
 async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later() {
-    for (fault, minutes) in [("daily_quota", 17), ("accept_then_drop", 30)] {
+    for (fault, minutes) in [("daily_quota", 12), ("accept_then_drop", 30)] {
         let world = world_with(&[], true).await;
         world.mailer.fault(fault, 1);
         code(&world, "a").await;
@@ -276,7 +276,7 @@ async fn where_both_are_down_mails_wait_for_the_first_that_works() {
     world.run_queue_for(30 * SECOND, 5 * SECOND).await;
     assert_eq!(
         look(&world, "/health").await.body["troubles"],
-        json!(["sending_paused"])
+        json!(["sending_paused", "urgent_mail_held"])
     );
     assert_eq!(world.mailer.calls(), 2);
     world.mailer.outages.borrow_mut().remove("cloudflare");

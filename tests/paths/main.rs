@@ -42,6 +42,7 @@ mod flows;
 mod forgotten;
 mod freeze;
 mod groups;
+mod guards;
 mod happy;
 mod health;
 mod hrana;

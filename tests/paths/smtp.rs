@@ -86,10 +86,10 @@ async fn a_limit_in_unknown_words_pauses_with_an_alarm_and_loses_no_mail() {
     let ids = world.record(&Vec::from_iter(mails)).await;
     refuses(&world, 100);
     world.run_without_ticks(30 * SECOND).await;
-    assert_eq!(world.mailer.calls(), 3);
+    assert_eq!(world.mailer.calls(), 8, "each gets its first attempt");
     assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "sending_paused");
     world.run_queue_for(HOUR / 3, 30 * SECOND).await;
-    assert!(world.mailer.calls() <= 3 + 20, "one probe a minute at most");
+    assert!(world.mailer.calls() <= 8 + 20, "one probe a minute at most");
     world.mailer.answers.take();
     ids.iter().for_each(|_| ends(&world, "End", 250, &[]));
     // A refused mail waits five minutes at most, and then for the next tick.

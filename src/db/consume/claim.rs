@@ -94,6 +94,7 @@ pub struct FrozenRequest {
 row!(Streak {
     provider,
     since,
+    mails,
     recipients
 });
 

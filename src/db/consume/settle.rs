@@ -3,7 +3,7 @@
 
 use super::change::{self, Change};
 use super::standing::MailState;
-use crate::db::operate::pauses::{passing, wake};
+use crate::db::operate::pauses::{passing, wake, wake_for_provider};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
@@ -14,7 +14,7 @@ use crate::mail::findings::{Findings, NewPause};
 use crate::mail::providers::{Providers, pause_scope};
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
-use crate::provider::code::ends_by_itself;
+use crate::provider::code::{ProviderCode, ends_by_itself};
 
 /// What a settle found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -55,7 +55,7 @@ pub(super) struct Written {
     begun: Vec<Handle<bool>>,
     alarm: Option<PauseAlarm>,
     concerns_pauses: bool,
-    woken: Option<Handle<String>>,
+    woken: Vec<Handle<String>>,
 }
 
 impl Written {
@@ -79,11 +79,17 @@ impl Written {
                     "consume/set_streak",
                     provider = *provider,
                     since = streak.since,
+                    mails = streak.mails,
                     recipients = json(&streak.recipients)
                 ),
                 None => query!("consume/end_streak", provider = *provider),
             });
         }
+        let woken = Vec::from_iter(
+            ended
+                .iter()
+                .map(|scope| transaction.fetch(wake_for_provider(scope, now))),
+        );
         let ended = (!ended.is_empty())
             .then(|| transaction.fetch(query!("consume/lift_pauses", scopes = json(ended), token = token)));
         let add_pause = |pause: &NewPause| {
@@ -96,6 +102,7 @@ impl Written {
                 mail = pause.mail.as_deref(),
                 mail_probes_at = pause.mail_probes_at,
                 passing = passing(),
+                is_full = !ProviderCode::pauses_in_part(pause.reason),
                 token = token
             ));
             transaction.fetch(query!("consume/pause_begun", scopes = json(&pause.scopes), now = now))
@@ -116,18 +123,19 @@ impl Written {
             begun,
             alarm: needs_a_person.then(|| PauseAlarm::raise(transaction, now)),
             concerns_pauses: !probed.is_empty() || changes.iter().any(|change| Cause::Paused == change.cause),
-            woken: None,
+            woken,
         }
     }
 
     /// Wakes the mails that no pause holds any more. It comes last, so that a pause or a probe of the same transaction keeps its mails.
     pub(super) fn wake(&mut self, transaction: &mut TransactionBuilder, now: Millis) {
-        self.woken = self.concerns_pauses.then(|| transaction.fetch(wake(None, now)));
+        self.woken
+            .extend(self.concerns_pauses.then(|| transaction.fetch(wake(None, now))));
     }
 
     pub(super) fn read(self, results: &Results, now: Millis) -> Result<Settled, DatabaseError> {
-        let ids = |handle: Option<Handle<String>>| handle.map_or(Ok(Vec::new()), |handle| results.all(&handle));
-        let woken = ids(self.woken)?;
+        let woken: Result<Vec<_>, _> = self.woken.iter().map(|ids| results.all(ids)).collect();
+        let woken = woken?.concat();
         let mut standings = self.states.map_or(Ok(Vec::new()), |states| results.all(&states))?;
         // A mail that met the fault of a pause that was lifted meanwhile is woken at once, after its state was read.
         for mail in standings.iter_mut().filter(|mail| woken.contains(&mail.id)) {
@@ -140,7 +148,7 @@ impl Written {
                 .iter()
                 .map(|begun| results.one(begun))
                 .collect::<Result<_, _>>()?,
-            ended: ids(self.ended)?,
+            ended: self.ended.map_or(Ok(Vec::new()), |ended| results.all(&ended))?,
             alarms: self.alarm.map_or(Ok(Vec::new()), |alarm| alarm.read(results))?,
         })
     }

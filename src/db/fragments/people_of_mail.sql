@@ -1,3 +1,4 @@
--- A JSON list of the hashes of all recipients of the mail `o`, each once.
+-- A JSON list of the hashes of those in `to` of the mail `o`, each once. Only they count for max_per_recipient: an
+-- address in `cc` or `bcc`, such as an archive, is meant to get many mails.
 (SELECT json_group_array(hash) FROM (SELECT o.recipient_hash AS hash
-    UNION SELECT r.recipient_hash FROM outbox_recipients r WHERE r.outbox_id = o.id))
+    UNION SELECT r.recipient_hash FROM outbox_recipients r WHERE r.outbox_id = o.id AND r.is_to))

@@ -2,8 +2,10 @@
 
 use super::inspect::{AttemptRow, IntentRow, attempts_of, intent_of};
 use crate::db::facts::Facts;
+use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::facts::{Mail, Program, Surroundings};
+use crate::mail::wait::Wait;
 use crate::ports::database::{Database, DatabaseError};
 
 /// What is known of one mail.
@@ -19,6 +21,8 @@ pub struct Known<'a> {
     pub attempts: Vec<AttemptRow>,
     /// Its letter, if it is a dead letter.
     pub letter: Option<String>,
+    /// The cause for which it last waited, if it has expired.
+    pub last_wait: Option<String>,
 }
 
 /// Reads a mail, what decides its next step, and its attempts. `None` if there is no such mail.
@@ -32,6 +36,11 @@ pub async fn known<'a>(
     let attempts = transaction.fetch(attempts_of(id));
     let row = transaction.fetch(intent_of(id));
     let letter = transaction.fetch(query!("operate/dead_letter_text", id = id));
+    let last_wait = transaction.fetch(query!(
+        "operate/last_wait",
+        id = id,
+        causes = json(&Wait::causes(|_| true))
+    ));
     let results = transaction.run(database).await?;
     let (mails, surroundings) = facts.read(&results, program)?;
     let Some(mail) = mails.into_iter().next() else {
@@ -43,5 +52,6 @@ pub async fn known<'a>(
         row: results.one(&row)?,
         attempts: results.all(&attempts)?,
         letter: results.first(&letter)?,
+        last_wait: results.first(&last_wait)?,
     }))
 }

@@ -1,12 +1,18 @@
 //! Reads one mail's history, and the pipeline's health.
 
 use super::pauses::Pause;
+use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::attempt::Outcome;
+use crate::mail::codes::Cause;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
+use crate::mail::wait::Wait;
 use crate::ports::database::{Database, DatabaseError, Statement};
+
+/// For how long an urgent mail may be held before that is a trouble, in ms. A change to the fallback takes less.
+const URGENT_HELD_MS_MAX: i64 = 30_000;
 
 /// The most attempts and events that one answer shows: the newest ones.
 pub(super) const STORY_ROWS_MAX: i64 = 200;
@@ -189,6 +195,8 @@ pub struct Health {
     pub broker_error: Option<String>,
     /// Since when the longest-waiting mail has been owed (Unix ms).
     pub oldest_due_at: Option<i64>,
+    /// Whether a guard holds a mail of an urgent family. Quiet hours are no guard.
+    pub holds_urgent_mail: bool,
     /// When the longest-waiting bulk mail became due for admission (Unix ms).
     pub bulk_due_at: Option<i64>,
     /// Bulk rows that wait for their admission, counted up to 1000.
@@ -208,9 +216,20 @@ pub struct Health {
 }
 
 /// Reads the pipeline's health and all pauses, from indexes and single rows only.
-pub async fn health(database: &impl Database, now: Millis) -> Result<(Health, Vec<Pause>), DatabaseError> {
+pub async fn health(
+    database: &impl Database,
+    urgent: &[&str],
+    now: Millis,
+) -> Result<(Health, Vec<Pause>), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let health = transaction.fetch(query!("operate/health", now = now));
+    let causes = Wait::causes(|entry| entry.cause != Cause::OutsideHours);
+    let health = transaction.fetch(query!(
+        "operate/health",
+        causes = json(&causes),
+        urgent = json(&urgent),
+        held_ms_max = URGENT_HELD_MS_MAX,
+        now = now
+    ));
     let pauses = transaction.fetch(super::pauses::all());
     let results = transaction.run(database).await?;
     Ok((results.one(&health)?, results.all(&pauses)?))

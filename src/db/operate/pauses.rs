@@ -16,12 +16,15 @@ use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::time::Millis;
+use crate::mail::wait::{Ends, Wait};
 use crate::ports::database::{Database, DatabaseError, Statement};
 use crate::provider::code::{ProviderCode, ends_by_itself};
 
 /// The most mails that one transaction wakes; each costs an update and an event. The next tick wakes the next ones, and
 /// no pace that we know sends as many in a minute.
 pub const WAKE_ROWS_MAX: i64 = 1_000;
+/// The mails that are woken to probe a quota. One would do, but it may have been canceled or suppressed.
+const PROBE_ROWS_MAX: i64 = 3;
 
 /// The length of a pause that only an operator ends.
 pub(in crate::db) const UNTIL_LIFTED: Duration = Duration::from_secs(3_650 * 86_400);
@@ -88,6 +91,8 @@ pub async fn set(
         note = by.note,
         selection = by.selection
     ));
+    // A partial pause makes way, because it would let mails pass.
+    transaction.add(query!("consume/lift_pauses", scopes = json(&[scope]), token = ""));
     transaction.add(query!(
         "operate/stand_behind",
         scope = scope,
@@ -147,10 +152,8 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     ));
     transaction.add(query!("operate/next_pause", scope = scope, now = now));
     transaction.add(in_front(scope, by.now));
-    let woken = transaction.fetch(match scope.starts_with(PAUSE_PREFIX) {
-        true => query!("operate/wake_for_provider", now = now, rows_max = WAKE_ROWS_MAX),
-        false => wake(Some(scope), now),
-    });
+    let for_provider = transaction.fetch(wake_for_provider(scope, now));
+    let woken = transaction.fetch(wake(Some(scope), now));
     transaction.add(query!(
         "operate/wake_line",
         now = by.now,
@@ -170,7 +173,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     let results = transaction.run(database).await?;
     Ok(Lifted {
         pause: results.first(&pause)?,
-        woken: results.count(&woken)?,
+        woken: results.count(&woken)?.saturating_add(results.count(&for_provider)?),
         remaining: results.first(&remaining)?.unwrap_or(0),
     })
 }
@@ -180,5 +183,22 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
 ///
 /// Repeatable: a second run finds the next ones.
 pub(in crate::db) fn wake(lifted: Option<&str>, now: Millis) -> Statement {
-    query!("operate/wake", lifted = lifted, now = now, rows_max = WAKE_ROWS_MAX)
+    query!(
+        "operate/wake",
+        lifted = lifted,
+        now = now,
+        rows_max = WAKE_ROWS_MAX,
+        probes_max = PROBE_ROWS_MAX
+    )
+}
+
+/// Wakes the mails that wait for a provider, once the pause of this scope has ended. Repeatable, as [`wake`] is.
+pub(in crate::db) fn wake_for_provider(scope: &str, now: Millis) -> Statement {
+    query!(
+        "operate/wake_for_provider",
+        causes = json(&Wait::causes(|entry| entry.ends == Ends::Provider)),
+        family = (scope != "*" && !scope.starts_with(PAUSE_PREFIX)).then_some(scope),
+        now = now,
+        rows_max = WAKE_ROWS_MAX
+    )
 }

@@ -32,13 +32,15 @@ codes! {
             Released = "released";
         /// Its provider is paused. It goes out through the [fallback](providers.md#a-fallback) with its next attempt, or waits if that is paused too or cannot carry it.
         CauseGroup::General => ProviderDown = "provider_down";
+        /// The provider has [refused several mails in a row](reference.md#a-partial-pause), so bulk mails and retries take turns at trying again.
+        CauseGroup::General => ProviderRefuses = "provider_refuses";
         /// The fallback has refused it, so it waits for its own provider.
         CauseGroup::General => FallbackRefused = "fallback_refused";
         /// Its provider may have taken it, and its family has [`at_least_once`](providers.md#a-second-copy). It goes out once more.
         CauseGroup::General => SecondCopy = "second_copy";
         /// Its family is on hold or in shadow mode, or the deployed version does not have that family.
         CauseGroup::General => Held = "held";
-        /// It waits because its app has used up its [`per_day`](team.md#a-daily-limit-for-an-app). This uses up no retry.
+        /// It waits because its app has no room for it under its [`per_day`](team.md#a-daily-limit-for-an-app). This uses up no retry.
         CauseGroup::General => AppLimit = "app_limit";
         /// It waits for the [rate limit](families.md#rate-limits-and-bulk-mails).
         CauseGroup::General => Paced = "paced";
@@ -134,7 +136,7 @@ codes! {
             ProviderBraked = "provider_braked",
             InvocationFull = "invocation_full",
             SenderChanged = "sender_changed";
-        /// The mail waits as long as the provider says. A used-up quota pauses all mails of that provider.
+        /// After a rate limit, the mail waits as long as the provider says. A used-up quota pauses all mails of that provider, and is tried again every ten minutes.
         CauseGroup::Attempt =>
             ProviderRateLimited = "provider_rate_limited",
             ProviderDayQuota = "provider_day_quota",

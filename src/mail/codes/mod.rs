@@ -4,6 +4,7 @@
 mod cause;
 mod field;
 mod log;
+pub mod provider;
 mod refusal;
 mod trouble;
 

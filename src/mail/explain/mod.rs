@@ -8,11 +8,12 @@ use serde::Serialize;
 
 use super::delivery::EventKind;
 use super::facts::{Mail, Pause, Surroundings};
-use super::next_step::{NextStep, StopCause, kept_back, later, next_step};
+use super::next_step::{NextStep, StopCause, later, next_step};
 use super::rates::{PAUSED_FOR_RATE, is_rate_reason};
+use super::route::route;
 use super::status::Status;
 use super::time::Millis;
-use super::wait::can_be_tried_now;
+use super::wait::{Wait, can_be_tried_now};
 pub use why::Why;
 
 /// An operation that applies to the mail now. The values are serialised as the names of operations.
@@ -54,7 +55,7 @@ pub struct Explanation<'a> {
 }
 
 /// The advice for a pause after refusals that do not show whose fault they are.
-pub const REFUSES_ALL: &str = "The provider refused mails to several people, in words that Sealpost cannot place. Read its answer: often a sending limit is reached, or the account is blocked or not yet active. The mails are kept, and a limit passes by itself. Mend anything else at the provider, and then lift the pause.";
+pub const REFUSES_ALL: &str = "The provider refused mails to several people, in words that Sealpost cannot place. Read its answer: the addresses may be mistyped, a sending limit reached, or the account blocked. Only bulk mails and retries wait, and the first mail that is accepted ends the pause. If the account is at fault, mend that at the provider, and then lift the pause.";
 /// The advice for a mail that waits after such a refusal.
 pub const REFUSES_ONE: &str = "The provider's refusal does not show whether the mail or the account is at fault, so the mail is kept and tried again. Read the answer on the mail's page, or with sealpost message. If it is about the account, mend that and try the mail now; if it is about the mail, cancel it.";
 /// The advice for a mail that goes out without some of its recipients.
@@ -183,14 +184,14 @@ fn outlook<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> NextSt
         return step;
     };
     // A mail that waits for a pause becomes due when the pause ends.
-    let waits_for_a_pause = mail.cause == "paused";
+    let waits_for_a_pause = Wait::entry_of(&mail.cause).is_some_and(|entry| entry.why == Why::Paused);
     let due = if waits_for_a_pause {
         mail.not_before
     } else {
         mail.due_at()
     };
     let last_moment = later(due, now).map_or(now, |due| due.minus(Duration::from_millis(1)));
-    kept_back(mail, around, last_moment).map_or(step, NextStep::Wait)
+    route(mail, around, last_moment).err().map_or(step, NextStep::Wait)
 }
 
 #[cfg(test)]

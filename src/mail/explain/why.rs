@@ -179,10 +179,10 @@ impl Why {
                 "What keeps it back lasts longer than its window: it expires then, unless a pause is lifted before."
             }
             Self::Paused => {
-                "Sending is paused, of everything or of its family. It goes on when the pause is over or lifted."
+                "Sending is paused, of everything, of its family or of its provider. It goes on when the pause is over or lifted."
             }
             Self::AppLimit => {
-                "Its app has reached its daily limit (per_day). It goes out in its turn after 00:00 UTC, or when an admin raises the limit, unless it expires first. If the app's token was removed, it waits until the app has a token and a limit again."
+                "Its app has reached its daily limit (per_day), of which the last part is kept for more urgent mail. It goes out in its turn after 00:00 UTC, or when an admin raises the limit, unless it expires first. If the app's token was removed, it waits until the app has a token and a limit again."
             }
             Self::OnHold => {
                 "Its family is not live in this version. It goes out when a version runs in which the family is live."

@@ -5,9 +5,9 @@
 
 use super::codes::Cause;
 use super::explain::Why;
-use super::facts::{Mail, Program, Surroundings};
-use super::family::Mode;
+use super::facts::{Mail, Surroundings};
 use super::providers::pause_scope;
+use super::route::route;
 use super::status::{Standing, Status};
 use super::time::Millis;
 use super::wait::{Wait, Waiting};
@@ -124,14 +124,14 @@ pub fn next_step<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> 
     if needs_second_copy(mail, around, now) {
         return NextStep::Send(Payload::SecondCopy);
     }
-    if let Some(waiting) = kept_back(mail, around, now) {
+    if let Err(waiting) = route(mail, around, now) {
         return NextStep::Wait(waiting);
     }
     if mail.needs_admission() && !around.is_dequeued {
         return NextStep::NotDue(Why::WaitsForPace, None);
     }
     let names_nobody_suppressed = around.suppression_in_request(mail, now).is_none();
-    NextStep::Send(if keeps_its_request(mail, &around.program) && names_nobody_suppressed {
+    NextStep::Send(if around.program.keeps_request_of(mail) && names_nobody_suppressed {
         Payload::Frozen
     } else {
         Payload::New
@@ -143,7 +143,7 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
     let program = &around.program;
     let is_due = later(mail.due_at(), now).is_none();
     // A frozen request is given up when the mail is due, and not before.
-    let needs_a_request = mail.request_sha256.is_none() || (is_due && !keeps_its_request(mail, program));
+    let needs_a_request = mail.request_sha256.is_none() || (is_due && !program.keeps_request_of(mail));
 
     let can_be_kept_back = !mail.must_be_repeated_for_others();
     let is_copied = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
@@ -174,38 +174,14 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
 /// Whether a mail that may go twice cannot be repeated any more, or only at a provider that is paused while another one is not.
 fn needs_second_copy(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> bool {
     let program = &around.program;
-    let is_paused = |provider: &str| around.pauses.iter().any(|pause| pause.scope == pause_scope(provider));
+    let is_paused = |provider: &str| {
+        around
+            .pause(&pause_scope(provider))
+            .is_some_and(|pause| !pause.is_partial())
+    };
     let is_stuck =
         || mail.provider.as_deref().is_some_and(is_paused) && !program.providers.ways_of(&mail.family).all(is_paused);
     program.repeated_until(mail).is_some_and(|end| end <= now || is_stuck()) && program.may_go_twice(mail)
-}
-
-/// Why a mail that is due must wait, and until when.
-pub fn kept_back<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Option<Waiting<'a>> {
-    let program = &around.program;
-    let keeps_its_request = keeps_its_request(mail, program);
-    let is_held = match program.mode_of(&mail.family) {
-        Some(mode) => mode != Mode::Live,
-        // The family is unknown, and so are its quiet hours and pace. A mail that may have been accepted is repeated
-        // all the same: the provider's key will expire, and a repetition makes no second mail.
-        None => keeps_its_request && !mail.may_have_been_accepted(),
-    };
-    if let Some(pause) = around.pause_of(&mail.family, now) {
-        Some(Waiting::for_pause(Wait::Paused, pause, Millis::new(pause.until)))
-    } else if is_held {
-        Some(Waiting::open_ended(Wait::OnHold))
-    } else if keeps_its_request && !program.has_account_of(mail) {
-        Some(Waiting::open_ended(Wait::OtherAccount))
-    } else {
-        None
-    }
-}
-
-/// Whether the mail goes out with its frozen request. It gets a new one if that was frozen for another account or for a
-/// former provider of its family, but never after an ambiguous attempt.
-fn keeps_its_request(mail: &Mail, program: &Program<'_>) -> bool {
-    let fits = || program.has_account_of(mail) && program.sends_through(mail);
-    mail.request_sha256.is_some() && (mail.may_have_been_accepted() || fits())
 }
 
 /// A time that has not come yet.

@@ -7,10 +7,10 @@ use std::sync::LazyLock;
 use proptest::option;
 use proptest::prelude::*;
 
-use super::super::family::Family;
 use super::super::family::families;
+use super::super::family::{Family, Mode};
 use super::*;
-use crate::mail::facts::{Pause, Suppression};
+use crate::mail::facts::{Pause, Program, Suppression};
 use crate::mail::family::FamilyVersion;
 use crate::mail::providers::Account;
 use crate::mail::providers::Providers;
@@ -21,12 +21,13 @@ const PAST: Option<i64> = Some(NOW);
 const SOON: Option<i64> = Some(NOW + 5);
 const WINDOW: Duration = Duration::from_millis(1_000);
 
-/// This version knows the families `news`, which is live, and `held`.
-static KINDS: LazyLock<[FamilyVersion; 2]> = LazyLock::new(|| {
-    [("news", Mode::Live), ("held", Mode::Hold)].map(|(name, mode)| FamilyVersion {
+/// This version knows the families `news`, which is live, `code`, which is urgent too, and `held`.
+static KINDS: LazyLock<[FamilyVersion; 3]> = LazyLock::new(|| {
+    [("news", Mode::Live), ("code", Mode::Live), ("held", Mode::Hold)].map(|(name, mode)| FamilyVersion {
         family: Family {
             name,
             mode,
+            urgent: name == "code",
             template: Some("letter"),
             ..families()[0]
         },
@@ -45,6 +46,7 @@ static PROVIDERS: LazyLock<Providers> = LazyLock::new(|| {
         },
         takes_batches: false,
         reports_delivery: true,
+        has_dialogue: false,
         pace_per_second: None,
     };
     Providers {
@@ -65,6 +67,7 @@ pub(crate) fn around() -> Surroundings<'static> {
             providers: &PROVIDERS,
             provider_scope: "main",
             isolated_crashes_max: 3,
+            pause: Duration::from_secs(60),
         },
         is_dequeued: false,
     }
@@ -76,6 +79,7 @@ pub(crate) fn pause(scope: &str, until: i64) -> Pause {
         reason: "manual".to_owned(),
         until,
         created_at: 0,
+        mail_failed_at: 0,
         probing: false,
         mail_probes_at: None,
     }

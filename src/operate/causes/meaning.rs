@@ -130,7 +130,7 @@ fn paused(kept: &Kept, remedy: Option<&'static str>) -> Meaning {
         "domain_not_verified" => ("Sending is paused: the sender's domain is not verified", remedy),
         "sending_not_ready" => ("Sending is paused: the sender's domain is not ready yet", remedy),
         "testing_recipient" => (
-            "Sending is paused: the provider lets us write to some recipients only",
+            "Bulk mails and retries are paused: the provider lets us write to some recipients only",
             remedy,
         ),
         "account_suspended" => ("Sending is paused: the provider has suspended our account", remedy),
@@ -156,7 +156,10 @@ fn paused(kept: &Kept, remedy: Option<&'static str>) -> Meaning {
             "Sending is paused: the provider fails",
             "Its last answer was an error, or was lost. One mail at a time tries whether it works again, and the others wait.",
         ),
-        reason if is_an_answer(reason) => ("Sending is paused: the provider refuses our mails", REFUSES_ALL),
+        reason if is_an_answer(reason) => (
+            "Bulk mails and retries are paused: the provider refuses our mails",
+            REFUSES_ALL,
+        ),
         _ => {
             if kept.scope.as_deref() != Some(EVERYTHING) {
                 class = Class::OnPurpose;
@@ -246,6 +249,7 @@ fn late(cause: &str) -> Meaning {
             "It may have taken these mails, so that no other may send them. Mend its key, account or quota; otherwise they become unknown.",
             &[],
         ),
+"provider_refuses" => means(Class::Provider, "Mails wait because the provider has refused several", REFUSES_ALL, &[]),
         cause if is_an_answer(cause) => means(
             Class::Provider,
             "The provider refuses these mails",

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use super::decide::SHORT_WAIT;
 use super::next_state::NotCalled;
 use super::request::ProviderRequest;
 use crate::db::daily::Allowance;
-use crate::mail::codes::Cause;
 use crate::mail::daily::{NEVER, Place};
+use crate::mail::time::Millis;
+use crate::mail::wait::Wait;
 
 /// What a claim may send of the apps that have a limit.
 pub(super) struct Room {
@@ -25,17 +27,16 @@ impl Room {
 
     /// Gives the mails of a request their places. If one is beyond its limit, it returns why each of them waits. A mail that may have
     /// gone out needs no place: it had one, and holding it back would make it `unknown`.
-    pub(super) fn place(&self, request: &mut ProviderRequest) -> Option<Vec<NotCalled>> {
+    pub(super) fn place(&self, request: &mut ProviderRequest, now: Millis) -> Option<Vec<NotCalled>> {
         if self.allowances.is_empty() || request.is_in_doubt() {
             return None;
         }
-        let held = NotCalled::Waits(Cause::AppLimit, NEVER);
-        let (mut taken, mut reasons) = (self.taken.clone(), Vec::new());
+        let (mut taken, mut reasons, is_urgent) = (self.taken.clone(), Vec::new(), request.is_urgent());
         for claimed in &mut request.mails {
             let own = self
                 .of(&claimed.mail.id)
                 .filter(|_| claimed.mail.first_copy_provider.is_none());
-            let is_over = own.is_some_and(|own| {
+            let over = own.filter(|own| {
                 let next = || own.used.saturating_add(add(&mut taken, own.app, claimed.recipients()));
                 let used_before = own.place.unwrap_or_else(next);
                 claimed.place = Some(Place {
@@ -43,11 +44,21 @@ impl Room {
                     day: own.day,
                     used_before,
                 });
-                used_before >= own.per_day
+                used_before >= own.ceiling
             });
-            reasons.push(if is_over { held } else { NotCalled::BatchStopped });
+            reasons.push(match over {
+                // Another claim may hold a whole mailing, of which it is about to put most back.
+                Some(own) if is_urgent && own.counted < own.ceiling.min(own.used) => {
+                    NotCalled::Waits(Wait::Paced, now.plus(SHORT_WAIT))
+                }
+                Some(_) => NotCalled::Waits(Wait::AppLimit, NEVER),
+                None => NotCalled::BatchStopped,
+            });
         }
-        reasons.contains(&held).then_some(reasons)
+        reasons
+            .iter()
+            .any(|reason| *reason != NotCalled::BatchStopped)
+            .then_some(reasons)
     }
 
     /// Takes the places of a request that is ready to go out.

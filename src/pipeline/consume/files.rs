@@ -18,6 +18,7 @@ use crate::mail::message::attachment::{Bytes, StoredFile};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::time::backoff::{backoff, doubled};
+use crate::mail::wait::Wait;
 use crate::pipeline::files::{CONNECTIONS_MAX, log_failure};
 use crate::ports::file_store::FileStore;
 use crate::ports::memory::{Holder, holding};
@@ -70,12 +71,12 @@ pub(super) async fn load_files<W: World>(
         let history = request.history(world);
         let (now, random) = (history.now, history.random);
         let reason = if cause == Cause::WorkerBusy {
-            NotCalled::Waits(cause, now.plus(BUSY_WAIT))
+            NotCalled::Waits(Wait::WorkerBusy, now.plus(BUSY_WAIT))
         } else if cause == Cause::FilesUnavailable {
             // A store that has failed is not asked again: each request could take its whole time limit out of the lease.
             store = None;
             let wait = backoff(UNAVAILABLE_WAIT, history.idle_claims.saturating_add(1), random);
-            NotCalled::Waits(cause, now.plus(wait))
+            NotCalled::Waits(Wait::FilesUnavailable, now.plus(wait))
         } else {
             NotCalled::Ends(Status::DeadLetter, cause)
         };

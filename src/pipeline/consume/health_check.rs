@@ -55,7 +55,7 @@ async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseE
             } else {
                 failure.max
             };
-            // A check that has shown the fault will also show its end, so no mail has to.
+            // A check that has shown the fault will also show its end, so for a long time no mail has to.
             findings
                 .pauses
                 .push(Failure { max, ..failure }.pause(vec![scope], None, None));

@@ -15,7 +15,7 @@
 //!    the claim finds settled mails and acknowledges them.
 //! 5. *Acknowledge or retry* each message; the caller does that. If it is lost, it is as after 4.
 //!
-//! Between 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`, `daily_limit.rs`), chooses their providers (`route/`), renders them,
+//! Between 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`, `daily_limit.rs`), chooses their providers (`mail/route/`), renders them,
 //! merges them into batch requests, reads their stored files (`files.rs`) and plans their slots.
 //! `decide/` says what an answer means for its mail and for the circuit breaker (`breaker/`).
 //!
@@ -43,7 +43,6 @@ mod refused_recipients;
 mod render;
 mod request;
 mod rounds;
-mod route;
 mod run;
 mod send;
 mod send_or_wait;

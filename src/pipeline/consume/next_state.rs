@@ -8,22 +8,26 @@ use super::breaker::{Breaker, Signal};
 use super::decide::{Case, Decision, History, Next, Recipients, Role, SHORT_WAIT, Sender, decide};
 use super::refused_recipients::with_refused;
 use super::request::{ClaimedMail, ProviderRequest};
-use super::route::{other_provider_in, providers_of};
 use crate::config::{Config, Timing};
 use crate::db::consume::change::{Change, Reply};
 use crate::mail::attempt::{GivesUp, Outcome};
 use crate::mail::codes::Cause;
 use crate::mail::message::address;
 use crate::mail::order::Gather;
+use crate::mail::route::providers_of;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::time::backoff::spread;
+use crate::mail::wait::{Wait, Waiting};
 use crate::ports::MailAnswer;
 use crate::provider::Provider;
 use crate::provider::summary::MailSummary;
 
 /// The longest wait for room in the pace, so that a raised pace takes effect within this time.
 const PACED_WAIT_MAX: Duration = Duration::from_secs(900);
+/// The longest wait of a mail that is blocked by its family's mode or by a change of account. A person has to act, and
+/// the relay wakes the mail once they have (`db::relay::kept_back`).
+const BLOCKED_WAIT_MAX: Duration = Duration::from_secs(3_600);
 
 /// Why no call is made for a claimed mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,9 +35,9 @@ pub(super) enum NotCalled {
     /// It ends in this state, or in one that a person has to decide about.
     Ends(Status, Cause),
     /// It waits for this cause until this time.
-    Waits(Cause, Millis),
+    Waits(Wait, Millis),
     /// The same, because the answer to another call of this claim has begun a pause.
-    Stopped(Cause, Millis),
+    Stopped(Wait, Millis),
     /// Its frozen request no longer fits and is given up. The next claim freezes a new one.
     RequestOutdated,
     /// The same for a request that may have been accepted, in a family with `at_least_once`.
@@ -48,6 +52,18 @@ pub(super) enum NotCalled {
     LeaseTooShort,
     /// The invocation has no subrequests left for it.
     InvocationFull,
+}
+
+/// When a request that has to wait is claimed again, unless something wakes it before.
+pub(super) fn due_after(waiting: &Waiting<'_>, request: &ProviderRequest, now: Millis) -> Millis {
+    let until = waiting.until.unwrap_or(now.plus(BLOCKED_WAIT_MAX));
+    // A quota is probed every ten minutes for up to a month. A backlog that came back each time would use up the free plan's day,
+    // so it sleeps ever longer, and `wake.sql` brings the probes.
+    let is_backlog = waiting.wait == Wait::Paused && !request.is_urgent();
+    let quota = waiting
+        .pause
+        .filter(|pause| is_backlog && pause.is_for_a_quota() && pause.until == until.get());
+    quota.map_or(until, |pause| until.plus(now.since(Millis::new(pause.created_at))))
 }
 
 /// The changes that end the claim on a request's mails without a call.
@@ -71,8 +87,12 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
     let throttled = |until: Millis| history.throttled_wait(until.since(history.now), timing);
     let decision = match reason {
         NotCalled::Ends(status, cause) => Decision::new(Next::Ends(status), Outcome::NotSent, cause.as_str()),
-        NotCalled::Stopped(cause @ Cause::ProviderDown, _) if !history.is_in_doubt => anew(cause, GivesUp::Outdated),
-        NotCalled::Waits(cause, until) | NotCalled::Stopped(cause, until) => waits(cause, until.since(history.now)),
+        NotCalled::Stopped(Wait::ProviderDown, _) if !history.is_in_doubt => {
+            anew(Cause::ProviderDown, GivesUp::Outdated)
+        }
+        NotCalled::Waits(wait, until) | NotCalled::Stopped(wait, until) => {
+            waits(wait.entry().cause, until.since(history.now))
+        }
         NotCalled::RequestOutdated => anew(Cause::FrozenAnew, GivesUp::Outdated),
         NotCalled::SecondCopy => anew(Cause::SecondCopy, GivesUp::FirstCopy),
         NotCalled::BatchStopped => waits(Cause::BatchStopped, SHORT_WAIT),
@@ -184,17 +204,16 @@ fn case(
             (_, false) => Recipients::WithCopies,
         },
         is_probe: breaker.probed_by(mail, name).next().is_some(),
-        is_first_claim: mail.claim_count == 1,
         is_last_try: claimed.is_last_try(),
         was_refused: refused_at.is_some(),
-        was_overtaken: refused_at.is_some_and(|at| breaker.streak(name).is_none_or(|streak| at < streak.since)),
+        was_overtaken: breaker.has_overtaken(mail, name),
         may_fall_back: providers_of(mail, providers).len() > 1 && !providers.is_fallback_of(&mail.family, name),
-        other_provider_in: other_provider_in(mail, name, providers, breaker, history.now),
+        other_provider_in: breaker.route(mail, history.now).other_provider_in(name),
         may_go_twice: config.program().may_go_twice(mail) && !history.is_a_batch,
     }
 }
 
-/// A mail that waits is due earlier if it expires or its key does, since a quota may ask for weeks. If the queue keeps its message,
+/// A mail that waits is due earlier if it expires or its key does, since a pause may last for weeks. If the queue keeps its message,
 /// the relay only steps in one grace period later.
 fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing: &Timing) -> Change {
     let stays_in_doubt = history.is_in_doubt && decision.gives_up.is_none();

@@ -1,9 +1,8 @@
 //! Renders a stored letter into the body of a provider request.
 
 use super::breaker::Breaker;
-use super::next_state::NotCalled;
+use super::next_state::{NotCalled, due_after};
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
-use super::route;
 use crate::config::Config;
 use crate::db::consume::claim::StoredLetter;
 use crate::mail::codes::Cause;
@@ -31,11 +30,8 @@ pub(super) fn route_and_render(
 ) -> Result<(), NotCalled> {
     let choose = |request: &ProviderRequest, may_move: bool| {
         let claimed = request.mails.first().ok_or(NotCalled::BatchStopped)?;
-        let providers = match may_move && claimed.family.is_some() {
-            true => route::providers_of(&claimed.mail, &config.providers),
-            false => vec![request.provider],
-        };
-        route::choose(&claimed.mail, &providers, breaker, now).map_err(|(cause, until)| NotCalled::Waits(cause, until))
+        let chosen = breaker.route(&claimed.mail, now).choose(may_move);
+        chosen.map_err(|waiting| NotCalled::Waits(waiting.wait, due_after(&waiting, request, now)))
     };
     let chosen = choose(request, !request.is_in_doubt())?;
     let letter = match core::mem::replace(&mut request.body, RequestBody::Unusable(Cause::LetterMissing)) {

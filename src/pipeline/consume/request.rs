@@ -219,8 +219,8 @@ impl ProviderRequest {
 
     /// Whether an answer to its claim has paused one of its scopes.
     pub(super) fn stopped_by(&self, breaker: &Breaker<'_>) -> Option<NotCalled> {
-        let (cause, until) = breaker.stops(&self.mails.first()?.mail, self.provider)?;
-        Some(NotCalled::Stopped(cause, until))
+        let (wait, until) = breaker.stops(&self.mails.first()?.mail, self.provider)?;
+        Some(NotCalled::Stopped(wait, until))
     }
 
     /// What step 2 asks the database to freeze and open; `None` if the request has no body.

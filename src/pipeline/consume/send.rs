@@ -18,11 +18,12 @@ use super::slots::{Pace, PlannedCall};
 use crate::db::consume::change::Change;
 use crate::db::consume::claim::Claimed;
 use crate::db::consume::open::{OpenRequest, Opened, open};
-use crate::mail::codes::{Cause, LogCode};
+use crate::mail::codes::LogCode;
 use crate::mail::facts::Surroundings;
 use crate::mail::order::Order;
 use crate::mail::providers::pause_scope;
 use crate::mail::time::Millis;
+use crate::mail::wait::Wait;
 use crate::ports::database::DatabaseError;
 use crate::ports::memory::holding;
 use crate::ports::subrequests::REQUEST;
@@ -35,13 +36,13 @@ impl<W: World> Run<'_, W> {
         let now = world.clock().now();
         let requests = group_by_request(&mut claimed, world, config);
         let surroundings = &claimed.surroundings;
-        let mut breaker = Breaker::new(config, &surroundings.pauses, claimed.streaks);
+        let mut breaker = Breaker::new(config, surroundings, claimed.streaks);
         let mut room = Room::new(claimed.allowances);
         let (mut ready, mut changes) = (Vec::new(), Vec::new());
         for mut request in requests {
             if let Some(next) = withheld(&request, surroundings, world, config) {
                 changes.extend(next);
-            } else if let Some(reasons) = room.place(&mut request) {
+            } else if let Some(reasons) = room.place(&mut request, now) {
                 changes.extend(release_each(&request, reasons, world, config));
             } else if let Err(reason) = route_and_render(&mut request, &breaker, surroundings, config, now) {
                 changes.extend(release(&request, reason, &request.history(world), config));
@@ -201,7 +202,7 @@ impl<W: World> Dispatch<'_, '_, W> {
             match granted_slot(opened, request) {
                 Some(at) => calls.push((request, at, lane)),
                 // Since the claim, another Worker has taken the slot or the probe, or has begun a pause. The next claim sees which.
-                None => self.release(request, NotCalled::Waits(Cause::Paced, now.plus(SHORT_WAIT))),
+                None => self.release(request, NotCalled::Waits(Wait::Paced, now.plus(SHORT_WAIT))),
             }
         }
         // Calls start in the order of their slots, so one that waits long for its family or domain delays no other.

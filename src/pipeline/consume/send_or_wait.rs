@@ -1,8 +1,7 @@
 //! Decides for each request of a claim whether it goes out now, waits or ends: before it is rendered, and again before its call.
 
-use super::breaker::PROBE_POLL;
 use super::decide::{History, SHORT_WAIT};
-use super::next_state::{NotCalled, not_called, release};
+use super::next_state::{NotCalled, due_after, not_called, release};
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
 use crate::config::Config;
 use crate::db::consume::change::Change;
@@ -13,12 +12,9 @@ use crate::mail::facts::Surroundings;
 use crate::mail::next_step::{NextStep, Payload, next_step};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
+use crate::mail::wait::Wait;
 use crate::ports::{Clock as _, World};
 use crate::provider;
-
-/// The longest wait of a mail that is blocked by its family's mode or by a change of account. A person has to act, and
-/// the relay wakes the mail once they have (`db::relay::kept_back`).
-const BLOCKED_WAIT_MAX: core::time::Duration = core::time::Duration::from_secs(3_600);
 
 /// Why a request does not go out now.
 enum Withheld {
@@ -87,23 +83,17 @@ fn why_not_called(
         return Some(stop_request(request, &stops, Cause::BatchStopped));
     }
     let waits = steps.iter().filter_map(|step| match step {
-        NextStep::Wait(waiting) if waiting.pause.is_some_and(|pause| pause.probing) => {
-            Some((waiting.wait.entry().cause, now.plus(PROBE_POLL)))
-        }
-        NextStep::Wait(waiting) => Some((
-            waiting.wait.entry().cause,
-            waiting.until.unwrap_or(now.plus(BLOCKED_WAIT_MAX)),
-        )),
+        NextStep::Wait(waiting) => Some((waiting.wait, due_after(waiting, request, now))),
         // A claim takes only mails that are due, so this needs a clock that has gone back.
-        NextStep::NotDue(_, until) => Some((Cause::Paced, until.unwrap_or(now))),
+        NextStep::NotDue(_, until) => Some((Wait::Paced, until.unwrap_or(now))),
         NextStep::Send(_) | NextStep::Stop(_, _) | NextStep::Nothing => None,
     });
-    if let Some((cause, until)) = waits.max_by_key(|(_, until)| *until) {
-        return Some(Withheld::All(NotCalled::Waits(cause, until)));
+    if let Some((wait, until)) = waits.max_by_key(|(_, until)| *until) {
+        return Some(Withheld::All(NotCalled::Waits(wait, until)));
     }
     let mut places = request.mails.iter().filter_map(|claimed| claimed.place);
     if places.any(|place| place.day != day_of(now)) {
-        return Some(Withheld::All(NotCalled::Waits(Cause::Paced, now.plus(SHORT_WAIT))));
+        return Some(Withheld::All(NotCalled::Waits(Wait::Paced, now.plus(SHORT_WAIT))));
     }
     let is_forbidden = request.is_frozen() && names_somebody_not_allowed(request, config);
     let is_outdated = is_forbidden || (request.is_frozen() && steps.contains(&NextStep::Send(Payload::New)));
@@ -153,10 +143,10 @@ fn wait_for_quiet_hours(request: &ProviderRequest, world: &impl World, now: Mill
     let times: Vec<Millis> = permitted.into_iter().flatten().collect();
     let last = times.iter().max().copied().filter(|last| *last > now)?;
     if times.iter().all(|at| *at == last) || request.is_in_doubt() {
-        return Some(Withheld::All(NotCalled::Waits(Cause::OutsideHours, last)));
+        return Some(Withheld::All(NotCalled::Waits(Wait::OutsideHours, last)));
     }
     let own = |at: &Millis| match *at > now {
-        true => NotCalled::Waits(Cause::OutsideHours, *at),
+        true => NotCalled::Waits(Wait::OutsideHours, *at),
         false => NotCalled::BatchStopped,
     };
     Some(Withheld::Each(times.iter().map(own).collect()))

@@ -5,10 +5,9 @@ use core::time::Duration;
 use serde_json::Value as Json;
 
 use super::id_of;
-use crate::mail::time::Millis;
 use crate::ports::MailAnswer;
 use crate::provider::BINDING_MISSING;
-use crate::provider::answer::{Answer, ThrottleKind, quota_wait};
+use crate::provider::answer::{Answer, QUOTA_WAIT, ThrottleKind};
 use crate::provider::code::ProviderCode as Code;
 use crate::provider::words::Words;
 
@@ -16,7 +15,7 @@ use crate::provider::words::Words;
 const RATE_WAIT: Duration = Duration::from_secs(5);
 
 /// Classifies one answer.
-pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
+pub(super) fn classify(answer: &MailAnswer) -> Answer {
     let body = match answer {
         MailAnswer::TimedOut => return ambiguous(Code::TimedOut),
         MailAnswer::Disconnected => return ambiguous(Code::Disconnected),
@@ -34,7 +33,7 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
                 code: Code::RefusalUnexplained,
             }
         }
-        (None, Some(code)) => thrown(code, now),
+        (None, Some(code)) => thrown(code),
         (None, None) if text("message").is_some() => ambiguous(Code::Disconnected),
         (None, None) => ambiguous(Code::AnswerWithoutId),
     }
@@ -57,7 +56,7 @@ fn code_of(message: &str) -> Option<&'static str> {
 
 /// What an error means. Source: "Error codes" on the page that the parent module cites. Five codes that older copies of
 /// the page lack are known from public projects that met them.
-fn thrown(code: &str, now: Millis) -> Answer {
+fn thrown(code: &str) -> Answer {
     let refused = |code| Answer::Refused { code };
     let misconfigured = |code| Answer::Misconfigured { code };
     match code {
@@ -81,11 +80,11 @@ fn thrown(code: &str, now: Millis) -> Answer {
         },
         "E_DAILY_LIMIT_EXCEEDED" => Answer::Throttled {
             kind: ThrottleKind::Day,
-            wait: quota_wait(None, now),
+            wait: QUOTA_WAIT,
         },
         "E_INTERNAL_SERVER_ERROR" => ambiguous(Code::InternalServerError),
-        // Nothing says whether it was taken before it failed.
-        "E_DELIVERY_FAILED" => ambiguous(Code::ServerError),
+        // It is about this mail's recipients, but nothing says whether it was taken before it failed.
+        "E_DELIVERY_FAILED" => ambiguous(Code::DeliveryFailed),
         _ if code.starts_with("E_HEADER") => refused(Code::InvalidParameter),
         _ => ambiguous(Code::StatusUnexpected),
     }

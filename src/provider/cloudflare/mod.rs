@@ -220,8 +220,8 @@ impl Provider for Cloudflare {
         Some(Call::Binding(BINDING))
     }
 
-    fn answers(&self, answer: &MailAnswer, _body: &str, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
-        vec![answers::classify(answer, now)]
+    fn answers(&self, answer: &MailAnswer, _body: &str, _batch_size: Option<usize>, _now: Millis) -> Vec<Answer> {
+        vec![answers::classify(answer)]
     }
 
     /// Cloudflare itself sends no webhooks. `POST /v1/receipts/cloudflare` is a released route all the same, and takes an event

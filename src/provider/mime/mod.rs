@@ -141,7 +141,8 @@ pub(super) fn health_check(from: &str) -> String {
     serde_json::to_string(&frozen).unwrap_or_default()
 }
 
-/// SES has one error for a sender and for recipients that are not verified, by its API and by SMTP. The addresses in it tell which.
+/// SES has the same errors for a sender and for recipients that are not verified or not allowed, by its API and by SMTP. The
+/// addresses in them tell which.
 pub(super) fn sender_or_sandbox(meaning: Answer, answer: &MailAnswer, body: &str) -> Answer {
     let misconfigured = |code| Answer::Misconfigured { code };
     if meaning == misconfigured(ProviderCode::TestingRecipient) && names_sender(answer, body) {
@@ -159,6 +160,16 @@ fn names_sender(answer: &MailAnswer, body: &str) -> bool {
     let said = String::from_utf8_lossy(said)
         .replace("\\u003c", " ")
         .replace("\\u003e", " ");
+    if let Some((_, rest)) = said.split_once("identity/") {
+        // An identity is an address or a domain.
+        let identity = rest
+            .split([' ', '\'', '`', '"', '\\'])
+            .next()
+            .unwrap_or_default()
+            .to_ascii_lowercase();
+        let is_whole = |start: &str| start.is_empty() || (start.ends_with(['@', '.']) && !identity.contains('@'));
+        return from.to_ascii_lowercase().strip_suffix(&identity).is_some_and(is_whole);
+    }
     said.contains("not verified")
         && said
             .split([' ', ',', '<', '>', '"'])

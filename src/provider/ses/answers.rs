@@ -5,9 +5,8 @@ use core::time::Duration;
 use serde_json::Value as Json;
 
 use crate::mail::id::is_message_id;
-use crate::mail::time::Millis;
 use crate::ports::MailAnswer;
-use crate::provider::answer::{Answer, ThrottleKind, quota_wait};
+use crate::provider::answer::{Answer, QUOTA_WAIT, ThrottleKind};
 use crate::provider::code::ProviderCode as Code;
 use crate::provider::words::Words;
 
@@ -15,7 +14,7 @@ use crate::provider::words::Words;
 const RATE_WAIT: Duration = Duration::from_secs(1);
 
 /// Classifies one answer.
-pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
+pub(super) fn classify(answer: &MailAnswer) -> Answer {
     let ambiguous = |code| Answer::Ambiguous { code, wait: None };
     let (status, body) = match answer {
         MailAnswer::TimedOut => return ambiguous(Code::TimedOut),
@@ -45,9 +44,8 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
         (408, _) | (_, "RequestTimeoutException" | "RequestAbortedException") => ambiguous(Code::RequestInterrupted),
         (429, _)
         | (_, "TooManyRequestsException" | "ThrottlingException" | "Throttling" | "LimitExceededException") => {
-            // The quota counts the last 24 hours, so it has room again bit by bit.
             let (kind, wait) = if message.contains("daily") {
-                (ThrottleKind::Day, quota_wait(Some(Duration::ZERO), now))
+                (ThrottleKind::Day, QUOTA_WAIT)
             } else {
                 (ThrottleKind::Rate, RATE_WAIT)
             };
@@ -56,8 +54,8 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
         (_, "AccountSuspendedException" | "SendingPausedException") => misconfigured(Code::AccountSuspended),
         (_, "MailFromDomainNotVerifiedException") => misconfigured(Code::DomainNotVerified),
         (_, "MessageRejected") if message.contains("not verified") => misconfigured(Code::TestingRecipient),
-        // A policy may allow some senders only.
-        (_, "AccessDeniedException") if message.contains("identity/") => misconfigured(Code::DomainNotVerified),
+        // A policy may allow some senders or recipients only.
+        (_, "AccessDeniedException") if message.contains("identity/") => misconfigured(Code::TestingRecipient),
         (401 | 403, _)
         | (_, "AccessDeniedException" | "ExpiredTokenException" | "IncompleteSignatureException" | "RequestExpired") => {
             misconfigured(Code::Unauthorized)

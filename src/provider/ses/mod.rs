@@ -176,8 +176,8 @@ impl Provider for Ses {
         })
     }
 
-    fn answers(&self, answer: &MailAnswer, body: &str, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
-        vec![mime::sender_or_sandbox(answers::classify(answer, now), answer, body)]
+    fn answers(&self, answer: &MailAnswer, body: &str, _batch_size: Option<usize>, _now: Millis) -> Vec<Answer> {
+        vec![mime::sender_or_sandbox(answers::classify(answer), answer, body)]
     }
 
     fn certificate_url(&self, access: Option<&Access>, webhook: Webhook<'_>) -> Result<Option<String>, WebhookRefusal> {

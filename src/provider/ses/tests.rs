@@ -20,6 +20,21 @@ fn error(status: u16, name: &str, message: &str) -> MailAnswer {
 }
 
 #[test]
+fn denied_access_is_about_the_sender_only_if_it_names_their_identity() {
+    for (identity, code) in [
+        ("no.reply@mail.example.org", Code::DomainNotVerified),
+        ("mail.example.org", Code::DomainNotVerified),
+        ("Example.org", Code::DomainNotVerified),
+        ("reply@mail.example.org", Code::TestingRecipient),
+        ("ample.org", Code::TestingRecipient),
+    ] {
+        let denied = error(403, "AccessDeniedException", &format!("not authorized on resource `arn:identity/{identity}'"));
+        let answers = Ses.answers(&denied, r#"{"from":"no.reply@mail.example.org"}"#, None, Millis::new(0));
+        assert_eq!(answers, [Answer::Misconfigured { code }], "{identity}");
+    }
+}
+
+#[test]
 fn what_each_error_means() {
     let meaning = |status, name, message| {
         Ses.answers(&error(status, name, message), "", None, Millis::new(0))
@@ -35,12 +50,6 @@ fn what_each_error_means() {
             Code::TestingRecipient,
         ),
         (403, "InvalidSignatureException", "", Code::Unauthorized),
-        (
-            403,
-            "AccessDeniedException",
-            "not authorized on resource identity/example.org",
-            Code::DomainNotVerified,
-        ),
         (404, "NotFoundException", "", Code::EndpointWrong),
     ] {
         assert_eq!(meaning(status, name, message), Answer::Misconfigured { code }, "{name}");

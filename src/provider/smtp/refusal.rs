@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::answers::Step;
 use super::reply::Reply;
-use crate::provider::answer::{Answer, QUOTA_WAIT_FLOOR, ThrottleKind};
+use crate::provider::answer::{Answer, QUOTA_WAIT, ThrottleKind};
 use crate::provider::code::ProviderCode as Code;
 use crate::provider::words::{LIMIT, Words};
 
@@ -72,7 +72,7 @@ pub(super) fn about_us(step: Step, reply: &Reply) -> Option<Answer> {
         (Step::Greeting | Step::Login, _) => unavailable,
         _ if is_days_quota => Answer::Throttled {
             kind: ThrottleKind::Day,
-            wait: QUOTA_WAIT_FLOOR,
+            wait: QUOTA_WAIT,
         },
         // MAIL FROM has two things of the mail's own: its sender, and its size, for which a 452 has no room.
         (Step::Sender, code @ ..500) if code != 452 && !names_sender => unavailable,
@@ -80,9 +80,10 @@ pub(super) fn about_us(step: Step, reply: &Reply) -> Option<Answer> {
         _ if words.say(LIMIT) => return None,
         (Step::Recipient, _) if denies_relay => misconfigured(Code::TestingRecipient),
         (_, ..500) => return None,
-        // These four are the sentences of SES.
-        _ if words.say("identities failed") => misconfigured(Code::TestingRecipient),
-        _ if reply.text.contains("identity/") => misconfigured(Code::DomainNotVerified),
+        // These are the sentences of SES.
+        _ if words.say("identities failed") || reply.text.contains("identity/") => {
+            misconfigured(Code::TestingRecipient)
+        }
         _ if words.say("not authorized to perform") => misconfigured(Code::Unauthorized),
         _ if words.say("sending paused|sending suspended") => misconfigured(Code::AccountSuspended),
         _ if words.say("client host rejected|helo command rejected") => misconfigured(Code::Unauthorized),

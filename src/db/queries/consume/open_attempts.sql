@@ -1,7 +1,7 @@
 -- Opens attempts for requests that are frozen, whose open mails this claim holds, and that no pause holds back. An
 -- expired pause still holds back every claim but the one that probes it. If other Workers have taken slots of the pace
 -- since it was read, all calls of that lane move back by that much, and those that would come too late are not opened.
--- The attempt of a dialogue is ruled out until hand_over.
+-- The attempt of a dialogue is ruled out until hand_over. A partial pause guards nothing that a race could harm.
 -- CROSS JOIN fixes the join order, so that the list is read once.
 INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, request_id, provider, ruled_out_at)
 SELECT m.value ->> 'attempt', o.id, :token, :now,
@@ -20,5 +20,5 @@ WHERE o.claim_token = :token AND o.request_id = m.value ->> 'request' AND o.requ
     WHERE mate.request_id IN (SELECT value ->> 'request' FROM json_each(:mails))
       AND mate.relay_at IS NOT NULL AND mate.claim_token IS NOT :token)
   AND NOT EXISTS (SELECT 1 FROM pauses p
-    WHERE p.scope IN ('*', o.family, 'provider:' || o.provider) AND p.probe_token IS NOT :token)
+    WHERE p.scope IN ('*', o.family, 'provider:' || o.provider) AND p.probe_token IS NOT :token AND NOT {is_partial})
 ON CONFLICT (id) DO NOTHING

@@ -1,2 +1,2 @@
 -- The providers that have accepted nothing since an unexplained refusal.
-SELECT provider, since, recipients FROM outbox_streaks
+SELECT provider, since, mails, recipients FROM outbox_streaks

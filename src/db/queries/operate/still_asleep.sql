@@ -6,5 +6,5 @@ WITH RECURSIVE aside (family) AS (
 SELECT count(*) AS remaining FROM (SELECT 1 FROM aside CROSS JOIN outbox o INDEXED BY outbox_paused
     ON o.status = 'retry' AND o.cause = 'paused' AND o.family = aside.family
   WHERE :scope IN ('*', aside.family) AND NOT EXISTS (SELECT 1 FROM pauses p
-    WHERE p.scope IN ('*', aside.family) AND p.until > :now)
+    WHERE p.scope IN ('*', aside.family) AND p.until > :now AND NOT {is_partial})
   LIMIT :rows_max)

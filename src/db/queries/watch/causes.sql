@@ -1,12 +1,13 @@
 -- What keeps mails from going out, by cause. Each part reads at most :rows_max rows of one index. A mail that met an
--- error of the provider counts under that error, whatever it waits for now; any other mail counts once it is late. A
--- pause without strikes was lifted, and is left out. A Durable Object takes five terms in one compound SELECT.
+-- error of the provider counts under that error, whatever it waits for now; any other mail counts once it is late, or
+-- at once if a sandbox has refused it.
+-- A pause without strikes was lifted, and is left out. A Durable Object takes five terms in one compound SELECT.
 WITH kept (standing, cause, scope, reason, until, family, id, since, failed_at) AS (
   SELECT iif(fails, 'failing', 'late'), iif(fails, last_error, cause), NULL, NULL, NULL, family, id,
     iif(fails, coalesce(window_anchor_at, owed_since), owed_since), iif(cause = last_error, updated_at, NULL)
   FROM (SELECT *, last_error IN (SELECT value FROM json_each(:provider_errors)) AS fails
     FROM (SELECT * FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT :rows_max))
-  WHERE fails OR owed_since <= :late_since
+  WHERE fails OR cause = 'testing_recipient' OR owed_since <= :late_since
   UNION ALL SELECT 'paused', 'paused', p.scope, p.reason, p.until, mail.family, mail.id, p.created_at, NULL
   FROM pauses p
   LEFT JOIN (SELECT family, id FROM paused_mails WHERE family > '' ORDER BY family, seq LIMIT :rows_max) AS mail

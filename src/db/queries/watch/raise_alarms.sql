@@ -15,9 +15,8 @@ WITH found (code, figure) AS MATERIALIZED (
     WHERE :several_providers OR coalesce((SELECT at FROM events INDEXED BY events_settled
       WHERE from_status = 'processing' AND to_status IN ('sent', 'failed') AND seq > 0
         ORDER BY seq DESC LIMIT 1), 0) < :now - 60000)
-  UNION ALL {alarming_pauses}
-  UNION ALL SELECT * FROM (SELECT 'outcomes_unknown', (SELECT count(*) FROM (SELECT 1 FROM outbox
-    WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT 1000))
+  UNION ALL {alarming_pauses} UNION ALL SELECT * FROM (SELECT 'outcomes_unknown', (SELECT count(*)
+    FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT 1000))
   UNION ALL SELECT 'input_parked', (SELECT count(*) FROM (SELECT 1 FROM parking
     WHERE state = 'parked' AND source <> 'outbox' AND :parked_alarm_at > 0 LIMIT 1000))
   UNION ALL SELECT 'dead_letters', (SELECT count(*) FROM (SELECT 1 FROM outbox
@@ -26,7 +25,8 @@ WITH found (code, figure) AS MATERIALIZED (
     WHERE delivery = 'failed' AND settled_at > :told_since LIMIT 1000))
   UNION ALL SELECT * FROM (SELECT 'database_full', :is_full UNION ALL {limited_families}
   UNION ALL SELECT 'webhook_fails', (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
-  UNION ALL SELECT 'mails_expired', (SELECT count(*) FROM ({expired_after_error} LIMIT 1000))
+  UNION ALL SELECT * FROM (SELECT 'mails_expired', (SELECT count(*) FROM ({expired_after_error} LIMIT 1000))
+  UNION ALL SELECT 'mails_failing', (SELECT count(*) FROM ({failing_families})))
   UNION ALL SELECT 'rows_missing', (SELECT max(0, recorded - counted - coalesce((SELECT accepted FROM reconciliations
     WHERE accepted IS NOT NULL ORDER BY day DESC LIMIT 1), 0)) FROM reconciliations ORDER BY day DESC LIMIT 1)))))
 INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard)

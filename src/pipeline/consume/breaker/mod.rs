@@ -1,31 +1,26 @@
 //! The circuit breaker, as one claim sees it. It does no IO.
 //!
-//! Three scopes guard a request: everything, its family and its provider. A scope with a pause takes no call until that has run out,
-//! and then one, the *probe*, whose answer ends or renews the pause. The statements see to it that only one claim probes.
+//! It turns responses into pauses, and `mail/route/` says whom those hold. Three scopes guard a request: everything, its family and
+//! its provider. The statements see to it that only one claim probes a pause, unless that is partial.
 
 use core::time::Duration;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::config::{Config, Timing};
-use crate::mail::codes::Cause;
-use crate::mail::facts::{Mail, Pause};
+use crate::mail::facts::{Mail, Pause, Surroundings};
 use crate::mail::findings::{Findings, NewPause, Streak};
-use crate::mail::order::Gather;
 use crate::mail::providers::pause_scope;
+use crate::mail::route::{Route, grown};
 use crate::mail::time::Millis;
-use crate::provider::code::{ProviderCode as Code, ends_by_itself};
-use crate::provider::{self, Provider};
+use crate::mail::wait::Wait;
+use crate::provider::code::ProviderCode as Code;
 
-/// How often a mail that waits for a probe is looked at. The queue keeps its message for so short a wait.
-pub(super) const PROBE_POLL: Duration = Duration::from_secs(2);
-/// Unexplained refusals are the account's once they have met this many people in a row.
+/// Unexplained refusals may be the account's once new mails to this many people have met them in a row.
 const STREAK_PEOPLE: usize = 3;
-/// The same for mails, whoever they are for.
-const STREAK_MAILS: usize = 6;
+/// The same for any mails. Retries alone need so many, because those of a few junk addresses often come together.
+const STREAK_MAILS: u32 = 20;
 /// The ticks in which a health check may show a fault of the account, before a mail has to.
 const HEALTH_CHECK_TICKS: u32 = 2;
-/// The time between two mails that probe for an unclear fault grows by this factor at most.
-const HIDDEN_GROWTH_MAX: u32 = 8;
 
 /// What an answer says about its provider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,24 +78,15 @@ impl Failure {
     }
 }
 
-/// Whether a scope takes a call.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Scope {
-    Free,
-    PausedUntil(Millis),
-    /// It takes a probe. This is its pause's `mail_probes_at`.
-    RanOut(Option<Millis>),
-}
-
 pub(super) struct Breaker<'a> {
     config: &'a Config,
     /// The pauses as the claim has read them.
-    pauses: &'a [Pause],
+    around: &'a Surroundings<'a>,
     streaks: Vec<Streak>,
     /// The scopes for which the claim has chosen a probe.
-    probes: BTreeSet<String>,
+    probes: Vec<String>,
     /// The scopes that its answers have paused, and until when.
-    stopped: BTreeMap<String, Millis>,
+    stopped: BTreeMap<String, (Wait, Millis)>,
     /// Until when each provider has asked for no further call.
     pub(super) cooldowns: BTreeMap<&'static str, Millis>,
     /// What is not written yet.
@@ -108,11 +94,11 @@ pub(super) struct Breaker<'a> {
 }
 
 impl<'a> Breaker<'a> {
-    pub(super) fn new(config: &'a Config, pauses: &'a [Pause], streaks: Vec<Streak>) -> Self {
+    pub(super) fn new(config: &'a Config, around: &'a Surroundings<'a>, streaks: Vec<Streak>) -> Self {
         let (probes, stopped, cooldowns, findings) = Default::default();
         Self {
             config,
-            pauses,
+            around,
             streaks,
             probes,
             stopped,
@@ -121,42 +107,24 @@ impl<'a> Breaker<'a> {
         }
     }
 
-    pub(super) fn scope(&self, scope: &str, now: Millis) -> Scope {
-        let Some(pause) = self.pause_of(scope) else {
-            return Scope::Free;
-        };
-        match (pause.until > now.get(), pause.probing, self.probes.contains(scope)) {
-            (true, false, _) => Scope::PausedUntil(Millis::new(pause.until)),
-            (false, _, false) => Scope::RanOut(pause.mail_probes_at.map(Millis::new)),
-            _ => Scope::PausedUntil(now.plus(PROBE_POLL)),
+    /// The question where a mail goes, beside the probes of this claim.
+    pub(super) fn route<'m>(&'m self, mail: &'m Mail, now: Millis) -> Route<'m, 'a> {
+        Route {
+            mail,
+            around: self.around,
+            probes: &self.probes,
+            now,
         }
-    }
-
-    /// Whether a provider is paused for an answer that left a mail in doubt, or would have.
-    pub(super) fn is_unclear(&self, provider: &str) -> bool {
-        // A mail server says these before it has the mail.
-        let has_dialogue = provider::named(provider).is_some_and(Provider::has_dialogue);
-        let is_clear = |reason: &str| {
-            Cause::ProviderRateLimited == reason
-                || (has_dialogue
-                    && [Code::Unreachable, Code::ServiceUnavailable]
-                        .iter()
-                        .any(|code| code.as_str() == reason))
-        };
-        self.pause_of(&pause_scope(provider))
-            .is_some_and(|pause| ends_by_itself(&pause.reason) && !is_clear(&pause.reason))
-    }
-
-    fn pause_of(&self, scope: &str) -> Option<&'a Pause> {
-        self.pauses.iter().find(|pause| pause.scope == scope)
     }
 
     /// The pauses that a call of this mail probes.
     pub(super) fn probed_by(&self, mail: &Mail, provider: &str) -> impl Iterator<Item = &'a Pause> + use<'a> {
-        let guards = guards(mail, provider);
-        self.pauses
-            .iter()
-            .filter(move |pause| guards.iter().any(|(scope, _)| *scope == pause.scope))
+        let (guards, passes) = (
+            guards(mail, provider),
+            self.around.program.passes_partial_pause(mail, provider),
+        );
+        let pauses = self.around.pauses.iter();
+        pauses.filter(move |pause| guards.contains(&pause.scope) && !(passes && pause.is_partial()))
     }
 
     /// Lets a mail go to this provider. If it is a probe, the others in its scopes wait.
@@ -166,79 +134,69 @@ impl<'a> Breaker<'a> {
     }
 
     /// Why and until when an answer to this claim keeps a mail from this provider.
-    pub(super) fn stops(&self, mail: &Mail, provider: &str) -> Option<(Cause, Millis)> {
-        let mut guards = guards(mail, provider).into_iter();
-        guards.find_map(|(scope, cause)| Some((cause, *self.stopped.get(&scope)?)))
+    pub(super) fn stops(&self, mail: &Mail, provider: &str) -> Option<(Wait, Millis)> {
+        let passes = self.around.program.passes_partial_pause(mail, provider);
+        let stops = guards(mail, provider).map(|scope| self.stopped.get(&scope).copied());
+        stops
+            .into_iter()
+            .flatten()
+            .find(|(wait, _)| !(passes && *wait == Wait::ProviderRefuses))
     }
 
     /// The provider's unexplained refusals since it last accepted a mail.
-    pub(super) fn streak(&self, provider: &str) -> Option<&Streak> {
+    fn streak(&self, provider: &str) -> Option<&Streak> {
         self.streaks.iter().find(|streak| streak.provider == provider)
     }
 
-    /// Whether those are so many that the account is at fault.
-    pub(super) fn refuses_all(&self, provider: &str) -> bool {
-        self.streak(provider).is_some_and(|streak| {
-            let people: BTreeSet<&String> = streak.recipients.iter().gather();
-            people.len() >= STREAK_PEOPLE || streak.recipients.len() >= STREAK_MAILS
-        })
+    /// Whether the provider has refused this mail, and has accepted another since.
+    pub(super) fn has_overtaken(&self, mail: &Mail, provider: &str) -> bool {
+        let refused_at = mail.refusals_by(provider).and_then(|refusals| refusals.last_at);
+        refused_at.is_some_and(|at| self.streak(provider).is_none_or(|streak| at < streak.since))
     }
 
     /// Takes in what the answer to this mail says.
     pub(super) fn hear(&mut self, signal: Signal, mail: &Mail, provider: &'static str, now: Millis) {
         let probed = self.probed_by(mail, provider);
-        let own_scope = self.config.providers.fallback.map(|_| vec![pause_scope(provider)]);
         match signal {
             Signal::Nothing => {}
             Signal::Works => self.findings.ended.extend(probed.map(|pause| pause.scope.clone())),
-            Signal::Accepted => {
-                if self.streak(provider).is_some() {
-                    self.set_streak(provider, None);
-                }
-                self.hear(Signal::Works, mail, provider, now);
-            }
+            Signal::Accepted => self.accepted(mail, provider),
             Signal::Unexplained { failure, is_new } => {
                 let begun = || Streak {
                     provider: provider.to_owned(),
                     since: now.get(),
+                    mails: 0,
                     recipients: Vec::new(),
                 };
                 let mut streak = self.streak(provider).cloned().unwrap_or_else(begun);
-                streak.recipients.extend(is_new.then(|| mail.recipient_hash.clone()));
-                streak.recipients.truncate(STREAK_MAILS);
-                self.set_streak(provider, Some(streak));
-                if self.refuses_all(provider) {
-                    // The fault may be in what one family sends. Each other family is paused by its own first refusal.
-                    self.pause(
-                        own_scope.unwrap_or_else(|| vec![mail.family.clone()]),
-                        failure,
-                        mail,
-                        now,
-                    );
+                // The retries of urgent mails pass the pause, so junk among them would renew it before any other mail could probe.
+                let counts = is_new || !self.around.program.passes_partial_pause(mail, provider);
+                let is_another = is_new || (counts && self.has_overtaken(mail, provider));
+                streak.mails = streak.mails.saturating_add(is_another.into());
+                if is_new && !streak.recipients.contains(&mail.recipient_hash) {
+                    streak.recipients.push(mail.recipient_hash.clone());
+                    streak.recipients.truncate(STREAK_PEOPLE);
                 }
+                if counts && (streak.recipients.len() >= STREAK_PEOPLE || streak.mails >= STREAK_MAILS) {
+                    self.pause(failure, mail, provider, now);
+                }
+                self.set_streak(provider, Some(streak));
             }
             Signal::Fails(mut failure) => {
-                // Each probe of such a pause costs a mail, so the time to the next grows with the pause's age.
-                if let Some(pause) = self
-                    .pause_of(&pause_scope(provider))
-                    .filter(|_| self.is_unclear(provider))
-                {
-                    let age = now.since(Millis::new(pause.created_at));
+                let own = self.around.pause(&pause_scope(provider));
+                if let Some(pause) = own.filter(|pause| self.config.providers.is_unclear(pause)) {
                     failure.hidden_for = failure
                         .hidden_for
-                        .map(|time| age.clamp(time, time.saturating_mul(HIDDEN_GROWTH_MAX)));
+                        .map(|time| grown(time, now.since(Millis::new(pause.created_at))));
                 }
-                self.pause(
-                    own_scope.unwrap_or_else(|| self.config.paused_with(provider)),
-                    failure,
-                    mail,
-                    now,
-                );
+                self.pause(failure, mail, provider, now);
             }
             Signal::StillFails(failure) => {
                 let renewed =
                     |pause: &Pause| failure.pause(vec![pause.scope.clone()], Some(mail), pause.mail_probes_at);
-                self.findings.pauses.extend(probed.map(renewed));
+                self.findings
+                    .pauses
+                    .extend(probed.filter(|pause| !pause.is_partial()).map(renewed));
             }
             Signal::SlowDown(failure) => {
                 let until = self.cooldowns.entry(provider).or_insert(now);
@@ -254,27 +212,63 @@ impl<'a> Breaker<'a> {
         self.findings.streaks.insert(provider, streak);
     }
 
-    /// Answers come in any order, so the longest pause of the same scopes counts.
-    fn pause(&mut self, scopes: Vec<String>, failure: Failure, mail: &Mail, now: Millis) {
+    /// An acceptance ends the streak and the pauses that the mail has probed or passed, also a partial one that this claim has begun.
+    fn accepted(&mut self, mail: &Mail, provider: &'static str) {
+        if self.streak(provider).is_some() {
+            self.set_streak(provider, None);
+        }
+        for scope in guards(mail, provider) {
+            let has_begun = matches!(self.stopped.get(&scope), Some((Wait::ProviderRefuses, _)));
+            if has_begun {
+                self.stopped.remove(&scope);
+                self.findings.pauses.retain(|pause| !pause.scopes.contains(&scope));
+            }
+            if has_begun || self.around.pause(&scope).is_some() {
+                self.findings.ended.insert(scope);
+            }
+        }
+    }
+
+    /// Pauses what the failure is evidence against. Answers come in any order, so the strictest pause of the same scopes counts.
+    fn pause(&mut self, failure: Failure, mail: &Mail, provider: &str, now: Millis) {
+        let is_partial = Code::pauses_in_part(failure.reason);
+        let has_own_sender = self
+            .config
+            .policy
+            .family(&mail.family)
+            .is_some_and(|family| family.from.is_some());
+        let (scopes, wait) = if self.config.providers.fallback.is_some() {
+            (vec![pause_scope(provider)], Wait::ProviderDown)
+        } else if is_partial || (has_own_sender && Code::DomainNotVerified == failure.reason) {
+            // The fault may be in what one family sends. Each other family is paused by its own first refusal.
+            (vec![mail.family.clone()], Wait::Paused)
+        } else {
+            (self.config.paused_with(provider), Wait::Paused)
+        };
+        // The next claim sees where a mail goes that a partial pause has stopped.
+        let stop = if is_partial {
+            (Wait::ProviderRefuses, now)
+        } else {
+            (wait, now.plus(failure.first))
+        };
         let new = failure.pause(scopes, Some(mail), failure.hidden_for.map(|time| now.plus(time).get()));
-        let length = |pause: &NewPause| (pause.first, pause.mail_probes_at);
+        let rank = |pause: &NewPause| (!Code::pauses_in_part(pause.reason), pause.first, pause.mail_probes_at);
         let pauses = &mut self.findings.pauses;
-        pauses.retain(|other| other.scopes != new.scopes || length(other) >= length(&new));
-        if pauses.iter().all(|other| other.scopes != new.scopes) {
+        pauses.retain(|other| other.scopes != new.scopes || rank(other) >= rank(&new));
+        if pauses
+            .iter()
+            .all(|other| !new.scopes.iter().all(|scope| other.scopes.contains(scope)))
+        {
             self.stopped
-                .extend(new.scopes.iter().map(|scope| (scope.clone(), now.plus(new.first))));
+                .extend(new.scopes.iter().map(|scope| (scope.clone(), stop)));
             pauses.push(new);
         }
     }
 }
 
-/// The scopes that guard a call, each with the cause of a mail that waits for it.
-pub(super) fn guards(mail: &Mail, provider: &str) -> [(String, Cause); 3] {
-    [
-        ("*".to_owned(), Cause::Paused),
-        (mail.family.clone(), Cause::Paused),
-        (pause_scope(provider), Cause::ProviderDown),
-    ]
+/// The scopes that guard a call.
+fn guards(mail: &Mail, provider: &str) -> [String; 3] {
+    ["*".to_owned(), mail.family.clone(), pause_scope(provider)]
 }
 
 #[cfg(test)]

@@ -1,8 +1,9 @@
 //! Which scopes an answer pauses, and when refusals are the account's.
 
 use super::*;
+use crate::mail::attempt::Refusal;
 
-pub(crate) const NOW: Millis = Millis::new(100_000);
+const NOW: Millis = Millis::new(100_000);
 const FAILURE: Failure = Failure {
     reason: "why",
     first: Duration::from_secs(5),
@@ -29,7 +30,7 @@ pub(crate) fn config(fallback: &str) -> Config {
     Config::read(&|name: &str| Some(settings.iter().find(|(other, _)| *other == name)?.1.to_owned())).unwrap()
 }
 
-pub(crate) fn mail(to: &str) -> Mail {
+fn mail(to: &str) -> Mail {
     Mail {
         family: "notice".to_owned(),
         recipient_hash: to.to_owned(),
@@ -39,26 +40,52 @@ pub(crate) fn mail(to: &str) -> Mail {
 }
 
 /// A pause that ends so many ms from now.
-pub(crate) fn pause(scope: &str, ends_in: i64) -> Pause {
+fn pause(scope: &str, ends_in: i64) -> Pause {
     Pause {
         scope: scope.to_owned(),
         reason: String::new(),
         until: NOW.get() + ends_in,
         created_at: 0,
+        mail_failed_at: 0,
         probing: false,
         mail_probes_at: None,
     }
 }
 
-/// Resend answers once for each letter: `+` accepts, `-` refuses a mail again, any other refuses a new mail to that person.
-pub(crate) fn answer(breaker: &mut Breaker<'_>, letters: &str) {
+fn around<'a>(config: &'a Config, pauses: &[Pause]) -> Surroundings<'a> {
+    Surroundings {
+        pauses: pauses.to_vec(),
+        suppressions: Vec::new(),
+        program: config.program(),
+        is_dequeued: true,
+    }
+}
+
+/// A mail that Resend has refused so many ms ago.
+fn refused(ago: i64) -> Mail {
+    let refusals = mail("a").refusals_with(Refusal::ForNow, "resend", Millis::new(NOW.get() - ago));
+    Mail { refusals, ..mail("a") }
+}
+
+/// Resend answers once for each letter. `+` accepts, and `!` is an outage. `-` refuses a mail of this streak again, `<` one of an
+/// earlier streak, and `?` a batch. Any other refuses a new mail to that person.
+fn answer(breaker: &mut Breaker<'_>, letters: &str) {
+    let failure = Failure {
+        reason: "refusal_unexplained",
+        first: Duration::from_secs(60),
+        ..FAILURE
+    };
+    let refusal = |is_new| Signal::Unexplained { failure, is_new };
     for letter in letters.chars() {
-        let refusal = Signal::Unexplained {
-            failure: FAILURE,
-            is_new: letter != '-',
+        let (signal, mail) = match letter {
+            '+' => (Signal::Accepted, mail("a")),
+            '!' => (Signal::Fails(FAILURE), mail("a")),
+            '-' => (refusal(false), refused(0)),
+            '<' => (refusal(false), refused(1)),
+            '?' => (refusal(false), mail("a")),
+            _ => (refusal(true), mail(&letter.to_string())),
         };
-        let signal = if letter == '+' { Signal::Accepted } else { refusal };
-        breaker.hear(signal, &mail(&letter.to_string()), "resend", NOW);
+        breaker.hear(signal, &mail, "resend", NOW);
     }
 }
 
@@ -73,12 +100,17 @@ fn refusals_are_the_accounts_once_several_mails_get_them_in_a_row() {
         ("", "abc", "notice"),
         ("smtp", "abcd", "provider:resend"),
         ("", "ab+cd", ""),
-        ("", "ab-------", ""),
-        ("", "aaaaa", ""),
-        ("", "aaaaaa", "notice"),
+        ("", "abc+", ""),
+        ("", "abc!+", "*"),
+        ("", "aaaaaab?", ""),
+        ("", &"-".repeat(20), ""),
+        ("", &"<".repeat(19), ""),
+        ("", &"<".repeat(20), "notice"),
+        ("", &"a".repeat(20), "notice"),
     ] {
         let config = config(fallback);
-        let mut breaker = Breaker::new(&config, &[], Vec::new());
+        let around = around(&config, &[]);
+        let mut breaker = Breaker::new(&config, &around, Vec::new());
         answer(&mut breaker, letters);
         assert_eq!(paused(&breaker), expected, "{letters}");
         assert_eq!(breaker.findings.streaks["resend"].as_ref(), breaker.streak("resend"));
@@ -87,17 +119,49 @@ fn refusals_are_the_accounts_once_several_mails_get_them_in_a_row() {
 }
 
 #[test]
+fn a_partial_pause_stops_no_first_attempt_and_yields_to_a_full_one() {
+    let down = Some(Wait::ProviderDown);
+    for (letters, expected, has_ended) in [
+        ("abc", [None, Some(Wait::ProviderRefuses)], false),
+        ("abc+", [None, None], true),
+        ("abc!+", [down, down], false),
+        ("!abc", [down, down], false),
+    ] {
+        let config = config("smtp");
+        let around = around(&config, &[]);
+        let mut breaker = Breaker::new(&config, &around, Vec::new());
+        answer(&mut breaker, letters);
+        let stops = [mail("d"), refused(0)].map(|mail| Some(breaker.stops(&mail, "resend")?.0));
+        assert_eq!(
+            (stops, !breaker.findings.ended.is_empty()),
+            (expected, has_ended),
+            "{letters}"
+        );
+    }
+}
+
+#[test]
+fn a_mail_that_passes_a_partial_pause_is_not_its_probe() {
+    let (config, mut partial) = (config(""), pause("notice", 0));
+    "testing_recipient".clone_into(&mut partial.reason);
+    let around = around(&config, &[partial]);
+    let mut breaker = Breaker::new(&config, &around, Vec::new());
+    breaker.admit(&mail("a"), "resend");
+    breaker.admit(&refused(0), "resend");
+    breaker.hear(Signal::StillFails(FAILURE), &refused(0), "resend", NOW);
+    assert_eq!([breaker.probes.join(" "), paused(&breaker)], ["notice", ""]);
+}
+
+#[test]
 fn a_failure_pauses_everything_or_beside_a_fallback_its_provider_and_the_longest_counts() {
     let longer = Failure {
         first: Duration::from_secs(7),
         ..FAILURE
     };
-    for (fallback, scope, cause) in [
-        ("", "*", Cause::Paused),
-        ("smtp", "provider:resend", Cause::ProviderDown),
-    ] {
+    for (fallback, scope, cause) in [("", "*", Wait::Paused), ("smtp", "provider:resend", Wait::ProviderDown)] {
         let config = config(fallback);
-        let mut breaker = Breaker::new(&config, &[], Vec::new());
+        let around = around(&config, &[]);
+        let mut breaker = Breaker::new(&config, &around, Vec::new());
         for failure in [FAILURE, longer, FAILURE] {
             breaker.hear(Signal::Fails(failure), &mail("a"), "resend", NOW);
         }
@@ -126,9 +190,16 @@ fn a_probe_ends_or_renews_the_pauses_that_guard_it_and_no_other() {
         (Signal::StillFails(FAILURE), "", "notice provider:resend", false),
         (Signal::SlowDown(FAILURE), "", "notice provider:resend", true),
     ] {
-        let mut breaker = Breaker::new(&config, &pauses, Vec::new());
+        let around = around(&config, &pauses);
+        let mut breaker = Breaker::new(&config, &around, Vec::new());
         breaker.hear(signal, &mail("a"), "resend", NOW);
-        assert_eq!([breaker.findings.ended.join(" "), paused(&breaker)], [ended, renewed]);
+        assert_eq!(
+            [
+                Vec::from_iter(breaker.findings.ended.clone()).join(" "),
+                paused(&breaker)
+            ],
+            [ended, renewed]
+        );
         assert_eq!(
             breaker.cooldowns.get("resend").copied(),
             cools_down.then(|| NOW.plus(FAILURE.first))
@@ -154,7 +225,8 @@ fn mails_probe_for_an_unclear_fault_more_seldom_as_it_lasts() {
                 ..pause(&pause_scope(provider), 0)
             }],
         );
-        let mut breaker = Breaker::new(&config, &pauses, Vec::new());
+        let around = around(&config, &pauses);
+        let mut breaker = Breaker::new(&config, &around, Vec::new());
         let hidden_for = Some(Duration::from_secs(first));
         breaker.hear(
             Signal::Fails(Failure { hidden_for, ..FAILURE }),

@@ -32,7 +32,6 @@ pub(crate) struct Case {
     pub(crate) sender: Sender,
     pub(crate) recipients: Recipients,
     pub(crate) is_probe: bool,
-    pub(crate) is_first_claim: bool,
     pub(crate) is_last_try: bool,
     /// Whether this provider has refused the mail before.
     pub(crate) was_refused: bool,

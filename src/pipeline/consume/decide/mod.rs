@@ -7,10 +7,10 @@ use core::time::Duration;
 
 pub(super) use self::case::{Case, History, Recipients, Role, Sender};
 use super::breaker::{Failure, Signal};
-use super::route::RATE_LIMITS_PER_REFUSAL;
 use crate::config::Timing;
 use crate::mail::attempt::{GivesUp, Outcome, Refusal};
 use crate::mail::codes::Cause;
+use crate::mail::route::RATE_LIMITS_PER_REFUSAL;
 use crate::mail::status::Status;
 use crate::mail::time::backoff::{BACKOFF_CAP, backoff, spread};
 use crate::mail::time::window::Repetition;
@@ -116,14 +116,13 @@ pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (De
         Answer::Accepted { .. } => (ends(Status::Sent, Outcome::Accepted, Cause::Accepted), Signal::Accepted),
         Answer::Refused { code } | Answer::Malformed { code } => (refused(code, case), Signal::Works),
         Answer::Declined { code } => (kept(code, true, case, timing), Signal::Works),
-        Answer::Unexplained { code } => {
-            let failure = Failure::of_account(code.as_str(), timing.pause, timing.pause, timing);
-            let is_new = !case.was_refused && !history.is_a_batch;
-            (
-                kept(code, case.was_overtaken, case, timing),
-                Signal::Unexplained { failure, is_new },
-            )
-        }
+        Answer::Unexplained { code }
+        | Answer::Misconfigured {
+            code: code @ Code::TestingRecipient,
+        } => (
+            kept(code, case.was_overtaken, case, timing),
+            unexplained(code, case, timing),
+        ),
         Answer::Misconfigured { code } => match (code, case.sender) {
             (Code::DomainNotVerified, Sender::Former) if !history.is_in_doubt => {
                 let cause = Cause::SenderChanged.as_str();
@@ -135,10 +134,6 @@ pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (De
             (Code::DomainNotVerified, Sender::Foreign) if !case.may_fall_back => (refused(code, case), Signal::Works),
             (Code::DomainNotVerified, Sender::Own | Sender::Foreign | Sender::Former) => {
                 (kept(code, false, case, timing), Signal::Nothing)
-            }
-            // It may refuse one recipient or nearly all. So only a new mail pauses sending, and afterwards every mail gets its try.
-            (Code::TestingRecipient, _) if case.is_probe || !case.is_first_claim => {
-                (kept(code, false, case, timing), Signal::Works)
             }
             _ => paused(
                 Outcome::NotSent,
@@ -164,7 +159,7 @@ pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (De
             )
         }
         Answer::Throttled { kind, wait } => {
-            // Beside a fallback a probe delays nobody, and the quota may be raised at any time.
+            // Beside a fallback a probe delays nobody, and the limit may be raised at any time.
             let wait = if case.role.has_fallback() {
                 wait.min(PAUSE_MAX)
             } else {
@@ -194,6 +189,19 @@ pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (De
         signal
     };
     (Decision { rules_out, ..decision }, signal)
+}
+
+/// The fault may be that of one recipient or of the account, and only the responses to other mails can tell.
+fn unexplained(code: Code, case: &Case, timing: &Timing) -> Signal {
+    let reason = if Code::pauses_in_part(code.as_str()) {
+        code
+    } else {
+        Code::RefusalUnexplained
+    };
+    Signal::Unexplained {
+        failure: Failure::of_account(reason.as_str(), timing.pause, timing.pause, timing),
+        is_new: !case.was_refused && !case.history.is_a_batch,
+    }
 }
 
 /// The provider has shown that it will never take this request.
@@ -276,8 +284,10 @@ fn unclear(code: &'static str, asked: Duration, case: &Case, timing: &Timing) ->
         Decision::new(next, Outcome::Ambiguous, code)
     };
     let failure = outage(code, OUTAGE_PAUSE);
-    // Each further mail that meets this could not move any more, or would be unknown. A repetition may fail for its own sake.
-    let signal = if case.role.has_fallback() && !case.history.is_in_doubt {
+    let signal = if Code::DeliveryFailed == code {
+        unexplained(Code::DeliveryFailed, case, timing)
+    } else if case.role.has_fallback() && !case.history.is_in_doubt {
+        // Each further mail that meets this could not move any more, or would be unknown. A repetition may fail for its own sake.
         let hidden_for = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
         Signal::Fails(Failure { hidden_for, ..failure })
     } else if timing.window.usable().is_zero() {

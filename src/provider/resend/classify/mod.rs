@@ -19,7 +19,7 @@ use super::rules::{MALFORMED_WORDS, Meaning, RULES, Rule};
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::ports::MailAnswer;
-use crate::provider::answer::{Answer, ThrottleKind, quota_wait};
+use crate::provider::answer::{Answer, QUOTA_WAIT, ThrottleKind};
 use crate::provider::code::ProviderCode;
 use crate::provider::retry_after;
 use crate::provider::words::Words;
@@ -31,7 +31,7 @@ pub const IN_PROGRESS_WAIT_DEFAULT: Duration = Duration::from_secs(5);
 /// How much of an error's message is looked at, in bytes: the sentences we know are shorter.
 const MESSAGE_BYTES_MAX: usize = 1024;
 
-/// Classifies one answer. `now` serves to read dates and to find the next midnight.
+/// Classifies one answer. `now` serves to read dates.
 pub fn classify(answer: &MailAnswer, now: Millis) -> Answer {
     match answer {
         MailAnswer::TimedOut => ambiguous(ProviderCode::TimedOut),
@@ -56,7 +56,7 @@ pub fn classify(answer: &MailAnswer, now: Millis) -> Answer {
                 Some(Meaning::Refuse(code) | Meaning::NotTaken(code)) if is_malformed(*status, &error) => {
                     Answer::Malformed { code }
                 }
-                Some(meaning) => apply(meaning, &Words::of(&error.message), asked, now),
+                Some(meaning) => apply(meaning, &Words::of(&error.message), asked),
                 None => ambiguous(ProviderCode::StatusUnexpected),
             }
         }
@@ -104,7 +104,7 @@ fn is_malformed(status: u16, body: &ErrorBody<'_>) -> bool {
     matches!(status, 400 | 422) && MALFORMED_WORDS.iter().any(|words| body.message.contains(words))
 }
 
-fn apply(meaning: Meaning, words: &Words, asked: Option<Duration>, now: Millis) -> Answer {
+fn apply(meaning: Meaning, words: &Words, asked: Option<Duration>) -> Answer {
     match meaning {
         Meaning::Refuse(code) if !words.without("limit|exceed").may_be_about_us() => Answer::Refused { code },
         // A sender can be invalid for this account only.
@@ -116,7 +116,7 @@ fn apply(meaning: Meaning, words: &Words, asked: Option<Duration>, now: Millis) 
         Meaning::Misconfigured(code) => Answer::Misconfigured { code },
         Meaning::Throttle(kind) => Answer::Throttled {
             kind,
-            wait: throttle_wait(kind, asked, now),
+            wait: throttle_wait(kind, asked),
         },
         Meaning::InProgress => Answer::InProgress {
             wait: asked.unwrap_or(IN_PROGRESS_WAIT_DEFAULT),
@@ -127,10 +127,10 @@ fn apply(meaning: Meaning, words: &Words, asked: Option<Duration>, now: Millis) 
 }
 
 /// What a limit makes of the wait that was asked for.
-fn throttle_wait(kind: ThrottleKind, asked: Option<Duration>, now: Millis) -> Duration {
+fn throttle_wait(kind: ThrottleKind, asked: Option<Duration>) -> Duration {
     match kind {
         ThrottleKind::Rate => asked.unwrap_or(RATE_WAIT_DEFAULT),
-        ThrottleKind::Day | ThrottleKind::Month => quota_wait(asked, now),
+        ThrottleKind::Day | ThrottleKind::Month => QUOTA_WAIT,
     }
 }
 

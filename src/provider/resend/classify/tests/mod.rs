@@ -266,7 +266,7 @@ fn every_code_is_used() {
         .collect();
     used.extend([Code::TimedOut, Code::Disconnected]);
     // Only Cloudflare and mail servers say these.
-    used.extend([Code::SuppressedByProvider, Code::SendingNotReady]);
+    used.extend([Code::SuppressedByProvider, Code::SendingNotReady, Code::DeliveryFailed]);
     used.extend([Code::AccountSuspended, Code::TlsFailed, Code::Unreachable]);
     used.extend([Code::RefusedByServer, Code::RecipientUnknown, Code::DeferredByServer]);
     let unused: Vec<&Code> = Code::ALL.iter().filter(|code| !used.contains(code)).collect();

@@ -3,7 +3,6 @@
 use proptest::prelude::*;
 
 use super::*;
-use crate::provider::answer::until_midnight;
 
 fn wait_of(answer: &Answer) -> Option<u64> {
     if let Answer::Throttled { wait, .. } | Answer::InProgress { wait } | Answer::Ambiguous { wait: Some(wait), .. } =
@@ -30,13 +29,12 @@ fn waits() {
         (429, rate, Some("99999999999999999999"), Some(DAY)),
         (429, rate, Some("-5"), Some(1)),
         (429, rate, Some("Wed, 21 Oct 2026 23:30:20 GMT"), Some(20)),
-        // A quota: the provider's time, but not the rate limit's second; else just after midnight UTC.
-        (429, day, None, Some(31 * MINUTE)),
+        // A quota may have room again at any time.
+        (429, day, None, Some(10 * MINUTE)),
         (429, day, Some("1"), Some(10 * MINUTE)),
-        (429, day, Some("7200"), Some(7200)),
-        (429, day, Some("soon"), Some(31 * MINUTE)),
-        (429, month, None, Some(31 * MINUTE)),
-        (429, month, Some("1000000"), Some(DAY)),
+        (429, day, Some("7200"), Some(10 * MINUTE)),
+        (429, month, None, Some(10 * MINUTE)),
+        (429, month, Some("1000000"), Some(10 * MINUTE)),
         (409, running, None, Some(5)),
         (409, running, Some("2"), Some(2)),
         (503, HTML, Some("120"), Some(120)),
@@ -51,16 +49,6 @@ fn waits() {
             "{status} {body:?} {header:?}"
         );
     }
-}
-
-#[test]
-fn midnight_is_never_more_than_a_day_away() {
-    let day = Duration::from_secs(86_400);
-    for now in [0, 1, 86_399_999, 86_400_000, -1, i64::MIN, i64::MAX] {
-        let wait = until_midnight(Millis::new(now));
-        assert!(wait > Duration::ZERO && wait <= day, "{now}: {wait:?}");
-    }
-    assert_eq!(until_midnight(Millis::new(86_399_999)), Duration::from_millis(1));
 }
 
 proptest! {

@@ -1,6 +1,6 @@
 //! The names under which answers of the provider are recorded, counted and shown.
 
-use crate::mail::codes::{Cause, codes};
+use super::{Cause, codes};
 
 codes! {
     /// What an answer of the provider was about. The list is closed, so that no text from outside gets into a row, a log or a
@@ -32,7 +32,7 @@ codes! {
         // There is nothing at the configured address: 3xx, 404, 405, 407 or 410.
         EndpointWrong = "endpoint_wrong";
 
-        /// The provider accepts mail only for certain recipients, and this is not one of them. The mail waits, no retry is used up, and [sending may be paused](providers.md#mistakes-in-the-set-up).
+        /// The provider accepts mail only for certain recipients, and this is not one of them. The mail [waits](providers.md#mistakes-in-the-set-up), and no retry is used up.
         // As it is set up, the account or the binding may write to some addresses only, and not to this one.
         TestingRecipient = "testing_recipient";
 
@@ -80,6 +80,9 @@ codes! {
 
         /// The mail server could not be reached, or the connection broke before it had the whole mail. Nothing went out, and the mail is retried.
         Unreachable = "unreachable";
+
+        /// Cloudflare could not deliver the mail, and does not say whether anything went out. The mail becomes `unknown`.
+        DeliveryFailed = "delivery_failed";
 
         /// The call got an [unclear response](states.md#unclear-responses), so the provider may have accepted the mail. Resend's call is repeated while that is safe; otherwise the mail becomes `unknown`. From a mail server, `service_unavailable` means that nothing went out.
         // A 2xx answer without a usable message id.
@@ -142,6 +145,12 @@ pub const ACCOUNT_CODES: [&str; 13] = [
 ];
 
 impl ProviderCode {
+    /// Whether a pause for this reason is partial, because the fault may lie with a few recipients. Statements use the fragment
+    /// `is_partial`.
+    pub fn pauses_in_part(reason: &str) -> bool {
+        Self::RefusalUnexplained == reason || Self::TestingRecipient == reason
+    }
+
     /// Whether it is one of [`OUTAGE_CODES`].
     pub fn is_outage(self) -> bool {
         OUTAGE_CODES.contains(&self.as_str())

@@ -1,13 +1,16 @@
 //! Where a mail goes whose own provider is Resend, and whose fallback is SMTP.
 
-use super::super::breaker::tests::{NOW, answer, config, mail, pause};
 use super::*;
 use crate::mail::attempt::Refusal;
-use crate::mail::facts::Pause;
+use crate::mail::next_step::tests::{self as facts, around, mail};
+
+const NOW: Millis = Millis::new(facts::NOW);
 
 /// For a case that these words describe: the provider or the wait, and how long the fallback is not there for the mail.
 fn routed(words: &str) -> (String, Option<u64>) {
-    let (config, mut mail, mut pauses) = (config("smtp"), mail("a"), Vec::new());
+    let pause = |scope: &str, ends_in| facts::pause(scope, NOW.get() + ends_in);
+    let (mut mail, mut pauses) = (mail(), Vec::new());
+    mail.claim_count = 1;
     for (provider, fact) in words.split_whitespace().filter_map(|word| word.split_once(':')) {
         let ran_out = pause(&pause_scope(provider), 0);
         match fact {
@@ -25,28 +28,46 @@ fn routed(words: &str) -> (String, Option<u64>) {
                 mail_probes_at: Some(NOW.get() + 4_000),
                 ..ran_out
             }),
-            "family_ran_out" => pauses.push(pause("notice", 0)),
+            "family_ran_out" => pauses.push(pause("news", 0)),
             "refused" => mail.refusals = mail.refusals_with(Refusal::ForNow, provider, NOW),
             "never" => mail.refusals = mail.refusals_with(Refusal::ForGood, provider, NOW),
             "slow" => mail.refusals = mail.refusals_with(Refusal::RateLimit, provider, NOW),
             "first_copy" => mail.first_copy_provider = Some(provider.to_owned()),
             "unclear" => "timed_out".clone_into(&mut pauses.last_mut().unwrap().reason),
+            "partial" => "refusal_unexplained".clone_into(&mut pauses.last_mut().unwrap().reason),
+            "for_long" => pauses.last_mut().unwrap().mail_failed_at = NOW.get() - 45 * 60_000,
+            "lifted" => pauses.last_mut().unwrap().mail_probes_at = Some(0),
+            "deferred" => mail.refusals = mail.refusals_with(Refusal::Deferral, provider, NOW),
+            "junk" => mail.last_error = Some("refusal_unexplained".to_owned()),
+            "urgent" => "code".clone_into(&mut mail.family),
+            "bulk" => mail.bulk = true,
             "waited_long" => mail.claim_count = 5,
             "waited_very_long" => mail.claim_count = 121,
             "waited" => mail.claim_count = 2,
             _ => panic!("{fact}"),
         }
     }
-    let mut breaker = Breaker::new(&config, &pauses, Vec::new());
-    answer(&mut breaker, if words.contains("streak") { "abc" } else { "" });
-    if words.contains("behind") {
-        breaker.admit(&mail, "resend");
-    }
-    let chosen = match choose(&mail, &providers_of(&mail, &config.providers), &breaker, NOW) {
-        Ok(provider) => provider.to_owned(),
-        Err((cause, until)) => format!("{} {:?}", cause.as_str(), until.since(NOW)),
+    let mut around = Surroundings { pauses, ..around() };
+    let mut providers = around.program.providers.clone();
+    (providers.accounts[1].provider, providers.fallback) = ("smtp", Some("smtp"));
+    around.program.providers = &providers;
+    let probes = Vec::from_iter(
+        ["news", "provider:resend"]
+            .into_iter()
+            .filter(|_| words.contains("behind"))
+            .map(str::to_owned),
+    );
+    let route = Route {
+        mail: &mail,
+        around: &around,
+        probes: &probes,
+        now: NOW,
     };
-    let other = other_provider_in(&mail, "resend", &config.providers, &breaker, NOW);
+    let chosen = match route.choose(true) {
+        Ok(provider) => provider.to_owned(),
+        Err(Waiting { wait, until, .. }) => format!("{} {:?}", wait.entry().cause, until.unwrap().since(NOW)),
+    };
+    let other = route.other_provider_in("resend");
     (chosen, other.map(|time| time.as_secs()))
 }
 
@@ -77,6 +98,8 @@ fn a_mail_is_a_probe_only_where_nothing_else_can_be() {
         ("resend:ran_out", "smtp"),
         ("resend:needs_mail_soon", "smtp"),
         ("resend:needs_mail", "resend"),
+        ("resend:ran_out resend:for_long", "resend"),
+        ("resend:paused smtp:ran_out smtp:unclear smtp:for_long", "smtp"),
         ("resend:needs_mail mail:waited", "smtp"),
         ("resend:needs_mail behind", "smtp"),
         ("resend:ran_out smtp:refused", "resend"),
@@ -105,13 +128,31 @@ fn a_mail_is_a_probe_only_where_nothing_else_can_be() {
         ),
         ("mail:family_ran_out", "resend"),
         ("mail:family_ran_out behind", "paused 2s"),
-        ("resend:needs_mail_soon smtp:never streak", "resend"),
         ("resend:needs_mail_soon smtp:never resend:refused", "resend"),
-        (
-            "resend:needs_mail_soon smtp:never resend:refused streak",
-            "provider_braked 4s",
-        ),
-        ("resend:needs_mail smtp:never resend:refused streak", "resend"),
+        ("mail:family_ran_out resend:refused mail:junk", "provider_refuses 60s"),
+    ] {
+        assert_eq!(routed(words).0, expected, "{words}");
+    }
+}
+
+#[test]
+#[rustfmt::skip]
+fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
+    let often = format!("resend:ran_out resend:partial smtp:never{}", " resend:refused".repeat(9));
+    for (words, expected) in [
+        ("resend:paused resend:partial", "smtp"),
+        ("resend:paused resend:partial smtp:refused", "resend"),
+        ("resend:paused resend:partial smtp:paused smtp:partial", "resend"),
+        ("resend:paused resend:partial smtp:needs_mail_soon", "resend"),
+        ("resend:paused resend:partial smtp:never resend:deferred", "resend"),
+        ("resend:paused resend:partial smtp:never resend:refused mail:urgent", "resend"),
+        ("resend:paused resend:partial smtp:never resend:refused", "provider_refuses 9s"),
+        ("resend:paused resend:partial smtp:never mail:bulk", "provider_refuses 9s"),
+        ("resend:ran_out resend:partial smtp:never mail:bulk", "resend"),
+        ("resend:ran_out resend:partial smtp:never mail:bulk behind", "provider_refuses 2s"),
+        ("resend:ran_out resend:partial smtp:never resend:refused", "provider_refuses 60s"),
+        ("resend:ran_out resend:partial resend:lifted smtp:never resend:refused", "resend"),
+        (&often, "provider_refuses 240s"),
     ] {
         assert_eq!(routed(words).0, expected, "{words}");
     }

@@ -1,0 +1,183 @@
+//! Each guard with the wanted mail beside what it stops, and what people are told. Notices are urgent here.
+
+use sealpost::config::Config;
+use sealpost_testkit::{
+    DAY, HOUR, MINUTE, SECOND, TestWorld, bulk, config_with, items, look, notice_to, notice_with_key, policy_with, report, state, tokens_of,
+};
+use serde_json::{Value as Json, json};
+
+use crate::smtp::{self, ends, refuses};
+
+const CLOUDFLARE: &[(&str, &str)] = &[("PROVIDER", "cloudflare"), ("EMAIL", "a binding"), ("EVENTS_QUEUE_NAME", "events")];
+
+async fn world(settings: &[(&str, &str)]) -> TestWorld {
+    let policy = policy_with(|family| (family.urgent, family.quiet_hours) = (family.name == "notice", None));
+    let mut config = Config { policy, ..config_with(settings) };
+    config.daily_limits.iter_mut().for_each(|limit| limit.urgent = vec!["notice"]);
+    TestWorld::with(config).await
+}
+
+async fn code(world: &TestWorld, key: &str) -> String {
+    world.record(&[notice_with_key(key)]).await.remove(0)
+}
+
+async fn junk(world: &TestWorld, people: usize) {
+    for number in 0..people {
+        refuses(world, 1);
+        code(world, &format!("junk{number}")).await;
+    }
+}
+
+async fn explained(world: &TestWorld, id: &str) -> Json {
+    look(world, &format!("/v1/explain/{id}")).await.body
+}
+
+#[tokio::test]
+async fn a_good_code_after_junk_goes_out_at_once_and_ends_the_pause() {
+    let world = world(smtp::SETTINGS).await;
+    junk(&world, 15).await;
+    assert_eq!(items(&world, "/v1/pauses").await.len(), 1);
+    ends(&world, "End", 250, &[]);
+    assert_eq!(world.status(&code(&world, "good").await).await, "sent");
+    assert!(items(&world, "/v1/pauses").await.is_empty() && items(&world, "/v1/alarms").await.is_empty());
+}
+
+#[tokio::test]
+async fn an_operators_pause_holds_beside_a_partial_one_and_its_lift_wakes() {
+    for scope in ["notice", "*"] {
+        let world = world(smtp::SETTINGS).await;
+        junk(&world, 3).await;
+        world.pause(scope, 20 * SECOND).await;
+        let id = code(&world, "good").await;
+        assert_eq!(world.state(&id).await, state("retry", "paused"));
+        world.lift(scope).await;
+        ends(&world, "End", 250, &[]);
+        world.deliver_ids(&[&id]).await;
+        assert_eq!(world.status(&id).await, "sent");
+    }
+}
+
+#[tokio::test]
+async fn failed_deliveries_at_cloudflare_stop_a_mailing_and_no_code() {
+    let world = world(CLOUDFLARE).await;
+    for number in 0..10 {
+        world.mailer.throws("E_DELIVERY_FAILED");
+        let id = code(&world, &format!("junk{number}")).await;
+        assert_eq!(world.state(&id).await, state("unknown", "delivery_failed"));
+    }
+    assert_eq!(world.status(&code(&world, "good").await).await, "sent");
+    bulk(&world, "announcement", "a", 30).await;
+    (0..30).for_each(|_| world.mailer.throws("E_DELIVERY_FAILED"));
+    world.tick().await;
+    world.run_without_ticks(30 * SECOND).await;
+    assert!(world.count("unknown").await <= 10 + 5, "one round of calls at most");
+}
+
+#[tokio::test]
+async fn a_familys_refused_sender_pauses_no_other() {
+    let mut world = world(&[]).await;
+    world.config.policy = policy_with(|family| family.from = (family.name == "report").then_some("a@new.example"));
+    world.record(&[report("a", Json::Null)]).await;
+    world.mailer.fault("unverified_domain", 1);
+    world.deliver().await;
+    assert_eq!(items(&world, "/v1/pauses").await[0]["scope"], "report");
+}
+
+#[tokio::test]
+async fn a_quota_is_tried_within_a_quarter_of_an_hour_while_its_backlog_sleeps() {
+    let world = TestWorld::with(config_with(CLOUDFLARE)).await;
+    let ids = world.notices(30).await;
+    world.mailer.fault("daily_quota", -1);
+    world.run_queue_for(3 * HOUR, 2 * MINUTE).await;
+    let claims = world.sql("SELECT max(claim_count) FROM outbox WHERE seq > 15", vec![]).await;
+    assert!(sealpost_testkit::integer(&claims[0][0]) <= 9, "{claims:?}");
+    world.mailer.clear_faults();
+    world.run_queue_for(13 * MINUTE, MINUTE).await;
+    assert_eq!(world.statuses(&ids).await, ["sent"; 30]);
+}
+
+async fn submit(world: &TestWorld, mails: &[Json]) -> String {
+    let answer = world.submit("Bearer shop", mails).await.body;
+    answer["intents"][0]["id"].as_str().unwrap().to_owned()
+}
+
+async fn shop(rules: &str) -> TestWorld {
+    world(&[("PRODUCER_TOKENS", &tokens_of(&["shop"])), ("PRODUCER_RULES", rules)]).await
+}
+
+#[tokio::test]
+async fn a_mailing_leaves_room_under_per_day_also_the_next_morning() {
+    for (is_bulk, share) in [(true, 16), (false, 18)] {
+        let mut world = shop("shop: per_day=20").await;
+        world.config.policy = policy_with(|family| (family.urgent, family.bulk) = (family.name == "notice", is_bulk && family.name == "report"));
+        submit(&world, &Vec::from_iter((0..50).map(|key| report(&format!("r{key}"), Json::Null)))).await;
+        for day in 0..2 {
+            world.run_queue_for(4 * MINUTE, MINUTE).await;
+            assert_eq!(world.mailer.accepted(), day * 20 + share);
+            for number in share..20 {
+                let id = submit(&world, &[notice_with_key(&format!("c{day}{number}"))]).await;
+                assert_eq!(world.status(&id).await, "sent");
+            }
+            assert_eq!(look(&world, "/health").await.status, 200);
+            let mut over = notice_with_key(&format!("over{day}"));
+            over["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
+            let id = submit(&world, &[over]).await;
+            assert_eq!(look(&world, "/health").await.body["troubles"], json!(["urgent_mail_held"]));
+            world.run_queue_for(HOUR, HOUR).await;
+            let told = explained(&world, &id).await;
+            assert_eq!([&told["why"], &told["heldBy"]], ["expired", "app_limit"]);
+            assert!(told["advice"].as_str().unwrap().contains("daily limit"));
+            world.clock.advance(DAY);
+        }
+    }
+}
+
+#[tokio::test]
+async fn yesterdays_urgent_mails_leave_room_for_todays() {
+    let world = shop("shop: per_day=10").await;
+    submit(&world, &Vec::from_iter((0..30).map(|key| notice_with_key(&format!("c{key}"))))).await;
+    world.run_queue_for(DAY + HOUR, 5 * HOUR).await;
+    assert_eq!(world.mailer.accepted(), 19);
+    assert_eq!(world.status(&submit(&world, &[notice_with_key("new")]).await).await, "sent");
+}
+
+#[tokio::test]
+async fn a_code_does_not_wait_for_a_tick_because_another_claim_holds_the_room() {
+    let world = shop("shop: per_day=1").await;
+    world.claim(&[&submit(&world, &[report("a", Json::Null)]).await], "another").await;
+    let id = submit(&world, &[notice_with_key("code")]).await;
+    assert_eq!(world.state(&id).await, state("retry", "paced"));
+}
+
+#[tokio::test]
+async fn explain_and_admission_see_the_pauses_of_providers() {
+    let world = world(&[&[("PACE_PER_SECOND", "1")], crate::fallback::SETTINGS].concat()).await;
+    world.mailer.outages.borrow_mut().extend([("resend", "daily_quota"), ("cloudflare", "daily_quota")]);
+    let id = code(&world, "a").await;
+    world.run_without_ticks(10 * SECOND).await;
+    let mailing = bulk(&world, "campaign", "c", 200).await;
+    assert_eq!(world.tick().await.published, 0);
+    for id in [&id, &mailing[0]] {
+        let told = explained(&world, id).await;
+        assert_eq!(json!([told["why"], told["pausedFor"], told["may"]]), json!(["paused", "provider:resend", ["lift_pause", "cancel"]]));
+    }
+    // The fallback takes no batches, so it gets what it can send singly in two ticks. The code is woken too.
+    world.lift("provider:cloudflare").await;
+    world.tick().await;
+    assert_eq!(world.count("enqueued").await, 1 + 118);
+}
+
+#[tokio::test]
+async fn a_run_of_failures_is_an_alarm_until_its_family_sends_again() {
+    let world = world(CLOUDFLARE).await;
+    for (number, (fails, alarms)) in [[(true, 0); 9].as_slice(), &[(true, 1)], &[(false, 1); 4], &[(false, 0)]].concat().into_iter().enumerate() {
+        if fails {
+            world.mailer.throws("E_CONTENT_TOO_LARGE");
+        }
+        world.record(&[notice_to(&format!("k{number}"), "ada@example.com")]).await;
+        world.record(&[report(&format!("r{number}"), Json::Null)]).await;
+        world.run_queue_for(MINUTE, MINUTE).await;
+        let raised = items(&world, "/v1/alarms").await;
+        assert_eq!(Vec::from_iter(raised.iter().map(|one| &one["alarm"])), vec!["mails_failing"; alarms], "{number}");
+    }
+}
