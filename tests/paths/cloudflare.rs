@@ -192,7 +192,11 @@ async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
         world.mailer.throws(code);
         world.deliver().await;
         let is_paused = reason != "testing_recipient";
-assert_eq!(world.state(&id).await, state("retry", if is_paused { "paused" } else { reason }), "{code}");
+        assert_eq!(
+            world.state(&id).await,
+            state("retry", if is_paused { "paused" } else { reason }),
+            "{code}"
+        );
         let cause = look(&world, "/v1/causes").await.body["items"][0].clone();
         assert_eq!(cause[if is_paused { "pauseReason" } else { "cause" }], reason);
         assert!(cause["text"].as_str().expect("a text").contains(advice), "{cause}");

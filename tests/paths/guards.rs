@@ -2,18 +2,29 @@
 
 use sealpost::config::Config;
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, SECOND, TestWorld, bulk, config_with, items, look, notice_to, notice_with_key, policy_with, report, state, tokens_of,
+    DAY, HOUR, MINUTE, SECOND, TestWorld, bulk, config_with, items, look, notice_to, notice_with_key, policy_with,
+    report, state, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
 use crate::smtp::{self, ends, refuses};
 
-const CLOUDFLARE: &[(&str, &str)] = &[("PROVIDER", "cloudflare"), ("EMAIL", "a binding"), ("EVENTS_QUEUE_NAME", "events")];
+const CLOUDFLARE: &[(&str, &str)] = &[
+    ("PROVIDER", "cloudflare"),
+    ("EMAIL", "a binding"),
+    ("EVENTS_QUEUE_NAME", "events"),
+];
 
 async fn world(settings: &[(&str, &str)]) -> TestWorld {
     let policy = policy_with(|family| (family.urgent, family.quiet_hours) = (family.name == "notice", None));
-    let mut config = Config { policy, ..config_with(settings) };
-    config.daily_limits.iter_mut().for_each(|limit| limit.urgent = vec!["notice"]);
+    let mut config = Config {
+        policy,
+        ..config_with(settings)
+    };
+    config
+        .daily_limits
+        .iter_mut()
+        .for_each(|limit| limit.urgent = vec!["notice"]);
     TestWorld::with(config).await
 }
 
@@ -89,7 +100,9 @@ async fn a_quota_is_tried_within_a_quarter_of_an_hour_while_its_backlog_sleeps()
     let ids = world.notices(30).await;
     world.mailer.fault("daily_quota", -1);
     world.run_queue_for(3 * HOUR, 2 * MINUTE).await;
-    let claims = world.sql("SELECT max(claim_count) FROM outbox WHERE seq > 15", vec![]).await;
+    let claims = world
+        .sql("SELECT max(claim_count) FROM outbox WHERE seq > 15", vec![])
+        .await;
     assert!(sealpost_testkit::integer(&claims[0][0]) <= 9, "{claims:?}");
     world.mailer.clear_faults();
     world.run_queue_for(13 * MINUTE, MINUTE).await;
@@ -109,8 +122,14 @@ async fn shop(rules: &str) -> TestWorld {
 async fn a_mailing_leaves_room_under_per_day_also_the_next_morning() {
     for (is_bulk, share) in [(true, 16), (false, 18)] {
         let mut world = shop("shop: per_day=20").await;
-        world.config.policy = policy_with(|family| (family.urgent, family.bulk) = (family.name == "notice", is_bulk && family.name == "report"));
-        submit(&world, &Vec::from_iter((0..50).map(|key| report(&format!("r{key}"), Json::Null)))).await;
+        world.config.policy = policy_with(|family| {
+            (family.urgent, family.bulk) = (family.name == "notice", is_bulk && family.name == "report")
+        });
+        submit(
+            &world,
+            &Vec::from_iter((0..50).map(|key| report(&format!("r{key}"), Json::Null))),
+        )
+        .await;
         for day in 0..2 {
             world.run_queue_for(4 * MINUTE, MINUTE).await;
             assert_eq!(world.mailer.accepted(), day * 20 + share);
@@ -122,7 +141,10 @@ async fn a_mailing_leaves_room_under_per_day_also_the_next_morning() {
             let mut over = notice_with_key(&format!("over{day}"));
             over["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
             let id = submit(&world, &[over]).await;
-            assert_eq!(look(&world, "/health").await.body["troubles"], json!(["urgent_mail_held"]));
+            assert_eq!(
+                look(&world, "/health").await.body["troubles"],
+                json!(["urgent_mail_held"])
+            );
             world.run_queue_for(HOUR, HOUR).await;
             let told = explained(&world, &id).await;
             assert_eq!([&told["why"], &told["heldBy"]], ["expired", "app_limit"]);
@@ -135,16 +157,25 @@ async fn a_mailing_leaves_room_under_per_day_also_the_next_morning() {
 #[tokio::test]
 async fn yesterdays_urgent_mails_leave_room_for_todays() {
     let world = shop("shop: per_day=10").await;
-    submit(&world, &Vec::from_iter((0..30).map(|key| notice_with_key(&format!("c{key}"))))).await;
+    submit(
+        &world,
+        &Vec::from_iter((0..30).map(|key| notice_with_key(&format!("c{key}")))),
+    )
+    .await;
     world.run_queue_for(DAY + HOUR, 5 * HOUR).await;
     assert_eq!(world.mailer.accepted(), 19);
-    assert_eq!(world.status(&submit(&world, &[notice_with_key("new")]).await).await, "sent");
+    assert_eq!(
+        world.status(&submit(&world, &[notice_with_key("new")]).await).await,
+        "sent"
+    );
 }
 
 #[tokio::test]
 async fn a_code_does_not_wait_for_a_tick_because_another_claim_holds_the_room() {
     let world = shop("shop: per_day=1").await;
-    world.claim(&[&submit(&world, &[report("a", Json::Null)]).await], "another").await;
+    world
+        .claim(&[&submit(&world, &[report("a", Json::Null)]).await], "another")
+        .await;
     let id = submit(&world, &[notice_with_key("code")]).await;
     assert_eq!(world.state(&id).await, state("retry", "paced"));
 }
@@ -152,14 +183,21 @@ async fn a_code_does_not_wait_for_a_tick_because_another_claim_holds_the_room() 
 #[tokio::test]
 async fn explain_and_admission_see_the_pauses_of_providers() {
     let world = world(&[&[("PACE_PER_SECOND", "1")], crate::fallback::SETTINGS].concat()).await;
-    world.mailer.outages.borrow_mut().extend([("resend", "daily_quota"), ("cloudflare", "daily_quota")]);
+    world
+        .mailer
+        .outages
+        .borrow_mut()
+        .extend([("resend", "daily_quota"), ("cloudflare", "daily_quota")]);
     let id = code(&world, "a").await;
     world.run_without_ticks(10 * SECOND).await;
     let mailing = bulk(&world, "campaign", "c", 200).await;
     assert_eq!(world.tick().await.published, 0);
     for id in [&id, &mailing[0]] {
         let told = explained(&world, id).await;
-        assert_eq!(json!([told["why"], told["pausedFor"], told["may"]]), json!(["paused", "provider:resend", ["lift_pause", "cancel"]]));
+        assert_eq!(
+            json!([told["why"], told["pausedFor"], told["may"]]),
+            json!(["paused", "provider:resend", ["lift_pause", "cancel"]])
+        );
     }
     // The fallback takes no batches, so it gets what it can send singly in two ticks. The code is woken too.
     world.lift("provider:cloudflare").await;
@@ -170,14 +208,24 @@ async fn explain_and_admission_see_the_pauses_of_providers() {
 #[tokio::test]
 async fn a_run_of_failures_is_an_alarm_until_its_family_sends_again() {
     let world = world(CLOUDFLARE).await;
-    for (number, (fails, alarms)) in [[(true, 0); 9].as_slice(), &[(true, 1)], &[(false, 1); 4], &[(false, 0)]].concat().into_iter().enumerate() {
+    for (number, (fails, alarms)) in [[(true, 0); 9].as_slice(), &[(true, 1)], &[(false, 1); 4], &[(false, 0)]]
+        .concat()
+        .into_iter()
+        .enumerate()
+    {
         if fails {
             world.mailer.throws("E_CONTENT_TOO_LARGE");
         }
-        world.record(&[notice_to(&format!("k{number}"), "ada@example.com")]).await;
+        world
+            .record(&[notice_to(&format!("k{number}"), "ada@example.com")])
+            .await;
         world.record(&[report(&format!("r{number}"), Json::Null)]).await;
         world.run_queue_for(MINUTE, MINUTE).await;
         let raised = items(&world, "/v1/alarms").await;
-        assert_eq!(Vec::from_iter(raised.iter().map(|one| &one["alarm"])), vec!["mails_failing"; alarms], "{number}");
+        assert_eq!(
+            Vec::from_iter(raised.iter().map(|one| &one["alarm"])),
+            vec!["mails_failing"; alarms],
+            "{number}"
+        );
     }
 }

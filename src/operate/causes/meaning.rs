@@ -249,7 +249,12 @@ fn late(cause: &str) -> Meaning {
             "It may have taken these mails, so that no other may send them. Mend its key, account or quota; otherwise they become unknown.",
             &[],
         ),
-"provider_refuses" => means(Class::Provider, "Mails wait because the provider has refused several", REFUSES_ALL, &[]),
+        "provider_refuses" => means(
+            Class::Provider,
+            "Mails wait because the provider has refused several",
+            REFUSES_ALL,
+            &[],
+        ),
         cause if is_an_answer(cause) => means(
             Class::Provider,
             "The provider refuses these mails",

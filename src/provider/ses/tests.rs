@@ -28,7 +28,11 @@ fn denied_access_is_about_the_sender_only_if_it_names_their_identity() {
         ("reply@mail.example.org", Code::TestingRecipient),
         ("ample.org", Code::TestingRecipient),
     ] {
-        let denied = error(403, "AccessDeniedException", &format!("not authorized on resource `arn:identity/{identity}'"));
+        let denied = error(
+            403,
+            "AccessDeniedException",
+            &format!("not authorized on resource `arn:identity/{identity}'"),
+        );
         let answers = Ses.answers(&denied, r#"{"from":"no.reply@mail.example.org"}"#, None, Millis::new(0));
         assert_eq!(answers, [Answer::Misconfigured { code }], "{identity}");
     }
