@@ -24,7 +24,9 @@ test('a flood sends as many mails as the limit allows, more when that is raised,
   await limit(7);
   await Promise.all(Array.from({ length: 40 }, (_, number) => send(number)));
   assert.equal(await sentAfterTick(), 7);
-  const held = await stack.fetch(`/emails/${(await send(40)).body.id}`, { token: 'flood' });
+  const answer = await send(40);
+  assert.deepEqual([answer.status, answer.body.cause], [200, 'app_limit']);
+  const held = await stack.fetch(`/emails/${answer.body.id}`, { token: 'flood' });
   assert.match(JSON.stringify(held.body), /"cause":"app_limit"/);
   assert.equal(await sentAfterTick(), 7);
   assert.notDeepEqual(await stack.sql("SELECT 1 FROM alarms WHERE code = 'app_limit'"), []);

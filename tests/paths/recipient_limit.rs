@@ -10,7 +10,7 @@ use crate::emails::email;
 use crate::flows::renewals::{notice, owe, subjects};
 use crate::send_again::{mentions, sent_again};
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, PRODUCER, TestWorld, Wire, config_with, items, look, notice_to, ok, policy_with, state,
+    DAY, HOUR, MINUTE, PRODUCER, TestWorld, Wire, config_with, items, look, notice_to, ok, policy_with, state, without,
 };
 
 const ADA: &str = "ada@example.com";
@@ -189,6 +189,33 @@ async fn each_recipient_has_a_limit_of_their_own_also_in_a_new_request() {
         .await;
     world.deliver().await;
     assert_eq!(world.state(&ids[1]).await, state("suppressed", "recipient_suppressed"));
+}
+
+#[tokio::test]
+async fn resends_api_names_the_limit_beside_the_id_also_in_a_repetition() {
+    let mut world = TestWorld::with(limited(1)).await;
+    let mut mail = email("ada");
+    mail["tags"] = json!([{ "name": "sealpost_family", "value": "notice" }]);
+    let send = async |world: &TestWorld| {
+        let post = async |path, body| {
+            ok(world
+                .call("POST", path, PRODUCER, &[("idempotency-key", path)], &body)
+                .await)
+        };
+        let batch = post("/emails/batch", json!([mail, mail])).await;
+        [
+            batch["data"][0].clone(),
+            batch["data"][1].clone(),
+            post("/emails", mail.clone()).await,
+        ]
+    };
+    let first = send(&world).await;
+    let stopped = |at: usize| json!({ "id": first[at]["id"], "cause": "recipient_limit" });
+    assert_eq!(first, [json!({ "id": first[0]["id"] }), stopped(1), stopped(2)]);
+    assert_eq!(send(&world).await, first);
+    // These settings would refuse a new request.
+    world.config = without("notice", &world.config);
+    assert_eq!(send(&world).await, first);
 }
 
 #[tokio::test]

@@ -5,6 +5,7 @@
 
 use std::sync::Arc;
 
+use super::send::EmailId;
 use crate::config::{Config, Owners};
 use crate::db::intake::known::{KeyedEmail, keyed_emails};
 use crate::mail::intent::Intent;
@@ -62,7 +63,7 @@ impl Keyed {
         world: &W,
         config: &Config,
         recipients: &[(usize, String)],
-    ) -> Result<Vec<(usize, String)>, DatabaseError> {
+    ) -> Result<Vec<(usize, EmailId)>, DatabaseError> {
         if self.hash.is_empty() {
             return Ok(Vec::new());
         }
@@ -95,7 +96,8 @@ impl Keyed {
                 places.find(|index| means(row, &self.meaning(*index, rows.len())))
             };
             let Some(place) = place else { return Ok(Vec::new()) };
-            found.push((place, row.id.clone()));
+            let (id, cause) = (row.id.clone(), row.cause.clone());
+            found.push((place, EmailId { id, cause }));
             next = place.saturating_add(1);
         }
         Ok(found)

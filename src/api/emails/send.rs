@@ -19,7 +19,7 @@ use crate::mail::problem::{Fault, FieldError, Pointer, Problem};
 use crate::mail::proof::canonical::canonical;
 use crate::mail::proof::identity::CALLER_KEY_BYTES_MAX;
 use crate::operate::handler::Failure;
-use crate::pipeline::intake::{Accepted, Families, IntakeError, record_parsed};
+use crate::pipeline::intake::{Accepted, AcceptedIntent, Families, IntakeError, record_parsed};
 use crate::ports::{Clock as _, World};
 
 /// Bytes of a request without its files (8 MiB): a batch of a hundred mails with 60 kB of HTML each, escaped.
@@ -142,10 +142,8 @@ async fn record_request<W: World>(
     let (mails, to_publish) = match recorded {
         Ok(Accepted { receipts, to_publish }) if !receipts.is_empty() => {
             let places = recipients.iter().map(|(index, _)| *index);
-            (
-                places.zip(receipts.into_iter().map(|receipt| receipt.id)).collect(),
-                to_publish,
-            )
+            let answer = |AcceptedIntent { id, cause, .. }| EmailId { id, cause };
+            (places.zip(receipts.into_iter().map(answer)).collect(), to_publish)
         }
         Ok(_) => (keyed.recorded(world, config, &recipients).await?, Vec::new()),
         // Other settings may have accepted the same request.
@@ -164,7 +162,7 @@ async fn record_request<W: World>(
     );
     let left_out = (0..keyed.mails).filter(is_left_out);
     let errors = left_out.map(|index| refused_email(index, &problems)).collect();
-    let ids: Vec<_> = mails.into_iter().map(|(_, id)| EmailId { id }).collect();
+    let ids: Vec<_> = mails.into_iter().map(|(_, id)| id).collect();
     let answer = if is_batch {
         Response::json(
             200,
@@ -244,6 +242,10 @@ answers! {
     /// A mail that is recorded.
     struct EmailId {
         id: String,
+        /// `recipient_limit` if it is over its family's `max_per_recipient`, and is never sent. `app_limit` if it waits, because
+        /// the app has used up its `per_day`. Resend has no such member.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        cause: Option<String>,
     }
 
     /// The mails of a batch that are recorded.

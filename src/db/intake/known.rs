@@ -50,6 +50,8 @@ pub struct KeyedEmail {
     pub fingerprint: String,
     /// The hash of its first recipient.
     pub recipient_hash: String,
+    /// Only if `max_per_recipient` has stopped it, or `per_day` holds it: that cause.
+    pub cause: Option<String>,
 }
 
 /// The mails that keys of Resend's API find, in the order of `keys`, which has a list for each mail.

@@ -90,6 +90,15 @@ async function assertSame(project, directId, ourId) {
 const lastEvent = async (sdk, id) => (await ok(sdk('emails.get', id))).last_event;
 
 export const CALLS = {
+  async 'a mail over max_per_recipient is no error, and has its cause'({ through }) {
+    const tags = [{ name: 'sealpost_family', value: 'account' }];
+    // These count without going out.
+    const mail = { ...PLAIN, to: `${randomUUID()}@example.org`, tags, scheduledAt: 'in 2 days' };
+    const { data } = await ok(through('batch.send', Array(11).fill(mail)));
+    const causes = [...data, await ok(through('emails.send', mail))].map(({ cause }) => cause);
+    assert.deepEqual(causes, [...Array(10), 'recipient_limit', 'recipient_limit']);
+  },
+
   async 'send and get: the provider gets the same message, and the app reads the same'({ project, direct, through }) {
     const ids = [];
     for (const mail of MAILS) ids.push([(await ok(direct('emails.send', mail))).id, (await ok(through('emails.send', mail))).id]);
