@@ -26,7 +26,12 @@ export function authMails(resend: Resend) {
     },
     plugins: [
       magicLink({ sendMagicLink: ({ email, url }) => send(email, 'Your sign-in link', `Sign in:\n${url}`) }),
-      emailOTP({ sendVerificationOTP: ({ email, otp }) => send(email, 'Your code', `Your code is:\n${otp}`) }),
+      emailOTP({
+        // Asking again keeps the code, so the last mail stays valid even if max_per_recipient stops the next.
+        // This has no effect with `storeOTP: 'hashed'`: use 'encrypted'.
+        resendStrategy: 'reuse',
+        sendVerificationOTP: ({ email, otp }) => send(email, 'Your code', `Your code is:\n${otp}`),
+      }),
     ],
   } satisfies BetterAuthOptions;
 }

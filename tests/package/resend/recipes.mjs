@@ -143,6 +143,19 @@ export const RECIPES = {
     const subjects = (await resend.emails.list({ limit: 5 })).data.data.map(({ subject }) => subject);
     assert.deepEqual(subjects, [...Array(4).fill('******'), 'News']);
     await assertClosed(project, email);
+
+    // Ten mails arrive, and the limit stops one more of each kind.
+    const eager = `${randomUUID()}@example.org`;
+    const askForLink = () => post('/sign-in/magic-link', { email: eager });
+    const askForCode = () => post('/email-otp/send-verification-otp', { email: eager, type: 'sign-in' });
+    for (const ask of [askForLink, ...Array(10).fill(askForCode), askForLink]) await ask();
+    const stopped = (await resend.emails.list({ limit: 3 })).data.data.map((mail) => mail.last_event === 'suppressed');
+    assert.deepEqual(stopped, [true, true, false]);
+    const arrived = async () => (await request(`${project.providerUrl}/_/mails?to=${eager}`)).body;
+    await until(async () => (await arrived()).length === 10);
+    const last = async (subject) => (await arrived()).find((mail) => mail.subject === subject).text.split('\n')[1];
+    assert.equal(await signedIn(await post('/sign-in/email-otp', { email: eager, otp: await last('Your code') })), eager);
+    assert.equal(await signedIn(await auth.handler(new Request(await last('Your sign-in link')))), eager);
   },
 
   async 'the recipes have the right types, and the docs quote the one for a service binding'() {
