@@ -8,14 +8,24 @@ import { mustRun, run } from '../../npm/lib/run.mjs';
 import { command, env, folder } from './installed.mjs';
 
 /** Sends each family's sample in both languages, as an app would, and prints the mails. */
-const APP = `import { readFileSync } from 'node:fs';
+const APP = `import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { createTestClient } from 'sealpost/testing';
 const sealpost = await createTestClient({ vars: { COMPANY_NAME: 'Tea & Co' } });
 for (const [family, key] of Object.entries({ welcome: 'userId', sign_in_code: 'attemptId', password_reset: 'resetId', receipt: 'orderId' })) {
   const sample = JSON.parse(readFileSync('templates/' + family + '/sample.json', 'utf8'));
   for (const locale of [undefined, 'de-DE']) await sealpost.recordIntents([{ family, key: { [key]: locale ?? 1 }, to: 'ada@example.com', locale, ...sample }]);
+  // No code or link goes out after the time that its mail names.
+  const { createdAt, notAfter } = await sealpost.intent(sealpost.mails.at(-1).id);
+  assert.equal(notAfter ? (Date.parse(notAfter) - Date.parse(createdAt)) / 60_000 : undefined, sample.data.validMinutes, family);
 }
-console.log(JSON.stringify(sealpost.mails));`;
+console.log(JSON.stringify(sealpost.mails));
+
+// The test client stops an eleventh code until its clock has moved.
+const code = (attemptId) => ({ family: 'sign_in_code', key: { attemptId }, to: 'bo@example.com', data: { validMinutes: 10 }, secret: { code: '482913' } });
+assert.equal((await sealpost.recordIntents([...'abcdefghijk'].map(code)))[10].cause, 'recipient_limit');
+await sealpost.advance(3_600_000);
+assert.equal((await sealpost.recordIntents([code('later')]))[0].cause, undefined);`;
 
 /** Subject, links, and what both parts say. */
 const MAILS = [
