@@ -7,6 +7,10 @@ const EVENTS_PATH = '/_/events';
 /** Where the Worker says which settings and templates it runs with: their `SETTINGS_STAMP` and the project's stamp. */
 export const STAMP_PATH = '/_/settings';
 
+/** Where the inbox reaches the Durable Object, with the stack's `DATABASE_TOKEN`. */
+export const OBJECT_PATH = '/_/object';
+const OBJECT_TIMEOUT_MS = 10_000;
+
 /** An entrypoint of the built Worker with those stand-ins. This module runs inside it. */
 export function withLocalEmail(Worker) {
   return class extends Worker {
@@ -16,7 +20,7 @@ export function withLocalEmail(Worker) {
   };
 }
 
-/** The same with the stack's own two paths, which an app's binding does not get. */
+/** The same with the stack's own paths, which an app's binding does not get. */
 export function onThisMachine(Worker) {
   return class extends withLocalEmail(Worker) {
     #stamp;
@@ -29,6 +33,9 @@ export function onThisMachine(Worker) {
     async fetch(request) {
       const { pathname } = new URL(request.url);
       if (pathname === STAMP_PATH) return new Response(`${this.#stamp} ${globalThis.sealpost.stamp}`);
+      if (pathname === OBJECT_PATH && this.env.DATABASE_TOKEN && request.headers.get('authorization') === `Bearer ${this.env.DATABASE_TOKEN}`) {
+        return new Response((await globalThis.callObject(this.env, await request.text(), 0, OBJECT_TIMEOUT_MS)).body);
+      }
       if (pathname !== EVENTS_PATH) return super.fetch(request);
       // Any site in a developer's browser could otherwise say what became of mails.
       if (request.headers.has('origin')) return new Response(null, { status: 403 });

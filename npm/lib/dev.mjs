@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, unwatchFile, watchFile } from 'node:fs';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { withExample } from './example.mjs';
@@ -97,6 +98,8 @@ export async function runStack({ build, example }) {
     } else sayStep('database', `a Durable Object (${home}/wrangler-state)`);
     const more = ['--file', join(home, 'inbox.db'), '--project', project];
     const provider = await up(() => startProvider({ home, port: settings.providerPort, smtpPort: usesSmtp(config.vars) ? settings.smtpPort : undefined, more }));
+    // Its inbox tells of the mails that max_per_recipient has stopped.
+    createInterface({ input: provider.child.stdout }).on('line', say);
     // Without a mail server of its own, the stack sends to none: an empty value counts as not set.
     settings.smtpUrl = provider.smtpUrl ?? '';
     sayStep('provider', `${settings.providerUrl}${provider.smtpUrl ? ` and ${provider.smtpUrl}` : ''} (inbox: ${settings.inboxUrl})`);

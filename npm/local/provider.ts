@@ -57,14 +57,14 @@ export async function startProvider({ listen, ratePerSecond, latencyMs, exampleD
     if (change) mime?.restore(change);
     return change;
   };
-  const inbox: Inbox = new Inbox({ takeChange, get: async (path) => (await ask('GET', path)).json }, file);
+  const inbox: Inbox = new Inbox({ takeChange, get: async (path) => (await ask('GET', path)).json }, file, project);
   const preview = project === undefined ? undefined : new Preview(project);
   const server = await serve(listen, async (request, response) => {
     const body = await bodyOf(request);
     if (isForSite(request)) return answerSite(inbox, preview, request, response);
     if (request.url?.startsWith('/ses/')) return (await loadMime()).answer(request, body, response);
     const answer = await provider.answer(request.method ?? '', request.url ?? '', request.rawHeaders, body);
-    if (request.url?.split('?')[0] === '/_/reset' && answer.status === 200) inbox.empty();
+    if (request.url?.split('?')[0] === '/_/reset' && answer.status === 200) await inbox.delete({});
     inbox.keepUp();
     try {
       // A fault wants the connection closed without a word.

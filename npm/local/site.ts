@@ -1,5 +1,6 @@
 // What the provider's port has besides the model: the inbox and the preview.
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { Failure } from '../lib/say.mjs';
 import type { Inbox } from './inbox/index.ts';
 import { json, type Reply } from './pages/html.ts';
 import { page, SCRIPT_PATH, script } from './pages/shell.ts';
@@ -14,7 +15,10 @@ export function isForSite({ url = '' }: IncomingMessage): boolean {
 }
 
 export async function answerSite(inbox: Inbox, preview: Preview | undefined, request: IncomingMessage, response: ServerResponse): Promise<void> {
-  const { status, headers, body } = await reply(inbox, preview, request);
+  const { status, headers, body } = await reply(inbox, preview, request).catch((error) => {
+    if (error instanceof Failure) return json({ error: error.message }, 503);
+    throw error;
+  });
   response.writeHead(status, { ...HEADERS, ...headers }).end(body);
 }
 

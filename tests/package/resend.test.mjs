@@ -1,6 +1,7 @@
 // An app that moves from Resend: its official SDKs, unchanged, and the recipes, against one project from the package.
 import { after, before, suite, test } from 'node:test';
 import { Unavailable } from '../clients/sqld-server.mjs';
+import { reachAndResetLimit } from '../e2e/local-limit.ts';
 import { CALLS } from './resend/calls.mjs';
 import { startProject } from './resend/project.mjs';
 import { RECIPES } from './resend/recipes.mjs';
@@ -42,4 +43,6 @@ suite("Resend's SDKs", () => {
   });
 
   for (const [title, follow] of Object.entries(RECIPES)) test(title, () => follow(project));
+
+  test('`dev` with Turso tells of an eleventh code, and its inbox resets the count', () => reachAndResetLimit(project, project.said));
 });

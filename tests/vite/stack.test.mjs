@@ -7,6 +7,7 @@ import { delay, groupLives, Part } from '../../npm/lib/part.mjs';
 import { pinnedNode } from '../../npm/lib/paths.mjs';
 import { mustRun, run } from '../../npm/lib/run.mjs';
 import { registryOf, wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
+import { reachAndResetLimit } from '../e2e/local-limit.ts';
 import { freePort } from '../e2e/ports.mjs';
 import { newApp } from './app.mjs';
 
@@ -91,6 +92,12 @@ test('a mistake at the start leaves the app running; after a save, a request wai
   assert.match(vite.tail, /Inbox +http.*Dashboard +http.*sealpost ready/s);
   assert.doesNotMatch(vite.tail, /does not run here/);
   assert.doesNotMatch(await page('cdn-cgi/local/explorer/api/local/workers'), /SealpostDatabase/);
+});
+
+test('Vite tells of an eleventh code, and the inbox resets the count in the Durable Object', async () => {
+  await reachAndResetLimit(record(), () => vite.tail, { ticks: true });
+  const asApp = await fetch(`${record().workerUrl}/_/object`, { method: 'POST', headers: { authorization: `Bearer ${record().producerToken}` } });
+  assert.equal(asApp.status, 404);
 });
 
 test('the app and another local Worker still reach each other', async () => {

@@ -2,6 +2,7 @@
 import { linksOf } from '../../testing/links.ts';
 import { json, type Reply } from '../pages/html.ts';
 import { filesPath } from './files.ts';
+import type { Inbox } from './index.ts';
 import type { Filter, Mail, Store } from './store.ts';
 
 const LIMIT_MAILS = { usual: 50, most: 1_000 };
@@ -16,7 +17,7 @@ class Refusal extends Error {}
 export type UntilChanged = (signal: AbortSignal) => Promise<unknown>;
 
 /** Answers `GET` and `DELETE`, for the mails that the query names or for the one with this id. */
-export async function answerJson(store: Store, untilChanged: UntilChanged, method: string, url: URL, id?: string): Promise<Reply> {
+export async function answerJson(store: Store, untilChanged: UntilChanged, remove: Inbox['delete'], method: string, url: URL, id?: string): Promise<Reply> {
   if (method !== 'GET' && method !== 'DELETE') return json({ error: 'use GET or DELETE' }, 405);
   if (id !== undefined) {
     const mail = store.find(id);
@@ -24,7 +25,7 @@ export async function answerJson(store: Store, untilChanged: UntilChanged, metho
     return json(method === 'GET' ? whole(store, url, mail) : { deleted: store.delete({ id }) });
   }
   try {
-    if (method === 'DELETE') return json({ deleted: store.delete(filterOf(url, FILTERS)) });
+    if (method === 'DELETE') return json({ deleted: await remove(filterOf(url, FILTERS)) });
     const filter = filterOf(url, [...FILTERS, ...OF_A_LIST]);
     const limit = number(url, 'limit', 1, LIMIT_MAILS.most) ?? LIMIT_MAILS.usual;
     const waitMs = number(url, 'waitMs', 0, WAIT_MS_MAX);

@@ -8,8 +8,9 @@ import type { Page } from '../pages/shell.ts';
 import { framed } from '../pages/viewer.ts';
 import { answerJson } from './api.ts';
 import { fileReply, filesPath, withImages } from './files.ts';
+import { Limits } from './limits.ts';
 import { inboxPage } from './page.ts';
-import { type Change, Store } from './store.ts';
+import { type Change, type Filter, Store } from './store.ts';
 
 /** How often mails and events are collected that no answer of the model went with. */
 const COLLECT_MS = 250;
@@ -23,12 +24,14 @@ export interface Model {
 export class Inbox {
   readonly #model: Model;
   readonly #store: Store;
+  readonly #limits: Limits | undefined;
   readonly #changes = new EventEmitter().setMaxListeners(0);
   readonly #timer = setInterval(() => this.keepUp(), COLLECT_MS).unref();
   /** Without a file, the mails stay with the model until somebody looks: tests and the bench pay nothing for the inbox. */
   #isUsed: boolean;
 
-  constructor(model: Model, file?: string) {
+  constructor(model: Model, file?: string, project?: string) {
+    if (file && project) this.#limits = new Limits(dirname(file), project);
     this.#model = model;
     this.#isUsed = file !== undefined;
     try {
@@ -49,8 +52,11 @@ export class Inbox {
     }
   }
 
-  empty(): void {
-    this.#store.delete({});
+  /** Returns how many mails it has deleted. Whoever loses all their mails starts anew with `max_per_recipient`. */
+  async delete(filter: Filter): Promise<number> {
+    const { to, ...narrower } = filter;
+    if (Object.values(narrower).every((value) => value === undefined)) await this.#limits?.reset(to);
+    return this.#store.delete(filter);
   }
 
   close(): void {
@@ -67,15 +73,15 @@ export class Inbox {
     const [, first, second, ...rest] = url.pathname.split('/');
     if (first === '_') {
       const untilChanged = (signal: AbortSignal) => once(this.#changes, 'change', { signal }).catch(() => {});
-      return answerJson(store, untilChanged, method, url, rest.length > 0 ? rest.join('/') : undefined);
+      return answerJson(store, untilChanged, (filter) => this.delete(filter), method, url, rest.length > 0 ? rest.join('/') : undefined);
     }
     const below = rest.join('/');
     if (method === 'POST' && (below || second) === 'delete') {
-      store.delete(below ? { id: second } : { search: url.searchParams.get('search') ?? '' });
+      await this.delete(below ? { id: second } : { search: url.searchParams.get('search')?.trim() || undefined });
       return { status: 303, headers: { location: changed(url, below ? {} : { search: undefined }, '/') }, body: '' };
     }
     if (method !== 'GET') return json({ error: 'use GET' }, 405);
-    if (!below) return inboxPage(store, url, await this.#notes(), second || undefined);
+    if (!below) return inboxPage(store, url, await this.#notes(), this.#limits?.notes ?? [], second || undefined);
 
     const mail = store.find(second ?? '');
     const body = mail && below === 'html' && store.body(mail).html;

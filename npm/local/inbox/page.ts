@@ -18,8 +18,8 @@ const SEARCH_HELP = 'Words, "a phrase", -without, to:, from:, subject:, tag:, fi
 const TIME = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
 const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium' });
 
-/** Without an id it shows the newest mail of the list, whichever that is. `notes` are about the provider model. */
-export function inboxPage(store: Store, url: URL, notes: string[], id?: string): Page {
+/** Without an id it shows the newest mail of the list, whichever that is. `notes` are about the provider model, and `stopped` about limits. */
+export function inboxPage(store: Store, url: URL, notes: string[], stopped: string[], id?: string): Page {
   const search = url.searchParams.get('search') ?? '';
   const before = url.searchParams.get('before') ?? undefined;
   const found = store.list({ search, before }, PAGE_MAILS + 1);
@@ -32,8 +32,9 @@ export function inboxPage(store: Store, url: URL, notes: string[], id?: string):
 </form>
 <div id="mails" data-live>
 <div class="row pad"><h1 class="soft">${counted(count, 'mail')}${search.trim() && ' found'}</h1>
-${count > 0 && html`<form method="post" action="${changed(url, { before: undefined }, '/inbox/delete')}" data-confirm="${question}"><button>${doing}</button></form>`}</div>
-${notes.map((note) => html`<p class="note">${note}</p>`)}
+${(count > 0 || (stopped.length > 0 && !search.trim())) && html`<form method="post" action="${changed(url, { before: undefined }, '/inbox/delete')}" data-confirm="${question}"><button>${doing}</button></form>`}</div>
+${[...notes, ...stopped].map((note) => html`<p class="note">${note}</p>`)}
+${stopped.length > 0 && html`<p class="note">To reset the count, ${search.trim() && 'clear the search and '}choose <strong>Delete all</strong>. Then ask for a new mail.</p>`}
 <ol class="list">${mails.map((each) => html`<li>${link(changed(url, {}, `/inbox/${each.id}`), line(each), each.id === mail?.id, `m-${each.id}`)}</li>`)}</ol>
 <p class="row pad">${before && html`<a href="${changed(url, { before: undefined }, '/')}">Newest mails</a>`}
 ${found.length > PAGE_MAILS && html`<a href="${changed(url, { before: mails.at(-1)?.id }, '/')}">Older mails</a>`}</p>

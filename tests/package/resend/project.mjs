@@ -47,6 +47,7 @@ export async function startProject() {
     home,
     provider,
     providerKey,
+    said: () => said,
     supportToken: added.stdout.trim(),
 
     /** Waits for the first mail that the provider has accepted and that `matches`; resolves with it, and its HTML and text. */

@@ -1,0 +1,99 @@
+// `max_per_recipient` on the local stack. A mail over the limit never reaches the provider model, so this asks the stack's database.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { OBJECT_PATH } from '../../lib/binding.mjs';
+import { exchange } from '../../lib/http.mjs';
+import { readRecord } from '../../lib/record.mjs';
+import { Failure, sayPart } from '../../lib/say.mjs';
+import { loadSecrets } from '../../lib/secrets.mjs';
+import { readSettings } from '../../lib/settings.mjs';
+import { counted } from '../pages/html.ts';
+
+const ANSWER_MS = 15_000;
+const NOTES_MAX = 5;
+/** How long a note stays, as the Worker's alarm does. */
+const NOTE_MS = 3_600_000;
+
+/** The newest mail that each family has kept from each person, and how many there are. */
+const STOPPED = `SELECT c.outbox_id, max(c.stopped_at), c.family, count(*), coalesce(r.position, 0), l.body
+FROM outbox_recipient_counts c JOIN letters l USING (outbox_id) LEFT JOIN outbox_recipients r USING (outbox_id, recipient_hash)
+WHERE c.stopped_at > CAST(? AS INTEGER) GROUP BY c.family, c.recipient_hash ORDER BY 2 DESC LIMIT ${NOTES_MAX}`;
+
+/** From the stack's dev.json. */
+interface Stack {
+  workerUrl: string;
+  databaseUrl?: string;
+  inboxUrl: string;
+  operatorToken: string;
+}
+
+export class Limits {
+  /** Who has not got which mails, at the last look. */
+  notes: string[] = [];
+  readonly #home: string;
+  readonly #project: string;
+  readonly #startedAt = Date.now();
+  readonly #told = new Set<string>();
+
+  constructor(home: string, project: string) {
+    this.#home = home;
+    this.#project = project;
+    // The stack's ticker reports a Worker that does not answer.
+    setInterval(() => this.#look().catch(() => {}), readSettings().tickMs).unref();
+  }
+
+  /** Resets the counts of one address, or of all. */
+  async reset(address?: string): Promise<void> {
+    try {
+      const stack = this.#stack();
+      if (!stack) return;
+      if (address === undefined) await this.#run(stack, 'DELETE FROM outbox_recipient_counts');
+      else {
+        const { recipientHash, status } = await post(`${stack.workerUrl}/v1/suppressions/look-up`, stack.operatorToken, { address });
+        // What is no address has no count.
+        if (status === 422) return;
+        if (!recipientHash) throw new Error(`HTTP ${status}`);
+        await this.#run(stack, 'DELETE FROM outbox_recipient_counts WHERE recipient_hash = ?', recipientHash);
+      }
+      await this.#look();
+    } catch (error) {
+      throw new Failure(`no mail was deleted, because the counts of max_per_recipient could not be reset (${(error as Error).message}); try again`);
+    }
+  }
+
+  async #look(): Promise<void> {
+    const stack = this.#stack();
+    const rows = stack ? await this.#run(stack, STOPPED, String(Date.now() - NOTE_MS)) : [];
+    this.notes = rows.map(([id, at, family, mails, position, letter]) => {
+      const { to, moreTo = [], cc = [], bcc = [] } = JSON.parse(String(letter));
+      const { email } = [to, ...moreTo, ...cc, ...bcc][Number(position)];
+      const note = `Not sent: ${counted(Number(mails), 'mail')} to ${email}, who has reached max_per_recipient of ${family}.`;
+      const isNew = Number(at) >= this.#startedAt && !this.#told.has(id + note);
+      this.#told.add(id + note);
+      if (isNew) sayPart('limit', `${note} To reset the count, choose "Delete all" at ${stack?.inboxUrl}`);
+      return note;
+    });
+  }
+
+  /** The stack that has started this process, while it is up and its project has a limit. */
+  #stack(): Stack | undefined {
+    const record = readRecord(this.#home);
+    if (record?.pids?.provider !== process.pid) return undefined;
+    return /^[^#\n]*max_per_recipient/m.test(readFileSync(join(this.#project, 'families.toml'), 'utf8')) ? record : undefined;
+  }
+
+  /** Runs a statement in the form of transaction that both databases take. */
+  async #run({ databaseUrl, workerUrl }: Stack, sql: string, ...texts: string[]): Promise<unknown[][]> {
+    const statements = [{ sql: 'BEGIN IMMEDIATE' }, { sql, args: texts.map((value) => ({ type: 'text', value })) }, { sql: 'COMMIT' }, { sql: 'ROLLBACK' }];
+    const requests = [{ type: 'batch', batch: { steps: statements.map((stmt) => ({ stmt })) } }, { type: 'close' }];
+    const { results } = await post(databaseUrl ? `${databaseUrl}/v3/pipeline` : workerUrl + OBJECT_PATH, loadSecrets(this.#home).databaseToken, { requests });
+    const rows: { value: unknown }[][] | undefined = results?.[0].response?.result.step_results[1]?.rows;
+    if (!rows) throw new Error('the database refused');
+    return rows.map((row) => row.map(({ value }) => value));
+  }
+}
+
+async function post(url: string, token: string, body: object) {
+  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
+  return JSON.parse((await exchange(url, { method: 'POST', headers, body: JSON.stringify(body), timeoutMs: ANSWER_MS })).text);
+}

@@ -1,0 +1,45 @@
+// A developer asks a new project's local stack for too many codes.
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { until } from './harness.mjs';
+
+const [ADA, BO] = ['ada+limit@example.com', 'bo+limit@example.com'];
+const STOPPED = 'recipient_limit';
+
+/** Takes the stack's dev.json, and what its terminal shows. Without ticks, the inbox looks only after a reset. */
+export async function reachAndResetLimit({ workerUrl, inboxUrl, producerToken }: Record<string, string>, said: () => string, { ticks = false } = {}) {
+  const ask = async (...addresses: string[]) => {
+    // They count without going out.
+    const code = { family: 'sign_in_code', data: { validMinutes: 10 }, secret: { code: '482913' }, delay: 3_600_000 };
+    const body = JSON.stringify({ intents: addresses.map((to) => ({ ...code, to, key: { attemptId: randomUUID() } })) });
+    const headers = { authorization: `Bearer ${producerToken}`, 'content-type': 'application/json' };
+    const { intents } = (await (await fetch(`${workerUrl}/v1/intents`, { method: 'POST', headers, body })).json()) as { intents: { cause?: string }[] };
+    return intents.map(({ cause }) => cause);
+  };
+  const inbox = async (path = '', method = 'GET') => {
+    const answer = await fetch(inboxUrl + path, { method });
+    const text = await answer.text();
+    assert.equal(answer.status, 200, text);
+    return text;
+  };
+  const note = `Not sent: 1 mail to ${ADA}, who has reached max_per_recipient of sign_in_code.`;
+  const line = `${note} To reset the count, choose "Delete all" at ${inboxUrl}`;
+
+  for (const to of [ADA, BO]) assert.deepEqual(await ask(...Array(11).fill(to)), [...Array(10), STOPPED]);
+  if (ticks) await until(() => said().includes(line));
+  for (const query of [`to=${ADA}&subject=other`, 'to=nobody', `to=${BO.toUpperCase()}`]) await inbox(`_/mails?${query}`, 'DELETE');
+  await until(() => said().includes(line));
+  const page = await inbox();
+  assert.deepEqual(
+    [note, '<button>Delete all', BO].map((text) => page.includes(text)),
+    [true, true, false],
+  );
+  assert.deepEqual(await ask(ADA, BO), [STOPPED, undefined]);
+
+  for (const [path, method] of Object.entries({ 'inbox/delete': 'POST', '_/mails': 'DELETE' })) {
+    assert.equal(said().split(line).length, 2, 'it is said once');
+    await inbox(path, method);
+    assert.doesNotMatch(await inbox(), /Not sent/);
+    assert.deepEqual(await ask(...Array(10).fill(ADA)), [...Array(10)]);
+  }
+}
