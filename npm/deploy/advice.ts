@@ -35,6 +35,7 @@ export interface Mail {
 }
 
 interface Cause {
+  cause: string;
   title: string;
   text: string;
   pausedFor: string | null;
@@ -55,6 +56,7 @@ const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
 /** Whether waiting longer would change nothing. */
 export async function isFinal(deployment: Deployment, mail: Mail): Promise<boolean> {
   const { troubles, fallback, hasOtherEvents } = deployment;
+  if (mail.cause === 'testing_recipient' && !fallback) return true;
   if (mail.status !== 'sent') return !MOVING.includes(mail.status) || (mail.cause === 'paused' && !fallback && (await staysPaused(deployment, mail)));
   return mail.delivery ? !ON_ITS_WAY.includes(mail.delivery) : !hasOtherEvents && troubles.some((trouble) => trouble.startsWith('receipt_'));
 }
@@ -86,10 +88,13 @@ export async function advice(deployment: Deployment, mail: Mail): Promise<string
 
   const explained = await ask<Cause>(`${url}/v1/explain/${mail.id}`, operatorToken);
   const { text = '', pausedFor, pauseReason } = explained.body;
-  if (pausedFor) return pauseAdvice({ ...deployment, provider }, pausedFor, pauseReason);
+  if (pausedFor && !pausedFor.startsWith('provider:')) return pauseAdvice({ ...deployment, provider }, pausedFor, pauseReason);
   const pause = MOVING.includes(mail.status) && (await pauseOf(deployment));
   if (pause)
     return `${deployment.fallback} has not taken the mail either (${mail.lastError ?? mail.cause}). ${await pauseAdvice(deployment, pause.scope, pause.reason)}`;
+  const { items = [] } = (await ask<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
+  const known = mail.status === 'retry' && items.find(({ cause }) => cause === mail.cause);
+  if (known) return `${known.title} (${mail.cause}). ${known.text}`;
   const states = relative(process.cwd(), join(root, 'docs', 'states.md'));
   const other = ['sent', 'failed', 'suppressed'].includes(mail.status) ? ' --to sends the check to another address.' : '';
   return `The mail is ${mail.delivery ?? mail.status} (${mail.lastError ?? mail.cause}; ${states} explains the codes). ${text}${other}`;

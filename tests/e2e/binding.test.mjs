@@ -110,11 +110,11 @@ suite("Miniflare's own binding", () => {
     ['a service named EMAIL', () => ({ serviceBindings: { EMAIL: OTHER.name } }), 'endpoint_wrong'],
   ]) {
     bindingTest(
-      `${mistake} pauses sending and keeps the mail`,
+      `${mistake} keeps the mail`,
       bind,
       async () => {
         const { status, cause, attempts } = await called(report({ subject: 'Hello', text: 'Hi' }));
-        assert.deepEqual([status, cause, attempts[0].code], ['retry', 'paused', code]);
+        assert.deepEqual([status, cause, attempts[0].code], ['retry', code === 'testing_recipient' ? code : 'paused', code]);
       },
       { listsSent: false },
     );

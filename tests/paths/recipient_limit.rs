@@ -157,17 +157,18 @@ async fn only_mails_that_may_go_out_count_and_a_new_limit_holds_at_once() {
 }
 
 #[tokio::test]
-async fn each_recipient_has_a_limit_of_their_own_also_in_a_new_request() {
+async fn only_those_in_to_have_a_limit_each_their_own_also_in_a_new_request() {
     let world = TestWorld::with(limited(1)).await;
-    let mail = |to: &str, cc: &str| {
+    let mail = |to: &str, also: &str| {
         let mut mail = email(to);
-        mail["cc"] = format!("{cc}@example.com").into();
+        mail["to"] = json!([format!("{to}@example.com"), format!("{also}@example.com")]);
+        (mail["cc"], mail["bcc"]) = ("eve@example.com".into(), "archive@example.com".into());
         mail
     };
     let batch = json!([
         mail("ada", "team"),
         mail("bo", "team"),
-        mail("ada", "eve"),
+        mail("ada", "team"),
         email("eve")
     ]);
     let answer = ok(world.post("/emails/batch", PRODUCER, &batch).await);
@@ -176,7 +177,8 @@ async fn each_recipient_has_a_limit_of_their_own_also_in_a_new_request() {
     world.mailer.fault("refuse", 1);
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "suppressed", "sent"]);
-    assert_eq!(mentions(&world, "team@").iter().filter(|has| **has).count(), 1);
+    let got = ["team@", "archive@", "eve@"].map(|who| mentions(&world, who).iter().filter(|has| **has).count());
+    assert_eq!(got, [1, 2, 3]);
     assert_eq!(world.intent(&ids[1]).await["recipientsLeftOut"], 1);
     let explained = ok(look(&world, &format!("/v1/explain/{}", ids[1])).await);
     assert!(explained["advice"].as_str().unwrap().contains("max_per_recipient"));

@@ -147,7 +147,6 @@ describe('SMTP', () => {
     ['a server that stays silent', 'unreachable', { fault: { at: /^EHLO/, answers: '250-more follows' } }, () => ({ PROVIDER_TIMEOUT_MS: 200 })],
     ['no connection', 'unreachable', {}, async () => ({ SMTP_URL: smtpUrl(await freePort()) })],
     ['530 without a login', 'unauthorized', {}, (port) => ({ SMTP_URL: `smtp://127.0.0.1:${port}` })],
-    ['relaying denied', 'testing_recipient', { replies: { RCPT: '554 5.7.1 Relay access denied' } }],
     ['a refused sender', 'domain_not_verified', { replies: { MAIL: '553 5.7.1 Sender address rejected: not owned by user' } }],
     ['no STARTTLS', 'tls_failed', { options: { disabledCommands: ['STARTTLS'] } }, (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) })],
     ['a certificate that nobody signed', 'tls_failed', {}, (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) })],
@@ -173,6 +172,7 @@ describe('SMTP', () => {
 
   const ABOUT_ONE_MAIL = [
     ['421 at RCPT TO', 'retry', 'service_unavailable', { replies: { RCPT: '421 4.3.2 Shutting down' } }],
+    ['relaying denied', 'retry', 'testing_recipient', { replies: { RCPT: '554 5.7.1 Relay access denied' } }],
     ['a cut at DATA', 'retry', 'unreachable', { fault: { at: /DATA\r\n$/, loses: 'reply' } }],
     ['4xx at DATA', 'retry', 'refusal_unexplained', { fault: { at: /DATA\r\n$/, answers: '451 4.7.1 Try later' } }],
     ['4xx after the dot', 'retry', 'service_unavailable', { replies: { dot: '452 4.3.1 Out of storage' } }],

@@ -2,7 +2,7 @@
 -- limit may have vanished with a leaked token, so without one a mail needs one of the :tokens that its app had.
 -- An app whose first mail has no room costs only a few rows.
 WITH owners AS MATERIALIZED (
-  SELECT waiting.name, rule.key AS position, rule.value, {daily_ceiling} AS first_ceiling, {used_today} AS used,
+  SELECT waiting.name, rule.key AS position, {daily_ceiling} AS first_ceiling, {used_today} AS used,
     (SELECT coalesce(sum({daily_weight}), 0) FROM outbox_daily_counts noted CROSS JOIN outbox o ON o.id = noted.name
       WHERE noted.kind = 'released' AND {limit_of_mail} = rule.key) AS under_way,
     EXISTS (SELECT 1 FROM json_each(coalesce(o.app_tokens, json_array(o.app)))
@@ -10,12 +10,12 @@ WITH owners AS MATERIALIZED (
   FROM {held_owners} waiting CROSS JOIN outbox o ON o.seq = waiting.seq
     LEFT JOIN json_each(:limits) rule ON rule.key = {limit_of_mail}),
 in_turn AS (
-  SELECT o.seq, coalesce(min(:rows_max, {daily_ceiling} - rule.used) - under_way, :rows_max) AS room,
-    sum({daily_weight}) OVER (PARTITION BY rule.position ORDER BY o.priority, o.seq
+  SELECT o.seq, coalesce(min(:rows_max, {daily_ceiling} - used) - under_way, :rows_max) AS room,
+    sum({daily_weight}) OVER (PARTITION BY owners.position ORDER BY o.priority, o.seq
       ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS ahead
-  FROM owners rule CROSS JOIN outbox o
-    ON o.seq IN (SELECT seq FROM outbox_over_limit WHERE owner = rule.name ORDER BY priority, seq LIMIT :rows_max)
-  WHERE coalesce(first_ceiling > rule.used + under_way, has_token))
+  FROM owners LEFT JOIN json_each(:limits) rule ON rule.key = owners.position CROSS JOIN outbox o
+    ON o.seq IN (SELECT seq FROM outbox_over_limit WHERE owner = owners.name ORDER BY priority, seq LIMIT :rows_max)
+  WHERE coalesce(first_ceiling > used + under_way, has_token))
 UPDATE outbox SET cause = 'released', next_attempt_at = :now, relay_at = min(relay_at, :now), updated_at = :now
 WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')
   AND seq IN (SELECT seq FROM in_turn WHERE coalesce(ahead, 0) < room)
