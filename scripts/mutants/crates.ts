@@ -1,5 +1,5 @@
-// cargo-mutants compiles a crate once for each mutant, so it gets two small ones: `sealpost` with the pure modules alone, and on top
-// of it `decisions` with nothing but the consumer's decisions.
+// cargo-mutants compiles a crate once for each mutant, so it gets small ones: `sealpost` with the pure modules alone, and on top
+// of it `decisions` with nothing but the consumer's decisions, and `smtp` with nothing but that provider.
 import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../npm/lib/paths.mjs';
@@ -8,47 +8,67 @@ import { root } from '../../npm/lib/paths.mjs';
 export const PURE = ['config', 'mail', 'ports', 'provider', 'render'];
 
 /** The modules of src/pipeline/consume/ that use only those and each other. */
-export const DECISIONS = ['breaker', 'decide', 'route'];
+export const DECISIONS = ['breaker', 'decide'];
 
 /** What the pure modules and their tests read. */
 const INPUTS = ['crates/languages', 'crates/templates', 'build.rs', 'families.toml', 'templates', 'migrations', 'docs', 'wrangler.toml', 'Cargo.lock'];
 
 const ALLOW = '#![allow(dead_code, unused_imports, missing_docs)]\n';
 
-/** Writes both crates into a folder, as one workspace. */
+/** The module `provider` of the crate `smtp`. The tests that hold for all providers run on this one alone. */
+const SMTP_ALONE = `mod provider {
+    pub use sealpost::provider::*;
+    static ALL: [&dyn Provider; 1] = [&smtp::Smtp];
+    mod smtp;
+    #[cfg(test)]
+    mod tests;
+}`;
+
+/** Writes the crates into a folder, as one workspace. */
 export function writeCrates(folder: string): void {
   const copy = (from: string, to: string) => {
     rmSync(join(folder, to), { recursive: true, force: true });
     cpSync(join(root, from), join(folder, to), { recursive: true, preserveTimestamps: true });
   };
+  const replace = (pattern: string, old: RegExp, text: string) => {
+    for (const path of globSync(pattern, { cwd: folder }).map((name) => join(folder, name))) {
+      writeFileSync(path, readFileSync(path, 'utf8').replace(old, text));
+    }
+  };
   mkdirSync(folder, { recursive: true });
   for (const path of [...INPUTS, ...PURE.map((name) => `src/${name}`)]) copy(path, path);
   for (const name of DECISIONS) copy(`src/pipeline/consume/${name}`, `decisions/${name}`);
-  // The decisions are in another crate here, and must see what they see in the real one. A macro's `use` cannot be public.
-  for (const path of globSync('src/**/*.rs', { cwd: folder }).map((name) => join(folder, name))) {
-    writeFileSync(path, readFileSync(path, 'utf8').replace(/pub\(crate\)(?! use )/g, 'pub'));
-  }
+  for (const name of ['smtp', 'tests.rs']) copy(`src/provider/${name}`, `smtp/provider/${name}`);
+  // The upper crates must see what their code sees in the real one. A macro's `use` cannot be public.
+  replace('src/**/*.rs', /pub\(crate\)(?! use )/g, 'pub');
+  replace('src/provider/{words,mime/mod,smtp/server}.rs', /pub\(super\)/g, 'pub');
+  replace('src/provider/mod.rs', /^(?=use |mod )/gm, 'pub ');
+  // `Call` belongs to the lower crate, and takes that one's `Server`.
+  replace('smtp/provider/smtp/mod.rs', /(?<=Call::Smtp\(\s*)Server/, 'sealpost::provider::smtp::Server');
 
   const sections = readFileSync(join(root, 'Cargo.toml'), 'utf8').split(/^(?=\[)/m);
   const section = (name: string) => sections.find((text) => text.startsWith(`[${name}]`)) ?? '';
   const forTests = section('dev-dependencies').replace(/^(libsql-rusqlite|sealpost(?!-templates)).*\n/gm, '');
+  const upperManifest = (name: string) => [
+    section('package').replace('"sealpost"', `"${name}"`),
+    '[lib]\npath = "lib.rs"',
+    `${section('dependencies')}sealpost = { path = ".." }`,
+    forTests,
+  ];
   const files = {
     'src/lib.rs': [ALLOW, ...PURE.map((name) => `pub mod ${name};`)],
     'decisions/lib.rs': [ALLOW, `use sealpost::{${PURE}};`, ...DECISIONS.map((name) => `mod ${name};`)],
+    'smtp/lib.rs': [ALLOW, `use sealpost::{${PURE.filter((name) => name !== 'provider')}};`, SMTP_ALONE],
     'Cargo.toml': [
       ...['package', 'features', 'dependencies', 'build-dependencies'].map(section),
       forTests,
-      '[profile.dev]\ndebug = false',
-      '[workspace]\nmembers = ["decisions"]',
+      '[profile.dev]\ndebug = false\ndebug-assertions = false\noverflow-checks = true',
+      '[workspace]\nmembers = ["decisions", "smtp"]',
       ...sections.filter((text) => text.startsWith('[workspace.')),
     ],
-    'decisions/Cargo.toml': [
-      section('package').replace('"sealpost"', '"decisions"'),
-      '[lib]\npath = "lib.rs"',
-      `${section('dependencies')}sealpost = { path = ".." }`,
-      forTests,
-    ],
+    'decisions/Cargo.toml': upperManifest('decisions'),
+    'smtp/Cargo.toml': upperManifest('smtp'),
   };
-  // Writing both roots anew also keeps cargo from taking the last run's last mutant for up to date.
+  // Writing the roots anew also keeps cargo from taking the last run's last mutant for up to date.
   for (const [path, parts] of Object.entries(files)) writeFileSync(join(folder, path), `${parts.join('\n')}\n`);
 }

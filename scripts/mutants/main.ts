@@ -1,5 +1,6 @@
 // Changes what decides about mails, one place at a time, and looks whether the unit tests notice. With `decisions` it tries every
-// mutant of the consumer's decisions, and otherwise today's share of the other pure modules. Its last line is the stage's result.
+// mutant of the consumer's decisions and of the SMTP client, and otherwise today's share of the other pure modules.
+// Its last line is the stage's result.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { nativeTargetDir } from '../../npm/lib/paths.mjs';
@@ -28,7 +29,9 @@ async function mutate(options: string[]): Promise<{ passed: number; survivors: s
   const program = await ensureCargoTool('cargo-mutants', VERSION, 'cargo-mutants', '2 min');
   writeCrates(FOLDER);
   const args = ['mutants', '--dir', FOLDER, '--output', FOLDER, '--colors', 'never', '--cargo-arg=--lib', ...options];
-  const { code, stdout, stderr } = await run(program, args, { env: { PROPTEST_CASES: CASES, CARGO_TARGET_DIR: undefined } });
+  // Most runs fail, and nobody reads why: a backtrace or a smallest case would only cost time.
+  const env = { PROPTEST_CASES: CASES, PROPTEST_MAX_SHRINK_ITERS: '0', RUST_BACKTRACE: '0', CARGO_TARGET_DIR: undefined };
+  const { code, stdout, stderr } = await run(program, args, { env });
   if (!FINISHED.includes(code)) throw new Failure(`cargo-mutants ended with ${code}\n${withoutProgress(`${stdout}\n${stderr}`).slice(-4_000)}`);
   say(stdout);
   const found = (name: string) => readFileSync(join(FOLDER, 'mutants.out', `${name}.txt`), 'utf8').match(/.+/g) ?? [];
@@ -38,15 +41,16 @@ async function mutate(options: string[]): Promise<{ passed: number; survivors: s
 
 async function decisions(): Promise<object> {
   // In place, so that the next run finds the dependencies compiled.
-  const { passed, survivors } = await mutate(['--package', 'decisions', '--in-place']);
-  const faults = faultsOf(survivors.map((name) => name.replace('decisions/', '')));
-  if (faults.length > 0) throw new Failure(`${faults.join('\n')}\nAdd a test in src/pipeline/consume/, or correct scripts/mutants/survivors.ts.`);
+  const { passed, survivors } = await mutate(['--package', 'decisions', '--package', 'smtp', '--in-place']);
+  const faults = faultsOf(survivors.map((name) => name.replace(/^(decisions|smtp\/provider)\//, '')));
+  if (faults.length > 0) throw new Failure(`${faults.join('\n')}\nAdd a unit test beside that code, or correct scripts/mutants/survivors.ts.`);
   return { passed };
 }
 
 async function share(): Promise<object> {
   const day = Math.floor(Date.now() / 86_400_000) % DAYS;
-  const { passed, survivors } = await mutate(['--shard', `${day}/${DAYS}`, '--jobs', '2', ...SHARED.flatMap((path) => ['--file', path])]);
+  const files = [...SHARED.flatMap((path) => ['--file', path]), '--exclude', 'src/provider/smtp/**'];
+  const { passed, survivors } = await mutate(['--shard', `${day}/${DAYS}`, '--jobs', '2', ...files]);
   // Not every change makes a difference: a person looks at the rest.
   return { passed, skipped: survivors.length > 0 ? `in share ${day + 1} of ${DAYS}, no unit test notices\n${survivors.join('\n')}` : undefined };
 }

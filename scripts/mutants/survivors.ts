@@ -1,7 +1,9 @@
-// The mutants of the consumer's decisions that no test can notice.
+// The mutants of the consumer's decisions and of the SMTP client that no test can notice.
 
 /** Each as cargo-mutants names it, without line and column, and the reason. An entry excuses one mutant. */
-export const EXCUSED: [mutant: string, reason: string][] = [];
+export const EXCUSED: [mutant: string, reason: string][] = [
+  ['smtp/recipients.rs: replace > with >= in obstacle', 'The place of a refused recipient is never that of the last accepted one.'],
+];
 
 /** The survivors that have no entry, and the entries that have no survivor. */
 export function faultsOf(survivors: string[], excused = EXCUSED): string[] {

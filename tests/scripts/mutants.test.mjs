@@ -12,14 +12,15 @@ const cwd = mkdtempSync(join(tmpdir(), 'sealpost-mutants-'));
 after(() => rmSync(cwd, { recursive: true }));
 writeCrates(cwd);
 
-test('cargo resolves both crates, without the database engine', async () => {
+test('cargo resolves the crates, without the database engine', async () => {
   const { stdout } = await mustRun('cargo tree', 'cargo', ['tree', '--workspace', '--prefix', 'none'], { cwd });
   assert.match(stdout, /^decisions v/m);
+  assert.match(stdout, /^smtp v/m);
   assert.doesNotMatch(stdout, /^libsql-ffi/m);
 });
 
 test('their code and tests name no module and no file that the crates lack', () => {
-  const lacking = globSync('{src,decisions}/**/*.rs', { cwd }).flatMap((path) => {
+  const lacking = globSync('{src,decisions,smtp}/**/*.rs', { cwd }).flatMap((path) => {
     const code = readFileSync(join(cwd, path), 'utf8').replace(/^\s*\/\/.*/gm, '');
     const named = (pattern) => [...code.matchAll(pattern)].map(([, name]) => name);
     const modules = [...named(/\bcrate::(\w+)::/g), ...named(/\b(sealpost_testkit)::/g)];

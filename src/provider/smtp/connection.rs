@@ -83,10 +83,7 @@ impl<S: Socket> Connection<S> {
         if let Some((user, password)) = &server.login {
             *step = Step::Login;
             let Some(mechanisms) = offer.extension("AUTH") else {
-                return Err(Stop::Reply(Reply {
-                    text: String::new(),
-                    ..offer
-                }));
+                return Err(Stop::Reply(offer));
             };
             if mechanisms.split(' ').any(|name| name == "PLAIN") {
                 let login = STANDARD.encode(format!("\0{user}\0{password}"));

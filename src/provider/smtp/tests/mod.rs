@@ -1,7 +1,9 @@
 //! The dialogue against a scripted server. `tests/providers/` has real servers.
 
+mod connection;
 mod pool;
 mod replies;
+mod reports;
 
 use core::cell::RefCell;
 use core::future::pending;
@@ -29,6 +31,10 @@ impl Sockets for Script {
 
     async fn connect(&self, _host: &str, _port: u16, _security: Security) -> Result<Self, Broken> {
         self.0.borrow_mut().1 += "[connect]";
+        assert!(
+            self.0.borrow().1.matches("[connect]").count() < 10,
+            "it connects without end"
+        );
         Ok(self.clone())
     }
 }
@@ -280,6 +286,7 @@ fn only_a_server_on_this_machine_is_reached_without_tls() {
         "https://host",
         "smtp://a:b@host:25",
         "smtp://a@host",
+        "smtp://a%40host",
         "smtp://a:1/b@host",
         "smtp://a:1#b@host",
         "smtp://host?tls=no",

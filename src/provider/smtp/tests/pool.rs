@@ -19,13 +19,15 @@ struct Host {
     /// The greeting of each further connection.
     further: &'static str,
     last_reply_after: Duration,
+    /// One reply that differs: the numbers of its connection and of itself, from 0, its text, and the seconds that it takes.
+    odd: Option<((usize, usize), &'static str, u64)>,
     connections: Cell<usize>,
     now: Cell<Duration>,
     sleepers: RefCell<Vec<Waker>>,
 }
 
-/// A connection with its next reply, and how long that takes.
-struct Line<'a>(&'a Host, &'static str, Duration);
+/// A connection with its next reply, how long that takes, and the numbers of both.
+struct Line<'a>(&'a Host, &'static str, Duration, (usize, usize));
 
 impl Clock for Host {
     fn now(&self) -> Millis {
@@ -50,16 +52,21 @@ impl<'a> Sockets for &'a Host {
     type Socket = Line<'a>;
 
     async fn connect(&self, _host: &str, _port: u16, _security: Security) -> Result<Line<'a>, Broken> {
-        Ok(match self.connections.replace(self.connections.get() + 1) {
-            others if others < self.allows => Line(self, "220 hi", ROUND_TRIP),
-            _ if self.further == HANGS => pending().await,
-            _ => Line(self, self.further, ROUND_TRIP / 2),
+        let others = self.connections.replace(self.connections.get() + 1);
+        Ok(match self.further {
+            _ if others < self.allows => Line(self, "220 hi", ROUND_TRIP, (others, 0)),
+            HANGS => pending().await,
+            further => Line(self, further, ROUND_TRIP / 2, (others, 0)),
         })
     }
 }
 
 impl Socket for Line<'_> {
     async fn read(&mut self) -> Result<Vec<u8>, Broken> {
+        if let Some((_, reply, seconds)) = self.0.odd.filter(|odd| odd.0 == self.3) {
+            (self.1, self.2) = (reply, Duration::from_secs(seconds));
+        }
+        self.3.1 += 1;
         self.0.sleep(self.2).await;
         Ok(format!("{}\r\n", self.1).into_bytes())
     }
@@ -90,15 +97,16 @@ fn meanings(host: &Host, mails: usize) -> String {
     let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
     let consumer = Consumer(Script::default(), Waited::Briefly, Some(3 * TIMEOUT));
     let calls = stream::iter(0..mails).map(|_| client.send_in_dialogue(&server, &mail, host, TIMEOUT, &consumer));
-    let mut all = pin!(
-        calls
-            .buffer_unordered(6)
-            .map(|answer| meaning(&answer))
-            .collect::<std::collections::BTreeSet<_>>()
-    );
+    let all = calls.buffer_unordered(6).map(|answer| meaning(&answer));
+    Vec::from_iter(run(host, all.collect::<std::collections::BTreeSet<_>>())).join(", ")
+}
+
+/// Lets time pass until the work is done.
+fn run<T>(host: &Host, work: impl Future<Output = T>) -> T {
+    let mut work = pin!(work);
     loop {
-        if let Some(all) = all.as_mut().now_or_never() {
-            return Vec::from_iter(all).join(", ");
+        if let Some(result) = work.as_mut().now_or_never() {
+            return result;
         }
         host.now.set(host.now.get() + ROUND_TRIP / 2);
         host.sleepers.take().into_iter().for_each(Waker::wake);
@@ -113,6 +121,7 @@ fn a_server_gets_as_many_connections_as_it_allows() {
         (2, "554 go away", 0, 40, "Accepted"),
         (1, HANGS, 0, 40, "Accepted"),
         (9, HANGS, 12, 5, "Accepted"),
+        (9, HANGS, 9, 6, "Accepted, Throttled Rate"),
         (9, HANGS, 31, 5, "Ambiguous TimedOut"),
         (1, "421 busy", 12, 5, "Accepted, Throttled Rate"),
         (1, HANGS, 12, 5, "Accepted, Throttled Rate"),
@@ -129,6 +138,53 @@ fn a_server_gets_as_many_connections_as_it_allows() {
             (&*meanings(&host, mails), host.connections.get()),
             (wanted, 5),
             "{allows} {further} {last_reply_s}"
+        );
+    }
+}
+
+#[test]
+fn a_mail_moves_to_another_connection_only_if_its_own_is_one_too_many() {
+    let (greeting, sender) = (0, 2);
+    for (mails, odd, wanted) in [
+        (1, ((0, greeting), "220 slow", 3), "Accepted"),
+        (1, ((0, sender), "250 too slow", 11), "Unavailable Unreachable"),
+        (2, ((1, sender), "421 busy", 0), "Accepted"),
+        (2, ((1, sender), "450 too many connections", 0), "Accepted"),
+        (
+            2,
+            ((1, sender), "550 no", 0),
+            "Accepted, Unexplained RefusalUnexplained",
+        ),
+    ] {
+        let host = Host {
+            allows: 9,
+            odd: Some(odd),
+            ..Host::default()
+        };
+        assert_eq!(
+            (&*meanings(&host, mails), host.connections.get()),
+            (wanted, mails),
+            "{odd:?}"
+        );
+    }
+}
+
+#[test]
+fn a_server_that_hangs_after_its_only_connection_was_given_up_is_down() {
+    let final_dot = 7;
+    let host = Host {
+        allows: 1,
+        further: HANGS,
+        odd: Some(((0, final_dot), "432 Concurrent connections limit exceeded", 1)),
+        ..Host::default()
+    };
+    let (client, body) = (Client::new(&host), frozen(&Smtp));
+    let server = Server::parse("smtp://127.0.0.1").unwrap();
+    let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
+    for wanted in ["Throttled Rate", "Unavailable Unreachable"] {
+        assert_eq!(
+            meaning(&run(&host, client.send(&server, &mail, &host, TIMEOUT))),
+            wanted
         );
     }
 }

@@ -1,0 +1,107 @@
+//! What is written to one connection, and what is read from it.
+
+use core::cell::Cell;
+
+use super::*;
+
+/// Sends this message to a server with these extensions. Returns what was written.
+fn written(message: &str, extensions: &str) -> String {
+    let mut body: serde_json::Value = serde_json::from_str(&frozen(&Smtp)).unwrap();
+    body["parts"] = serde_json::json!([{ "text": message }]);
+    let offer = format!("250-hi\r\n250-{extensions}\r\n250 AUTH PLAIN");
+    let script = [&WELL[..3], &[&offer], &WELL[4..]].concat();
+    converse(&script, &body.to_string(), 1, Waited::Briefly, Some(TIMEOUT)).1
+}
+
+#[test]
+fn only_a_long_message_is_written_apart_from_its_dot() {
+    let [short, long] = [2_000, 8_000].map(|lines| "ab\r\n".repeat(lines));
+    assert!(written(&short, "DSN").contains(&format!("DATA\r\n[handover]{short}.\r\n")));
+    assert!(written(&long, "DSN").contains(&format!("DATA\r\n{long}[handover].\r\n")));
+}
+
+#[test]
+fn the_size_is_announced_to_a_server_that_asks() {
+    assert!(written("Hello\r\n", "size 1000").contains("MAIL FROM:<post@example.com> SIZE=7\r\n"));
+}
+
+#[test]
+fn a_server_without_plain_gets_user_and_password_in_turn() {
+    let login = ["250-hi\r\n250 AUTH=LOGIN", "334 user", "334 password"];
+    let (answers, written) = send(&[&WELL[..3], &login, &WELL[4..]].concat(), 1);
+    assert_eq!(meaning(&answers[0]), "Accepted");
+    assert!(written.contains("AUTH LOGIN\r\nYWRh\r\ncEBzcw==\r\nMAIL"), "{written}");
+}
+
+#[test]
+fn nothing_more_is_written_to_a_server_that_waits_for_a_refused_message() {
+    let rest = [
+        "250-hi\r\n250-PIPELINING\r\n250 AUTH PLAIN",
+        "235 ok",
+        "250 ok",
+        "550 no",
+        "354 go on",
+    ];
+    let body = addressed(&["a@example.net"], &[]);
+    let (_, written) = converse(&[&WELL[..3], &rest].concat(), &body, 2, Waited::Briefly, None);
+    assert!(written.ends_with("DATA\r\n[connect]"), "{written}");
+}
+
+#[test]
+fn a_reply_may_be_long_but_not_endless() {
+    for (bytes, wanted) in [(30_000, "Accepted"), (40_000, "Unavailable Unreachable")] {
+        let start = format!("220-{}", "a".repeat(bytes));
+        let (answers, _) = send(&[&[&*start], &WELL[..]].concat(), 1);
+        assert_eq!(meaning(&answers[0]), wanted);
+    }
+}
+
+#[test]
+fn a_reply_has_one_code_of_three_digits() {
+    for garbled in ["2500 ok\r\n", "550-no\r\n250 ok\r\n"] {
+        assert!(matches!(read(garbled.as_bytes()), Read::Garbled), "{garbled}");
+    }
+}
+
+#[test]
+fn a_status_is_three_numbers() {
+    for (text, wanted) in [
+        ("5.1.10 no", Some("5.1.10")),
+        ("mx.example.com no", None),
+        ("192.0.2.1 no", None),
+    ] {
+        let text = text.to_owned();
+        assert_eq!(Reply { code: 550, text }.status(), wanted);
+    }
+}
+
+/// A server to which only plain connections succeed, or none at all. It counts the attempts.
+struct PlainOnly(Option<Script>, Cell<usize>);
+
+impl Sockets for PlainOnly {
+    type Socket = Script;
+
+    async fn connect(&self, _host: &str, _port: u16, security: Security) -> Result<Script, Broken> {
+        assert!(self.1.replace(self.1.get() + 1) < 2, "it connects a third time");
+        self.0.clone().filter(|_| security == Security::Plain).ok_or(Broken)
+    }
+}
+
+#[test]
+fn a_bad_certificate_is_told_from_a_server_that_is_down() {
+    let (script, body) = (Script::default(), frozen(&Smtp));
+    let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
+    for (url, is_up, wanted) in [
+        ("smtps://a:b@host", true, "Misconfigured TlsFailed"),
+        ("smtps://a:b@host", false, "Unavailable Unreachable"),
+        // With STARTTLS, connecting involves no certificate.
+        ("smtp://a:b@host", true, "Unavailable Unreachable"),
+    ] {
+        let client = Client::new(PlainOnly(is_up.then(|| script.clone()), Cell::new(0)));
+        let answer = client
+            .send(&Server::parse(url).unwrap(), &mail, &script, TIMEOUT)
+            .now_or_never();
+        assert_eq!(meaning(&answer.unwrap()), wanted, "{url}");
+    }
+    assert_eq!(script.0.take().1, "");
+}

@@ -1,0 +1,123 @@
+//! What the rest of the program learns about the provider and its dialogues. The replies are made up, and model-labelled.
+
+use super::*;
+use crate::mail::message::attachment::{Attachment, FileContent};
+
+#[test]
+fn it_has_a_dialogue_judges_each_sender_and_needs_no_events() {
+    let ways = EventWays {
+        has_webhook_secrets: false,
+        has_queue: false,
+    };
+    assert!(Smtp.has_dialogue() && Smtp.judges_each_sender());
+    assert!(!Smtp.reports_delivery() && Smtp.is_heard(&Access::default(), ways));
+}
+
+#[test]
+fn it_cannot_carry_a_file_that_would_have_to_be_fetched() {
+    let file = Attachment {
+        file_name: "a.txt".to_owned(),
+        content_type: None,
+        content_id: None,
+        content: FileContent::Url("https://example.com/a.txt".to_owned()),
+    };
+    let mail = Outline {
+        head: &Default::default(),
+        has_unsubscribe_link: false,
+        reply_addresses: 0,
+        parts: None,
+        attachments: &[file],
+    };
+    assert!(Smtp.cannot_carry(&mail).is_some());
+}
+
+#[test]
+fn each_mistake_in_the_set_up_has_its_remedy() {
+    for (code, word) in [
+        ("unauthorized", "password"),
+        ("tls_failed", "certificate"),
+        ("testing_recipient", "relay"),
+        ("forbidden", "refuses the connection"),
+    ] {
+        assert!(Smtp.remedy(code).unwrap().contains(word), "{code}");
+    }
+}
+
+#[test]
+fn each_refusal_is_quoted_once_and_that_of_the_login_never() {
+    for (step, reply, wanted) in [
+        (END, "250 ok", None),
+        (4, "535 p@ss is wrong", None),
+        (END, "554 spam", Some("554 spam")),
+        (CC, "450 later", Some("bo@example.net: 450 later")),
+    ] {
+        assert_eq!(Smtp.reply(&with(step, reply).0).as_deref(), wanted);
+    }
+}
+
+#[test]
+fn the_servers_id_is_kept_only_if_it_is_a_short_plain_word() {
+    for (word, suffix) in [("1a-B_2", ".1a-B_2"), ("<a@b>", ""), (&"a".repeat(61), "")] {
+        let (answer, _) = with(END, &format!("250 OK id={word}"));
+        let message_id = format!("ntc_01234567{suffix}");
+        assert_eq!(
+            Smtp.answers(&answer, "", None, Millis::new(0)),
+            [Answer::Accepted { message_id }]
+        );
+    }
+}
+
+#[test]
+fn a_deferred_copy_is_left_out_only_if_the_mail_goes() {
+    for (copy, end, wanted, left_out) in [
+        ("400 no", "250 ok", "Accepted", 1),
+        ("400 no", "400 no", "Unexplained RefusalUnexplained", 0),
+        ("450 4.1.1 Address verification in progress", "250 ok", "Accepted", 1),
+        ("354 out of step", "250 ok", "Unexplained Unreachable", 0),
+    ] {
+        let mut script = WELL;
+        (script[CC], script[END]) = (copy, end);
+        let (answers, _) = converse(&script, &frozen(&Smtp), 1, Waited::Tries, Some(TIMEOUT));
+        let found = (&*meaning(&answers[0]), Smtp.refused_recipients(&answers[0]).len());
+        assert_eq!(found, (wanted, left_out), "{copy}, {end}");
+    }
+}
+
+#[test]
+fn one_sign_in_a_refusal_decides_whose_fault_it_is() {
+    let (sender, kept) = ("Misconfigured DomainNotVerified", "Unexplained RefusalUnexplained");
+    for (step, reply, wanted) in [
+        (SENDER, "452 no room", kept),
+        (SENDER, "550 Authenticate first", "Unexplained Unauthorized"),
+        (SENDER, "550 Domain not allowed", sender),
+        (TO, "553 5.1.7 no", sender),
+        (TO, "553 5.1.8 no", sender),
+        (TO, "550 Sender address is over its limit", kept),
+        (TO, "550 Sender address refused by this recipient", kept),
+        (
+            TO,
+            "550 5.1.1 User unknown, check your spelling",
+            "Refused RecipientUnknown",
+        ),
+        (TO, "550 5.1.1 You may not write here", kept),
+        (TO, "552 5.2.2 Quota exceeded", kept),
+        (TO, "550 Disabled", kept),
+        (DATA, "421 closing", "Unexplained ServiceUnavailable"),
+        (DATA, "554 spam", kept),
+        (END, "554 Message rejected as spam: SPF failed", kept),
+        (END, "554 Not identity/a.example", "Misconfigured TestingRecipient"),
+    ] {
+        let (answers, _) = send(&[&WELL[..step], &[reply; 3]].concat(), 1);
+        assert_eq!(meaning(&answers[0]), wanted, "{reply}");
+    }
+}
+
+#[test]
+fn nobody_is_left_out_for_a_fault_of_ours_however_long_the_mail_has_waited() {
+    for reply in ["452 Too many recipients", "550 Relay denied"] {
+        let mut script = WELL;
+        script[CC] = reply;
+        let (_, written) = converse(&script, &frozen(&Smtp), 1, Waited::ToTheEnd, Some(TIMEOUT));
+        assert!(written.ends_with("RCPT TO:<bo@example.net>\r\nQUIT\r\n"), "{written}");
+    }
+}
