@@ -1,6 +1,7 @@
 //! Which scopes an answer pauses, and when refusals are the account's.
 
 use super::*;
+use crate::config::policy::Policy;
 use crate::mail::attempt::Refusal;
 
 const NOW: Millis = Millis::new(100_000);
@@ -239,5 +240,22 @@ fn mails_probe_for_an_unclear_fault_more_seldom_as_it_lasts() {
             Some(NOW.get() + expected * 1_000),
             "{provider} {reason}"
         );
+    }
+}
+
+#[test]
+fn a_refused_sender_pauses_one_family_only_if_it_is_that_familys_own() {
+    for (from, reason, expected) in [
+        (Some("a@new.example"), "domain_not_verified", "notice"),
+        (Some("a@new.example"), "unauthorized", "*"),
+        (None, "domain_not_verified", "*"),
+    ] {
+        let (mut config, mut kinds) = (config(""), Policy::built_in_kinds());
+        kinds.iter_mut().for_each(|kind| kind.family.from = from);
+        config.policy = Box::leak(Box::new(Policy::of(kinds)));
+        let around = around(&config, &[]);
+        let mut breaker = Breaker::new(&config, &around, Vec::new());
+        breaker.hear(Signal::Fails(Failure { reason, ..FAILURE }), &mail("a"), "resend", NOW);
+        assert_eq!(paused(&breaker), expected, "{from:?} {reason}");
     }
 }
