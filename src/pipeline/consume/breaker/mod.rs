@@ -194,9 +194,10 @@ impl<'a> Breaker<'a> {
             Signal::StillFails(failure) => {
                 let renewed =
                     |pause: &Pause| failure.pause(vec![pause.scope.clone()], Some(mail), pause.mail_probes_at);
-                self.findings
-                    .pauses
-                    .extend(probed.filter(|pause| !pause.is_partial()).map(renewed));
+                // A pause of everything covers the family, whose own strikes would outlast a lift of that pause.
+                let is_covered = |pause: &Pause| pause.scope == mail.family && self.around.pause("*").is_some();
+                let probed = probed.filter(|pause| !pause.is_partial() && !is_covered(pause));
+                self.findings.pauses.extend(probed.map(renewed));
             }
             Signal::SlowDown(failure) => {
                 let until = self.cooldowns.entry(provider).or_insert(now);

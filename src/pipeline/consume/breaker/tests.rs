@@ -210,6 +210,15 @@ fn a_probe_ends_or_renews_the_pauses_that_guard_it_and_no_other() {
 }
 
 #[test]
+fn a_probe_without_a_result_renews_no_familys_pause_beside_that_of_everything() {
+    let config = config("");
+    let around = around(&config, &[pause("*", 0), pause("notice", 0)]);
+    let mut breaker = Breaker::new(&config, &around, Vec::new());
+    breaker.hear(Signal::StillFails(FAILURE), &mail("a"), "resend", NOW);
+    assert_eq!(paused(&breaker), "*");
+}
+
+#[test]
 fn mails_probe_for_an_unclear_fault_more_seldom_as_it_lasts() {
     for (provider, reason, first, expected) in [
         ("resend", "service_unavailable", 200, 200),
