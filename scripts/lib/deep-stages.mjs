@@ -7,7 +7,7 @@ import { schemathesisStage } from './schemathesis.mjs';
 import { simulationPart } from './simulation-stage.mjs';
 import { POSTFIX, nodeTests } from './stages.mjs';
 
-/** Seeds of the simulation. */
+/** Seeds of the simulation. It starts at a new one each time, and its last line names that. */
 const SEEDS = 100_000;
 
 /** How long the seeds may take: a slow machine runs as many as fit. */

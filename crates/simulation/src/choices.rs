@@ -55,6 +55,8 @@ pub enum Subject {
     Rush,
     /// Limits for recipients and apps, and the mails that meet them.
     Limits,
+    /// Junk addresses, loops and mailings, and the good mail beside them.
+    Bystander,
 }
 
 /// All subjects, in the order of their tapes, by their names.
@@ -81,10 +83,11 @@ pub const NAMES: [&str; SUBJECTS] = [
     "routes",
     "rush",
     "limits",
+    "bystander",
 ];
 
 /// How many subjects there are.
-pub const SUBJECTS: usize = 22;
+pub const SUBJECTS: usize = 23;
 
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; SUBJECTS];

@@ -1,6 +1,7 @@
 //! The command line. `npm run simulate -- ...` passes its words on; without any, or with what `cargo test` passes to
 //! every test binary, the harness checks itself.
 
+use std::hash::{BuildHasher as _, RandomState};
 use std::process::ExitCode;
 
 use clap::error::ErrorKind;
@@ -75,8 +76,8 @@ pub struct SeedWords {
     /// How many seeds.
     #[arg(long, default_value_t = 1_000)]
     pub seeds: u64,
-    /// The first seed.
-    #[arg(long, default_value_t = 0)]
+    /// The first seed; without it, a new one each time.
+    #[arg(long, default_value_t = new_seed(), hide_default_value = true)]
     pub from: u64,
     /// Begins no more seeds after so many minutes.
     #[arg(long)]
@@ -123,6 +124,11 @@ impl SeedWords {
         let protocol = self.with_protocol.then(|| " --with-protocol".to_owned());
         bug.into_iter().chain(protocol).collect()
     }
+}
+
+/// A seed from the system's randomness, short enough to type.
+fn new_seed() -> u64 {
+    RandomState::new().hash_one(()) % 1_000_000_000
 }
 
 /// A bug that can be put in, by its name.
@@ -259,7 +265,8 @@ pub fn check_words() {
         })) => words,
         other => panic!("{text}: {other:?}"),
     };
-    assert_eq!((seeds("--seeds 10000").seeds, seeds("--seeds 10000").from), (10_000, 0));
+    assert_eq!(seeds("--seeds 10000").seeds, 10_000);
+    assert_ne!(new_seed(), new_seed());
     assert_eq!(seeds("--seeds=5 --from 7").from, 7);
     assert!(seeds("--seeds 5 --shrink").shrink);
     assert!(seeds("seeds --seed 9 --trace").trace);

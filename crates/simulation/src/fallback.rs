@@ -15,7 +15,7 @@ const ABOUT: Subject = Subject::Fallback;
 const RESEND_RUNS_PERMILLE: u32 = 150;
 const BINDING_RUNS_PERMILLE: u32 = 350;
 const OTHER_RUNS_PERMILLE: u32 = 600;
-const PROVIDERS: [&str; 4] = ["resend", "cloudflare", "ses", "smtp"];
+pub const PROVIDERS: [&str; 4] = ["resend", "cloudflare", "ses", "smtp"];
 /// What an outage of one provider is made of. Each call meets one of its faults.
 const OUTAGES: [&[FaultKind]; 6] = [
     &[FaultKind::InvalidKey, FaultKind::UnverifiedDomain],
@@ -116,6 +116,18 @@ impl Fallback {
             routes: Routes {
                 other: "resend",
                 at_least_once: has_one,
+            },
+            ..Self::default()
+        }
+    }
+
+    /// All versions have this one, and there is no outage.
+    pub fn steady(other: &'static str) -> Self {
+        Self {
+            versions: [true; 3],
+            routes: Routes {
+                other,
+                at_least_once: false,
             },
             ..Self::default()
         }

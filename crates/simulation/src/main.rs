@@ -10,6 +10,7 @@
 #![allow(unreachable_pub, reason = "a test binary exports nothing")]
 
 mod apps;
+mod bystander;
 mod callers;
 mod checks;
 mod choices;

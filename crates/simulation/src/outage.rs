@@ -11,6 +11,7 @@ use sealpost::mail::providers::{PAUSE_PREFIX, pause_scope};
 use sealpost_provider_model::fault::FaultKind as Kind;
 
 use super::choices::Subject;
+use super::deploys::has_two_reply_addresses;
 use super::faults::PROVIDER;
 use super::oracle::Call;
 use super::paced::Pace;
@@ -92,7 +93,13 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         // Only the end counts.
         down.borrow_mut().extend(fallback.map(|_| (own, Kind::InvalidKey)));
         let fact = scene.new_mail();
-        run::settle(sim);
+        // A tick may bring back a dead letter that the fallback cannot carry.
+        run::settle_all_but(sim, |row| {
+            let letter = sim
+                .store
+                .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id);
+            fallback == Some("cloudflare") && letter.is_some_and(|letter| has_two_reply_addresses(&letter))
+        });
         sim.oracle.has_left(&fact, A3, "although a provider works");
     } else {
         scene.returns();
@@ -205,9 +212,6 @@ impl Scene<'_> {
 
     fn recovers(&self) {
         let oracle = &self.sim.oracle;
-        if self.fault == Kind::DailyQuota {
-            self.waits_for_the_pauses();
-        }
         let has_gone = |fact: &String| {
             oracle
                 .calls_for(fact)

@@ -146,7 +146,7 @@ pub struct Intervals {
     pub provider: i64,
     /// Of that part.
     pub urgent: i64,
-    urgent_families: &'static [&'static str],
+    pub urgent_families: &'static [&'static str],
     pub domain: i64,
     pub families: BTreeMap<String, i64>,
     /// How long what is admitted may take to drain.

@@ -79,9 +79,13 @@ pub enum Invariant {
     L4,
     /// A family is paused exactly when enough of its own mails bounce, and not again for the same ones.
     L5,
+    /// Among junk addresses, loops, mailings and limits, a good urgent mail goes out within seconds while a provider would take it.
+    B1,
+    /// A guard loses no good mail. An account at its limit raises an alarm, and is not hammered by a mailing.
+    B2,
 }
 
-pub const INVARIANTS: [Invariant; 37] = [
+pub const INVARIANTS: [Invariant; 39] = [
     Invariant::I1,
     Invariant::I2,
     Invariant::I3,
@@ -119,6 +123,8 @@ pub const INVARIANTS: [Invariant; 37] = [
     Invariant::L3,
     Invariant::L4,
     Invariant::L5,
+    Invariant::B1,
+    Invariant::B2,
 ];
 
 impl Invariant {
@@ -161,6 +167,8 @@ impl Invariant {
             Self::L3 => "no app sends more than its daily limit",
             Self::L4 => "no mail waits while its app has room",
             Self::L5 => "its own bounces pause a family, once",
+            Self::B1 => "no guard holds a good urgent mail",
+            Self::B2 => "a full account: no loss, an alarm, few calls",
         }
     }
 }
@@ -176,6 +184,7 @@ pub const BOUND: &[&str] = &[
     "bulk: a mail was admitted",
     "priority: the urgent one went first",
     "pause: a mail was put aside",
+    "pause: a mail passed a partial one",
     "pause: a probe called",
     "pause: its probe ended it",
     "pause: a probe without a call was given back",
@@ -241,6 +250,10 @@ pub const BOUND: &[&str] = &[
     "per_day: released on the same day",
     "per_day: repeated in doubt",
     "bounces: a family was paused",
+    "bystander: a junk address was refused",
+    "bystander: a mail went to the others",
+    "bystander: a code expired",
+    "bystander: an account was at its limit",
 ];
 
 /// Counts of one run or of many.

@@ -1,11 +1,12 @@
 //! One run: faults for a while, then quiet, then everything must have come to its end.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use sealpost::mail::envelope::Envelope;
+use sealpost::mail::providers::pause_scope;
 
 use super::apps;
+use super::bystander;
 use super::callers;
 use super::choices::{Choices, Tapes};
 use super::deploys;
@@ -57,46 +58,53 @@ pub struct Outcome {
 /// Runs what the choices say.
 pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_trace: bool) -> Outcome {
     store.clear();
-    let setting = Setting::draw(&choices);
+    let setting = bystander::setting(&choices).unwrap_or_else(|| Setting::draw(&choices));
     let sim = Sim::new(choices, setting, Rc::clone(store), planted, keep_trace);
-    callers::start(&sim);
-    ledger::start(&sim);
-    letters::start(&sim);
-    together::start(&sim);
-    paced::start(&sim);
-    schedule::start(&sim);
-    people::start(&sim);
-    pausing::start(&sim);
-    whole::start(&sim);
-    urgent::start(&sim);
-    apps::start(&sim);
-    deploys::start(&sim);
-    rush::start(&sim);
-    limits::start(&sim);
-    let end = sim.now() + sim.setting.active_ms;
-    run_until(&sim, end);
-    settle(&sim);
-    if people::tidy(&sim) {
-        run_until(&sim, sim.now() + TIDY_MS);
-        settle(&sim);
+    match &sim.setting.bystander {
+        Some(run) => bystander::play(&sim, run),
+        None => play(&sim),
     }
-    if !is_caught(&sim) && (outage::play(&sim) || recovery::play(&sim)) {
-        settle(&sim);
-    }
-    if !is_caught(&sim) {
-        scenes::play(&sim);
-        rush::play(&sim);
-        limits::bounces::play(&sim);
-    }
-    if sim.setting.after_life {
-        after_life(&sim);
-    }
-    deploys::end(&sim);
-    whole::end(&sim);
-    apps::end(&sim);
     let outcome = finish(&sim);
     sim.kernel.end();
     outcome
+}
+
+fn play(sim: &Rc<Sim>) {
+    callers::start(sim);
+    ledger::start(sim);
+    letters::start(sim);
+    together::start(sim);
+    paced::start(sim);
+    schedule::start(sim);
+    people::start(sim);
+    pausing::start(sim);
+    whole::start(sim);
+    urgent::start(sim);
+    apps::start(sim);
+    deploys::start(sim);
+    rush::start(sim);
+    limits::start(sim);
+    let end = sim.now() + sim.setting.active_ms;
+    run_until(sim, end);
+    settle(sim);
+    if people::tidy(sim) {
+        run_until(sim, sim.now() + TIDY_MS);
+        settle(sim);
+    }
+    if !is_caught(sim) && (outage::play(sim) || recovery::play(sim)) {
+        settle(sim);
+    }
+    if !is_caught(sim) {
+        scenes::play(sim);
+        rush::play(sim);
+        limits::bounces::play(sim);
+    }
+    if sim.setting.after_life {
+        after_life(sim);
+    }
+    deploys::end(sim);
+    whole::end(sim);
+    apps::end(sim);
 }
 
 /// Runs everything that happens before a time.
@@ -122,6 +130,11 @@ fn runs_in_circles(sim: &Rc<Sim>) -> bool {
 
 /// Faults stop, the last version runs, time runs on: every row must come to an end, and none may wait for another.
 pub fn settle(sim: &Rc<Sim>) {
+    settle_all_but(sim, |_| false);
+}
+
+/// The same while some rows have no provider that would take them.
+pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
     sim.quiet.set(true);
     sim.note(|| "all is quiet".to_owned());
     // Who waits for a pause now is not late the moment it ends.
@@ -145,7 +158,10 @@ pub fn settle(sim: &Rc<Sim>) {
         schedule::fire(sim);
         run_until(sim, sim.now() + schedule::TICK_MS);
         let rows = sim.oracle.rows();
-        let open: Vec<_> = rows.values().filter(|row| row.relay_at.is_some()).collect();
+        let open: Vec<_> = rows
+            .values()
+            .filter(|row| row.relay_at.is_some() && !is_stuck(row))
+            .collect();
         let idle = sim.main.is_idle() && sim.dead.is_idle();
         if open.is_empty() && idle && letters::are_closed(sim) {
             break;
@@ -164,7 +180,7 @@ pub fn settle(sim: &Rc<Sim>) {
         }
     }
     letters::end(sim);
-    sim.oracle.end(&BTreeSet::new());
+    sim.oracle.end(is_stuck);
 }
 
 /// In the quiet time, a row whose time has come is looked at by one of the next ticks, whatever the other rows do.
@@ -183,7 +199,7 @@ fn nobody_is_late(sim: &Rc<Sim>) {
     }
 }
 
-/// A bulk row is not admitted while its family or everything is paused, and nothing is written about it meanwhile.
+/// A bulk row is not admitted while its family, everything or all its providers are paused, and nothing is written about it meanwhile.
 fn waits_for_a_pause(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
     ["pending", "retry"].contains(&row.status.as_str()) && row.bulk && paused_until(sim, row) > 0
 }
@@ -219,7 +235,12 @@ fn waits_until(sim: &Rc<Sim>, row: &OutboxRow) -> Option<i64> {
 /// When the last pause of a row ends; 0 where there is none.
 fn paused_until(sim: &Rc<Sim>, row: &OutboxRow) -> i64 {
     const PAUSED_UNTIL: &str = "SELECT coalesce(max(until), 0) FROM pauses WHERE scope IN ('*', ?1)";
-    sim.store.one_number(PAUSED_UNTIL, &row.family)
+    let (pauses, instances) = (sim.store.pauses(), sim.instances.borrow());
+    let end_of = |provider| pauses.get(&pause_scope(provider)).map_or(0, |pause| pause.until);
+    let of_providers = instances
+        .iter()
+        .filter_map(|one| sim.config(one.program).providers.ways_of(&row.family).map(end_of).min());
+    of_providers.fold(sim.store.one_number(PAUSED_UNTIL, &row.family), i64::max)
 }
 
 /// Where mails were sealed for both accounts, a version for each runs on.

@@ -16,7 +16,7 @@ use super::stop;
 const SHRUNK_MAX: usize = 3;
 /// A shorter run is no proof that something is never exercised: rare faults come once in some hundred seeds.
 const ZEROS_COUNT_FROM: u64 = 2_000;
-/// From so few seeds on every promise is tried: a run that held nothing against one of them is a world that stands still,
+/// So few seeds from 0 on try every promise: a run that held nothing against one of them is a world that stands still,
 /// not a program that keeps its promises.
 const UNCHECKED_COUNT_FROM: u64 = 100;
 
@@ -34,7 +34,7 @@ pub fn run(words: &SeedWords) -> ExitCode {
         None => Ok(range(words)),
     };
     match total {
-        Ok(total) => closing(&total),
+        Ok(total) => closing(&total, words),
         Err(error) => {
             eprintln!("error: {error}");
             ExitCode::FAILURE
@@ -42,16 +42,19 @@ pub fn run(words: &SeedWords) -> ExitCode {
     }
 }
 
-fn closing(total: &Total) -> ExitCode {
+fn closing(total: &Total, words: &SeedWords) -> ExitCode {
     let Total {
         report, interrupted, ..
     } = total;
     println!(
-        "{} seeds, {} steps, {} violations",
-        report.seeds, report.steps, report.violations
+        "{} seeds from {}, {} steps, {} violations",
+        report.seeds,
+        words.seed.unwrap_or(words.from),
+        report.steps,
+        report.violations
     );
     let zeros = report.seeds >= ZEROS_COUNT_FROM && !report.zeros().is_empty();
-    let still = report.seeds >= UNCHECKED_COUNT_FROM && report.unchecked().next().is_some();
+    let still = words.from == 0 && report.seeds >= UNCHECKED_COUNT_FROM && report.unchecked().next().is_some();
     if still {
         println!("the world stood still: some promise was never put to the test");
     }
@@ -66,6 +69,12 @@ fn closing(total: &Total) -> ExitCode {
 
 /// Runs a range, says how far it is and what is found.
 fn range(words: &SeedWords) -> Total {
+    println!(
+        "to repeat this run: npm run simulate -- --seeds {} --from {}{}",
+        words.seeds,
+        words.from,
+        words.suffix()
+    );
     let (mut report, mut found) = (Report::default(), Vec::new());
     let mut progress = Progress::with_violations(words.seeds, "seeds");
     let ended = AtomicBool::new(false);

@@ -94,10 +94,13 @@ impl Sim {
         planted: &'static Planted,
         keep_trace: bool,
     ) -> Rc<Self> {
-        let apps = Apps::draw(&choices);
-        let setting = setting
-            .perhaps_deploying(&choices, apps.is_on)
-            .perhaps_limited(&choices);
+        let (setting, apps) = if setting.bystander.is_some() {
+            (setting, Apps::default())
+        } else {
+            let apps = Apps::draw(&choices);
+            let setting = setting.perhaps_deploying(&choices, apps.is_on);
+            (setting.perhaps_limited(&choices), apps)
+        };
         let kernel = Kernel::starting_at(setting.start_ms);
         let config = &setting.version(Program::First).config;
         let timing = config.timing_of(config.providers.usual);

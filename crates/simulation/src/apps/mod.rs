@@ -20,6 +20,7 @@ use super::faults::{OTHERS, Outage};
 use super::oracle::{DAY_MS, Role, Routes, SOON_MS};
 use super::people::give;
 use super::ports::Worker;
+use super::report::Invariant::E4;
 use super::run::run_until;
 use super::schedule::TICK_MS;
 use super::sim::{Instance, Sim};
@@ -47,6 +48,9 @@ const HANGING_PERMILLE: u32 = 200;
 const HANGING_SUBREQUESTS: u32 = 10;
 /// How long a run needs there to see that an endpoint hangs, in ms.
 const NOTICED_MS: i64 = 1_000;
+/// So many events are posted within [`SOON_MS`]. With the smallest budget, a run posts three in up to 180 ms, and after
+/// 17 runs the rest waits for the next tick.
+const SOON_EVENTS: usize = 30;
 /// Awaits of such a run at which it may die.
 const AWAITS: u32 = 10;
 /// The quiet time leaves out ticks that would find no mail. While an event waits, their runs of the webhook come this often, in ms.
@@ -197,8 +201,16 @@ pub fn wake(sim: &Rc<Sim>) {
         let (world, started) = (Rc::clone(sim), sim.now());
         sim.kernel.spawn(0, async move {
             let hanging = world.apps.hanging;
+            let may_wait = world
+                .oracle
+                .unposted(started, hanging)
+                .len()
+                .saturating_sub(SOON_EVENTS);
             world.kernel.sleep(SOON_MS + hanging.map_or(0, |_| NOTICED_MS)).await;
-            world.oracle.events_were_posted(started, hanging);
+            world.oracle.report().checked(E4);
+            if let Some(late) = world.oracle.unposted(started, hanging).get(may_wait) {
+                world.oracle.violation(E4, format!("{late} is not posted in time"));
+            }
         });
     }
 }

@@ -72,13 +72,17 @@ fn request(sim: &Sim, number: u32) -> (Ask, Vec<Fact>) {
     (what, facts)
 }
 
-fn address(person: u32, fact: u32) -> String {
+/// One word, in the capitals of this fact.
+pub fn spelt(fact: u32) -> String {
     let spelt = |(at, letter): (usize, char)| match ((fact + 1) >> at) & 1 {
         0 => letter,
         _ => letter.to_ascii_uppercase(),
     };
-    let word = String::from_iter("flooded".char_indices().map(spelt));
-    format!("{MARKER}.{word}.{}@example.org", person % PEOPLE)
+    "flooded".char_indices().map(spelt).collect()
+}
+
+fn address(person: u32, fact: u32) -> String {
+    format!("{MARKER}.{}.{}@example.org", spelt(fact), person % PEOPLE)
 }
 
 fn fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
@@ -104,7 +108,8 @@ fn fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
     fact
 }
 
-async fn call(sim: &Rc<Sim>, what: &Ask, facts: &[Fact]) {
+/// Makes a request, and repeats it until it is answered well.
+pub async fn call(sim: &Rc<Sim>, what: &Ask, facts: &[Fact]) {
     for attempt in 0..TRIES_MAX {
         let asked_at = sim.now();
         match ask(sim, Role::Intake, what).await {

@@ -2,7 +2,7 @@
 //! people. All other faults go on.
 
 pub mod bounces;
-mod flood;
+pub mod flood;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -52,6 +52,8 @@ pub struct Stage {
     pub per_recipient: Option<(u32, u32)>,
     /// That of the app `metered`.
     pub per_day: Option<u32>,
+    /// The `expires_after` of the families that may have `max_per_recipient`.
+    pub expires_after_s: Option<u32>,
     /// What the program reads of the tokens and rules.
     read: Rc<Config>,
 }
@@ -83,6 +85,13 @@ impl Stage {
         // Under the last limit, all mails leave within a few days.
         let lowest = if number + 1 == STAGES { 5 } else { 0 };
         let per_day = choices.chance(ABOUT, 750).then(|| lowest + choices.below(ABOUT, 5));
+        let per_recipient = choices
+            .chance(ABOUT, 750)
+            .then(|| (1 + choices.below(ABOUT, 3), choices.one(ABOUT, &[3_600, 60])));
+        Self::new(number, per_recipient, per_day)
+    }
+
+    pub fn new(number: u32, per_recipient: Option<(u32, u32)>, per_day: Option<u32>) -> Self {
         let tokens = ["producer", "shop", "metered"].map(|token| hex::encode(Sha256::digest(token)));
         let tokens = format!("{},shop:{},metered:{}", tokens[0], tokens[1], tokens[2]);
         let rules = per_day.map(|mails| format!("metered: per_day={mails}"));
@@ -90,29 +99,36 @@ impl Stage {
         settings.extend(rules.as_deref().map(|rules| ("PRODUCER_RULES", rules)));
         Self {
             number,
-            per_recipient: choices
-                .chance(ABOUT, 750)
-                .then(|| (1 + choices.below(ABOUT, 3), choices.one(ABOUT, &[3_600, 60]))),
+            per_recipient,
             per_day,
+            expires_after_s: None,
             read: Rc::new(config_with(&settings)),
         }
     }
 
     /// Adds its settings to a version's.
     pub fn configure(&self, config: &mut Config) {
-        type Key = (usize, Option<(u32, u32)>);
+        type Key = (usize, Option<(u32, u32)>, Option<u32>);
         static MADE: Mutex<BTreeMap<Key, &Policy>> = Mutex::new(BTreeMap::new());
         config.producers.clone_from(&self.read.producers);
         config.apps.extend_from_slice(&self.read.apps);
         config.daily_limits.clone_from(&self.read.daily_limits);
         let usual = config.policy;
+        for limit in &mut config.daily_limits {
+            limit.urgent = usual.urgent_families().collect();
+        }
         let mut made = MADE.lock().expect("nothing panics with it");
-        let key = (std::ptr::from_ref(usual).addr(), self.per_recipient);
+        let key = (
+            std::ptr::from_ref(usual).addr(),
+            self.per_recipient,
+            self.expires_after_s,
+        );
         config.policy = made.entry(key).or_insert_with(|| {
             let mut kinds = usual.kinds().to_vec();
             for FamilyVersion { family, .. } in &mut kinds {
                 let limit = self.per_recipient.filter(|_| FAMILIES.contains(&family.name));
                 family.max_per_recipient = limit.map(|(mails, window_s)| RecipientLimit { mails, window_s });
+                family.expires_after_s = self.expires_after_s.filter(|_| FAMILIES.contains(&family.name));
                 if family.name == bounces::FAMILY {
                     (family.pause_on_bounces, family.batch) = (true, true);
                 }

@@ -18,6 +18,8 @@ pub(super) struct Account {
     pub(super) sealed_for: BTreeMap<String, Option<String>>,
     /// The rows that a provider has refused for their own sake.
     bad: BTreeSet<String>,
+    /// The recipients whom a mail server does not know, by hash.
+    pub(super) unknown_users: BTreeSet<String>,
     /// The rows whose dialogue came as far as the handover.
     handed_over: BTreeSet<String>,
 }
@@ -27,6 +29,19 @@ impl Oracle {
     pub fn is_bad(&self, call: CallId) {
         let state = &mut *self.inner.borrow_mut();
         state.answers.bad.extend(state.calls[call].rows.clone());
+    }
+
+    /// The provider refuses one address of this call. That is about a mail only if it has nobody else.
+    pub fn is_junk(&self, call: CallId, address: &str, is_unknown: bool) {
+        let state = &mut *self.inner.borrow_mut();
+        state.report.event("bystander: a junk address was refused");
+        for id in &state.calls[call].rows {
+            let all = &state.facts[&state.fact_of[id]].recipients;
+            if let Some(one) = all.iter().find(|one| one.address == address) {
+                state.answers.bad.extend((all.len() == 1).then(|| id.clone()));
+                state.answers.unknown_users.extend(is_unknown.then(|| one.hash.clone()));
+            }
+        }
     }
 
     /// Only the final dot is missing.

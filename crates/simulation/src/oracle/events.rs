@@ -296,19 +296,14 @@ impl Oracle {
         })
     }
 
-    /// A run began [`SOON_MS`] ago, and nothing was wrong: all that was recorded before it has been posted, whatever is refused,
-    /// to every endpoint but the one that hangs.
-    pub fn events_were_posted(&self, started: i64, hanging: Option<usize>) {
-        let state = &mut *self.inner.borrow_mut();
-        state.report.checked(E4);
-        let mut owed = state.events.for_webhook(started, state.skew_ms);
+    /// The events that were recorded until then and never posted, except those for the endpoint that hangs.
+    pub fn unposted(&self, until: i64, hanging: Option<usize>) -> Vec<String> {
+        let state = self.inner.borrow();
         let routes = state.events.routes.unwrap_or_default();
-        let late = owed.find(|(_, owed, due)| {
+        let late = state.events.for_webhook(until, state.skew_ms).filter(|(_, owed, due)| {
             routes.endpoint(owed.is_shops) != hanging && state.events.count(owed, |_| true) < due.len()
         });
-        let what = late.map(|((mail, kind, _), ..)| format!("{kind} of {mail} is not posted in time"));
-        drop(owed);
-        what.into_iter().for_each(|what| state.broken(E4, what));
+        late.map(|((mail, kind, _), ..)| format!("{kind} of {mail}")).collect()
     }
 
     /// Each event that was recorded until then has arrived, or was still tried a day later.

@@ -5,6 +5,7 @@
 //! A worker reads the pauses with its claim, which it may repeat. So a call is wrong only if it is wrong by every state of the pauses
 //! since the claim. That a mail in doubt stays with its provider is part of I2, I5 and I6.
 
+use std::collections::btree_map::Range;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -15,15 +16,33 @@ use crate::deploys::has_two_reply_addresses;
 use crate::report::Invariant::{F1, F2};
 use crate::store::{OutboxRow, PauseRow};
 
+/// Health checks that fail keep mails from probing for this long, in ms. It grows with the pause's age.
+const TRUSTED_MS: i64 = 45 * 60_000;
+
 #[derive(Default)]
 pub(super) struct Account {
     /// The invocations that have a fallback.
     pub(super) workers: BTreeSet<u64>,
     /// The pauses as they stood, from which transaction on.
     pub(super) history: BTreeMap<u64, Rc<BTreeMap<String, PauseRow>>>,
-
+    /// The rows with `at_least_once` that gave up a request while the database showed a doubt.
+    pub(super) second_copies: BTreeSet<String>,
     /// The rows that went to the fallback, by the token of their claim and their id.
     moved: BTreeSet<(String, String)>,
+}
+
+impl Account {
+    /// Every state of the pauses from this transaction on.
+    pub(super) fn since(&self, transaction: u64) -> Range<'_, u64, Rc<BTreeMap<String, PauseRow>>> {
+        let first = self.history.range(..=transaction).next_back();
+        self.history.range(first.map_or(0, |(at, _)| *at)..)
+    }
+}
+
+/// From when on a mail probes a pause in the place of its health checks.
+fn needs_a_mail_at(pause: &PauseRow) -> i64 {
+    let trusted_ms = (pause.mail_failed_at - pause.created_at).clamp(TRUSTED_MS, 8 * TRUSTED_MS);
+    pause.mail_probes_at.unwrap_or(pause.mail_failed_at + trusted_ms)
 }
 
 impl Oracle {
@@ -56,9 +75,7 @@ impl Oracle {
         if is_in_doubt || rows.iter().any(|row| row.token.is_none()) {
             return state.report.event("fallback: a mail in doubt stayed");
         }
-        let history = &account.history;
-        let first = history.range(..=state.tokens[&token].1).next_back();
-        let since = history.range(first.map_or(0, |(at, _)| *at)..);
+        let since = account.since(state.tokens[&token].1);
         let pauses_of = |provider| since.clone().map(move |(_, stood)| stood.get(&pause_scope(provider)));
         let earlier = state
             .calls
@@ -66,7 +83,7 @@ impl Oracle {
             .filter(|call| rows.iter().any(|row| call.rows.contains(&row.id)));
         let other = if provider == own { fallback } else { own };
         // A first copy may have been given up after a crash, without any call.
-        let is_a_copy = rows.iter().any(|row| state.answers.first_copies.contains_key(&row.id));
+        let is_a_copy = rows.iter().any(|row| account.second_copies.contains(&row.id));
         let other_works = pauses_of(other).all(|pause| pause.is_none())
             && earlier.clone().all(|call| call.provider != other)
             && !is_a_copy
@@ -83,8 +100,7 @@ impl Oracle {
         }
         if other_works && pauses_of(provider).all(|pause| pause.is_some()) {
             state.report.event("fallback: a mail probed in a check's place");
-            let needs_a_mail =
-                |pause: &PauseRow| pause.strikes == 0 || pause.mail_probes_at.is_some_and(|at| at <= now + who.skew);
+            let needs_a_mail = |pause: &PauseRow| pause.strikes == 0 || needs_a_mail_at(pause) <= now + who.skew;
             if !pauses_of(provider).flatten().any(needs_a_mail) || earlier.count() > 0 {
                 wrong.push("as a probe, although its other provider works");
             }
@@ -97,7 +113,7 @@ impl Oracle {
 }
 
 impl State {
-    /// A row has changed. The claim under which it went to the fallback must not fail it.
+    /// A row has changed. The claim under which it went to the fallback must not fail it, unless its recipient does not exist.
     pub(super) fn survives_the_fallback(&mut self, old: &OutboxRow, row: &OutboxRow) {
         let account = &self.pauses.fallback;
         let claim = old.token.clone().map(|token| (token, row.id.clone()));
@@ -108,7 +124,8 @@ impl State {
         if row.cause == "fallback_refused" {
             self.report.event("fallback: it refused a mail");
         }
-        if ["failed", "dead_letter"].contains(&row.status.as_str()) {
+        let is_unknown = row.cause == "recipient_unknown" && self.answers.unknown_users.contains(&row.recipient_hash);
+        if ["failed", "dead_letter"].contains(&row.status.as_str()) && !is_unknown {
             let what = format!("{} is {} ({}) by the fallback's answer", row.id, row.status, row.cause);
             self.broken(F1, what);
         }

@@ -86,10 +86,12 @@ impl Oracle {
         self.inner.borrow_mut().limits.facts.insert(fact.to_owned(), is_metered);
     }
 
-    /// A tick has released what it found room for. A mail may still wait only if the day's attempts and the released mails fill the limit.
+    /// A tick has released what it found room for. The first mail in line may still wait only if the day's attempts and the released
+    /// mails fill its share.
     pub fn has_released(&self, who: Who, now: i64) {
         let state = &mut *self.inner.borrow_mut();
-        let Some(held) = state.rows.values().find(|row| row.is_over_limit()) else {
+        let held = state.rows.values().filter(|row| row.is_over_limit());
+        let Some(held) = held.min_by_key(|row| (row.priority, row.seq)) else {
             return;
         };
         let (stage, first_day) = &state.limits.workers[&who.invocation];
@@ -105,7 +107,10 @@ impl Oracle {
             .filter_map(|row| state.truth_of(row));
         let used: usize = truths.map(|truth| truth.recipients.len()).sum();
         state.report.checked(L4);
-        if stage.per_day.is_none_or(|mails| used < mails as usize) {
+        if stage
+            .per_day
+            .is_none_or(|mails| used < state.share_of(held, mails as usize, day(who, now)))
+        {
             let what = format!("{} waits on with at most {used} of {:?} used", held.id, stage.per_day);
             state.broken(L4, what);
         }
@@ -113,6 +118,19 @@ impl Oracle {
 }
 
 impl State {
+    /// The count of a day at which this mail is held. Bulk mail leaves a fifth, and the last tenth is for the day's urgent mail.
+    fn share_of(&self, row: &OutboxRow, per_day: usize, day: i64) -> usize {
+        let is_of_the_day = row.created_at.max(row.not_before.unwrap_or_default()) / DAY_MS >= day;
+        let families = self.intervals();
+        if row.bulk {
+            per_day - per_day / 5
+        } else if families.urgent_families.is_empty() || (families.is_urgent(row) && is_of_the_day) {
+            per_day
+        } else {
+            per_day - per_day / 10
+        }
+    }
+
     /// `None` for a mail that meets no limit.
     fn is_metered(&self, id: &str) -> Option<bool> {
         self.limits.facts.get(self.fact_of.get(id)?).copied()
@@ -163,7 +181,7 @@ impl State {
         }
     }
 
-    /// A new mail is kept only from people whose window is full. I1 and I7 see to it that all others get it.
+    /// A new mail is kept only from people in `to` whose window is full. I1 and I7 see to it that all others get it.
     fn judged(&mut self, row: &OutboxRow, stage: &Stage, store: &Store) {
         const STOPPED: &str = "SELECT group_concat(recipient_hash) FROM outbox_recipient_counts WHERE outbox_id = ?1 AND stopped_at IS NOT NULL";
         let stopped = store.one_text(STOPPED, &row.id).unwrap_or_default();
@@ -179,14 +197,19 @@ impl State {
             }
             return;
         };
-        let asked_at = store.one_number("SELECT created_at FROM outbox WHERE id = ?1", &row.id);
         for one in truth.recipients {
             let is_stopped = stopped.contains(&one.hash);
+            if one.field != "to" {
+                if is_stopped {
+                    self.broken(L2, format!("{} is kept from somebody in {}", row.id, one.field));
+                }
+                continue;
+            }
             let place = Place {
                 row: row.id.clone(),
                 address: one.address,
                 of: (row.family.clone(), one.hash),
-                due_at: asked_at.max(truth.times.opens.unwrap_or_default()),
+                due_at: row.created_at.max(truth.times.opens.unwrap_or_default()),
                 mails: mails as usize,
                 window_ms: i64::from(window_s) * 1_000,
                 is_accepted: false,
@@ -265,7 +288,8 @@ impl State {
         }
     }
 
-    /// A day has no more mails than its highest limit. The recipients who were called before a mail's claim leave it room under its own.
+    /// A day has no more mails than its highest limit, in all and of each share. The recipients who were called before
+    /// a mail's claim leave it room under its own.
     fn within_per_day(&mut self, row: &OutboxRow) {
         let Some(own) = self.limits.charges.get_mut(&row.id) else {
             return;
@@ -293,7 +317,10 @@ impl State {
             .filter(|(_, one)| opened.is_none_or(|(.., claimed)| one.transaction < *claimed));
         let ahead: usize = ahead.map(|(id, _)| certain_recipients(id)).sum();
         let mails = of_day.clone().count();
-        if ahead >= per_day || of_day.clone().all(|(_, one)| mails > one.per_day) {
+        let highest = of_day.clone().map(|(_, one)| one.per_day).max().unwrap_or(per_day);
+        let share = |id: &String| self.share_of(&self.rows[id], highest, day);
+        let of_its_share = of_day.filter(|(id, _)| share(id) <= share(&row.id)).count();
+        if ahead >= self.share_of(row, per_day, day) || mails > highest || of_its_share > share(&row.id) {
             let what = format!(
                 "{} is mail {mails} of its day, after {ahead} recipients, with per_day={per_day}",
                 row.id

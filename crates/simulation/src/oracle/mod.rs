@@ -340,13 +340,13 @@ impl Oracle {
     }
 
     /// At the end, when faults have stopped and time has run on.
-    pub fn end(&self, held: &BTreeSet<String>) {
+    pub fn end(&self, is_stuck: impl Fn(&OutboxRow) -> bool) {
         let mut state = self.inner.borrow_mut();
         let rows: Vec<OutboxRow> = state.rows.values().cloned().collect();
         for row in rows {
             state.report.checked(Invariant::I1);
             let open = ["pending", "enqueued", "processing", "retry"].contains(&row.status.as_str());
-            if open && !held.contains(&row.family) {
+            if open && !is_stuck(&row) {
                 let what = format!(
                     "{} is still {} ({}) when all has been quiet for days",
                     row.id, row.status, row.cause

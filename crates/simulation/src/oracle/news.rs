@@ -121,6 +121,7 @@ impl State {
                    AND reason IN ('bounced', 'complained') AND lifted_at IS NULL",
                 &of.0,
             );
+            let by_news = by_news > 0 && !self.answers.unknown_users.contains(&of.0);
             let said = |told: &&Told| told.suppresses.as_ref() == Some(&of.0);
             let last = self.happened.iter().filter(said).map(|told| told.at).max();
             // What somebody lifted comes back for news alone: for what had not been heard when it was lifted, or belonged to
@@ -136,11 +137,11 @@ impl State {
                 told.heard_at + self.skew_ms < lifted && store.one_number(APPLIED_AT, &news) < lifted
             });
             let known = before.map(|told| told.at).max();
-            if by_news > 0 && last.is_none_or(|last| known.is_some_and(|known| last <= known)) {
+            if by_news && last.is_none_or(|last| known.is_some_and(|known| last <= known)) {
                 let what = "a recipient is suppressed of whom nobody said anything, or nothing new".to_owned();
                 self.broken(Invariant::I7, what);
             }
-            if by_news > 0 && of.1 == REQUESTED_FAMILY {
+            if by_news && of.1 == REQUESTED_FAMILY {
                 self.stops_requested(&of.0);
             }
             self.ever_suppressed.insert(of.clone());
@@ -165,7 +166,10 @@ impl State {
             self.report.event("event: duplicate_seen");
             return true;
         }
-        if let Some(delivery) = event.cause.strip_prefix("delivery_") {
+        // The end of a call that Cloudflare could not deliver has the same name as the news that a mail has failed.
+        let ends_a_call =
+            event.cause == "delivery_failed" && event.from.as_deref() == Some("processing") && event.to == "unknown";
+        if let Some(delivery) = event.cause.strip_prefix("delivery_").filter(|_| !ends_a_call) {
             self.report.checked(Invariant::I10);
             if self.replayed.get(&event.outbox_id) != Some(&event.to) {
                 let what = format!("news of {} was written beside another state", event.outbox_id);

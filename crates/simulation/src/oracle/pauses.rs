@@ -4,6 +4,8 @@
 //! has run out, a claim of its rows is its probe and makes a single call of them; a mail that is given back without a call
 //! gives the probe back. A pause that is lifted, or that its probe has ended or left, wakes in the same transaction
 //! whatever it put aside and no other pause keeps.
+//!
+//! A partial pause holds only bulk mail and refused mail that is not urgent, and binds only the claims that have read it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -24,6 +26,8 @@ pub(super) struct Account {
     to_be_lifted: BTreeSet<String>,
     /// The pauses that each claim is the probe of, by its token, and the keys of the calls made for each.
     probes: BTreeMap<String, BTreeMap<String, BTreeSet<String>>>,
+    /// The mails that have passed a partial pause, and so are not its probe: token, scope and row.
+    passed: BTreeSet<(String, String, String)>,
     /// The invocations that have taken a probe, with its scope.
     probers: BTreeSet<(u64, String)>,
     /// The choice between two providers has promises of its own.
@@ -125,7 +129,13 @@ impl State {
             .filter(|(id, _)| !attempts_before.contains_key(*id));
         let opened: Vec<AttemptRow> = opened.map(|(_, attempt)| attempt.clone()).collect();
         for attempt in opened {
-            self.opened_against(&rows[&attempt.outbox_id], &attempt.token, local, &before, &stand);
+            self.opened_against(
+                &rows[&attempt.outbox_id],
+                &attempt.token,
+                local,
+                (&before, &stand),
+                store,
+            );
         }
         for (scope, pause) in before.iter().filter(|(scope, _)| !scope.starts_with(PAUSE_PREFIX)) {
             let lifted = match stand.get(scope) {
@@ -204,8 +214,8 @@ impl State {
         row: &OutboxRow,
         token: &str,
         local: i64,
-        before: &BTreeMap<String, PauseRow>,
-        after: &BTreeMap<String, PauseRow>,
+        (before, after): (&BTreeMap<String, PauseRow>, &BTreeMap<String, PauseRow>),
+        store: &Store,
     ) {
         let is_probe = |scope: &str| {
             after
@@ -219,7 +229,10 @@ impl State {
             }
             let told = self.pauses.told.get(scope).copied().unwrap_or(i64::MIN);
             // A repetition of the probe's own claim finds what the first one wrote.
-            if let Some(pause) = before.get(scope).filter(|pause| pause.probe.as_deref() != Some(token)) {
+            let of_another = before.get(scope).filter(|pause| pause.probe.as_deref() != Some(token));
+            if before.get(scope).is_some_and(PauseRow::is_partial) {
+                self.opened_in_a_partial_pause(row, (token, scope), local, store);
+            } else if let Some(pause) = of_another {
                 self.report.checked(Invariant::P3);
                 if pause.until > local {
                     self.broken(Invariant::P3, format!("{} is opened while {scope} is paused", row.id));
@@ -233,6 +246,29 @@ impl State {
                 let what = format!("{} is opened while an operator has {scope} paused", row.id);
                 self.broken(Invariant::P3, what);
             }
+        }
+    }
+
+    fn opened_in_a_partial_pause(&mut self, row: &OutboxRow, (token, scope): (&str, &str), local: i64, store: &Store) {
+        const REFUSALS: &str = "SELECT count(*) FROM outbox o, json_each(o.refusals) r WHERE o.id = ?1
+          AND r.value ->> 'provider' = o.provider AND r.value ->> 'count' > 0 AND r.value ->> 'deferrals' IS NULL";
+        if !row.bulk && (self.intervals().is_urgent(row) || store.one_number(REFUSALS, &row.id) == 0) {
+            self.pauses
+                .passed
+                .insert((token.to_owned(), scope.to_owned(), row.id.clone()));
+            return self.report.event("pause: a mail passed a partial one");
+        }
+        self.report.checked(Invariant::P3);
+        let since = self.pauses.fallback.since(self.tokens[token].1);
+        let ends: Option<Vec<i64>> = since.map(|(_, stood)| Some(stood.get(scope)?.until)).collect();
+        let Some(ends) = ends else { return };
+        let probes = self.pauses.probes.entry(token.to_owned()).or_default();
+        probes.entry(scope.to_owned()).or_default();
+        if ends.iter().all(|end| *end > local) {
+            self.broken(
+                Invariant::P3,
+                format!("{} is opened while {scope} is paused for it", row.id),
+            );
         }
     }
 
@@ -255,10 +291,17 @@ impl State {
                 .keys()
                 .any(|other| other != scope && (other == "*" || *other == row.family))
         };
+        let was_woken = |row: &OutboxRow| row.cause == "pause_ran_out" && before.get(&row.id) != Some(row);
+        let causes: &[&str] = match stand.get(scope) {
+            None if scope != "*" => &["paused", "provider_refuses"],
+            // The probe of a quota was given back, so a few mails are enough.
+            Some(pause) if pause.reason.ends_with("quota") && pause.strikes > 0 && rows.values().any(was_woken) => &[],
+            _ => &["paused"],
+        };
         let mut asleep = Vec::new();
         for row in rows.values().filter(of_scope) {
             if row.status == "retry"
-                && row.cause == "paused"
+                && causes.contains(&row.cause.as_str())
                 && row.next_attempt_at.is_some_and(|at| at > local)
                 && !others(row)
             {
@@ -290,11 +333,17 @@ impl State {
                     .is_some_and(|(owner, _)| *owner == who.invocation)
             })
             .collect();
-        let scopes: BTreeSet<String> = self.rows_under(key).iter().flat_map(scopes_of).collect();
+        let rows = self.rows_under(key);
+        let scopes: BTreeSet<String> = rows.iter().flat_map(scopes_of).collect();
         let mut wrong = Vec::new();
         for token in tokens {
             for (scope, keys) in self.pauses.probes.get_mut(&token).into_iter().flatten() {
-                if !scopes.contains(scope) {
+                let has_passed = |row: &OutboxRow| {
+                    self.pauses
+                        .passed
+                        .contains(&(token.clone(), scope.clone(), row.id.clone()))
+                };
+                if !scopes.contains(scope) || rows.iter().all(has_passed) {
                     continue;
                 }
                 self.report.checked(Invariant::P3);

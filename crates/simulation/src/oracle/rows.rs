@@ -197,12 +197,23 @@ impl State {
         {
             self.broken(Invariant::I5, format!("{} has another key now", row.id));
         }
+        if self.doubts(row) > 0 && self.answers.twice.contains(&row.family.as_str()) {
+            self.pauses.fallback.second_copies.insert(row.id.clone());
+        }
         self.keys_given_up.insert(old.key.clone());
         self.key_of.insert(row.key.clone(), row.id.clone());
     }
 
-    /// A row is only put aside for a pause or a hold of its own.
+    /// A row is only put aside for a pause or a hold of its own, and then takes no place in the relay's pages until it is nearly due.
     fn put_aside(&mut self, old: &OutboxRow, row: &OutboxRow, store: &Store) {
+        const NEARLY_DUE_MS: i64 = 5 * 60_000;
+        let is_early = row.next_attempt_at > Some(row.updated_at + NEARLY_DUE_MS);
+        if is_early && row.publish_count > old.publish_count && ["held", "paused"].contains(&row.cause.as_str()) {
+            self.broken(
+                Invariant::I12,
+                format!("{} is {}, and the relay takes it", row.id, row.cause),
+            );
+        }
         if row.status != "retry" || (old.cause == row.cause && old.next_attempt_at == row.next_attempt_at) {
             return;
         }

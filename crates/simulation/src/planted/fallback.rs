@@ -42,8 +42,8 @@ pub static ALL: [Planted; 16] = [
         "fallback: a good answer does not end the pause",
         F3,
         &[(
-            "DELETE FROM pauses WHERE probe_token",
-            "DELETE FROM pauses WHERE scope NOT LIKE 'provider:%' AND probe_token",
+            "DELETE FROM pauses WHERE (probe_token",
+            "DELETE FROM pauses WHERE scope NOT LIKE 'provider:%' AND (probe_token",
         )],
     ),
     in_sql(

@@ -119,6 +119,7 @@ fn hunt(bug: &'static Planted, seeds_max: u64) -> Line {
 pub fn check_pieces() {
     let statements = sealpost_testkit::inside::statements();
     let mut usual = Store::open(&[], &[]);
+    let mut missing = Vec::new();
     for bug in all() {
         let mut own = (!bug.schema.is_empty()).then(|| Store::open(bug.schema, &[]));
         let store = own.as_mut().unwrap_or(&mut usual);
@@ -128,11 +129,7 @@ pub fn check_pieces() {
                 panic!("{:?} breaks {file}: {error}", bug.name);
             }
         }
-        assert_eq!(
-            store.missing_piece(),
-            None,
-            "no statement has this piece of {:?}",
-            bug.name
-        );
+        missing.extend(store.missing_piece().map(|piece| (bug.name, piece)));
     }
+    assert!(missing.is_empty(), "no statement has these pieces: {missing:#?}");
 }

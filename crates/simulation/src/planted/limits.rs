@@ -68,7 +68,7 @@ pub static ALL: [Planted; 15] = [
     in_sql(
         "limits: mails wait on when the limit is removed",
         L4,
-        &[("has_token * :rows_max", "0")],
+        &[("under_way, has_token)", "under_way, false)")],
     ),
     in_sql(
         "limits: the same bounces pause again",

@@ -3,6 +3,7 @@
 //! first, both are taken out, and the bug's comment names them.
 
 mod batches;
+mod bystander;
 mod claims;
 mod copies;
 mod deploys;
@@ -149,6 +150,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(&fallback::ALL);
     all.extend(&groups::ALL);
     all.extend(&limits::ALL);
+    all.extend(&bystander::ALL);
     all
 }
 

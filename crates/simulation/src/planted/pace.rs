@@ -119,8 +119,8 @@ static NO_PROBE: Planted = Planted {
             "AS probing FROM pauses WHERE until > (SELECT max(updated_at) FROM outbox)",
         ),
         (
-            "AND p.probe_token IS NOT :token)",
-            "AND p.until > :now AND p.probe_token IS NOT :token)",
+            "AND p.probe_token IS NOT :token AND",
+            "AND p.until > :now AND p.probe_token IS NOT :token AND",
         ),
     ],
     ..BASE

@@ -99,7 +99,7 @@ static LATE_MARK_OVER_SENT: Planted = Planted {
 /// Mails that a hold or a pause keeps back stay where they are, at the head of every page of the relay.
 static PAGE_OF_THE_STUCK: Planted = Planted {
     name: "mails that are kept back fill the relay's page",
-    breaks: Invariant::I1,
+    breaks: Invariant::I12,
     sql: &[(
         "relay_at = change.relay_at,",
         "relay_at = iif(change.cause IN ('held', 'paused'), 0, change.relay_at),",

@@ -14,6 +14,7 @@ use sealpost_testkit::provider;
 
 use super::ses;
 use super::smtp::{self, NoHandover};
+use crate::bystander::refusals::{MALFORMED, Refusal, USER_UNKNOWN};
 use crate::choices::Subject;
 use crate::faults::{OTHERS, provider_name};
 use crate::oracle::{CallId, Who};
@@ -130,6 +131,24 @@ impl SimMailer {
         self.sim.note(|| format!("#{} {fault}", self.who.invocation));
     }
 
+    /// What a provider says to this text in a run about guards.
+    pub(super) fn refusal(&self, provider: &str, text: &str) -> Option<Refusal> {
+        self.sim.setting.bystander.as_ref()?.refusals.of(provider, text)
+    }
+
+    /// Tells the oracle what may follow from that.
+    pub(super) fn refuses(&self, call: CallId, refusal: &Refusal) {
+        let sim = &self.sim;
+        let whom = refusal.junk.as_deref().unwrap_or("everybody");
+        sim.note(|| format!("#{} is refused for {whom}", self.who.invocation));
+        if let Some(junk) = &refusal.junk {
+            sim.oracle.is_junk(call, junk, refusal.words() == USER_UNKNOWN);
+        }
+        if refusal.words() == MALFORMED {
+            sim.oracle.found_malformed(call);
+        }
+    }
+
     /// A request without a recipient. It meets the faults that a mail would, unless the provider refuses it before they show.
     async fn check_health(&self, request: &MailRequest<'_>) -> MailAnswer {
         let (sim, body) = (&self.sim, request.body.whole());
@@ -199,9 +218,14 @@ impl SimMailer {
         if kind == Some(FaultKind::Refuse) || has_a_bad_sender {
             sim.oracle.is_bad(call);
         }
-        let answer = match request.provider {
-            "smtp" => smtp::converse(self, (Some(call), request), (kind, scripted), handover).await,
-            "ses" => ses::exchange(self, (Some(call), body), (kind, scripted)).await,
+        let answer = match (request.provider, self.refusal(request.provider, body)) {
+            ("smtp", _) => smtp::converse(self, (Some(call), request), (kind, scripted), handover).await,
+            (_, Some(refusal)) => {
+                self.refuses(call, &refusal);
+                sim.kernel.sleep(sim.latency()).await;
+                refusal.answer()
+            }
+            ("ses", _) => ses::exchange(self, (Some(call), body), (kind, scripted)).await,
             _ => self.exchange(call, key, body, request, (fault, scripted)).await,
         };
         sim.note(|| match &answer {

@@ -28,6 +28,8 @@ pub enum Step {
     Login,
     Sender,
     Recipient,
+    /// A recipient who gets this reply.
+    Refused(&'static str),
     Data,
     /// The final dot, of a mail that it does not take.
     Dot,
@@ -87,6 +89,7 @@ struct Dialogue<'a> {
     steps: RefCell<VecDeque<Step>>,
     is_in_the_message: Cell<bool>,
     recipients: RefCell<Vec<String>>,
+    has_refused: Cell<bool>,
     /// Its name for the mail.
     queue_id: String,
     /// The program's name for it.
@@ -117,6 +120,7 @@ pub(super) async fn converse(
         steps: RefCell::default(),
         is_in_the_message: Cell::new(false),
         recipients: RefCell::default(),
+        has_refused: Cell::new(false),
         message_id: format!("{}.{queue_id}", frozen["id"].as_str().unwrap_or_default()),
         queue_id,
     };
@@ -150,6 +154,16 @@ impl Dialogue<'_> {
         found.map(|(_, name, _, act)| (*name, *act))
     }
 
+    fn gets_a_recipient(&self, address: &str) -> Step {
+        let Some((call, refusal)) = self.call.zip(self.mailer.refusal("smtp", address)) else {
+            self.recipients.borrow_mut().push(address.to_owned());
+            return Step::Recipient;
+        };
+        self.mailer.refuses(call, &refusal);
+        self.has_refused.set(true);
+        Step::Refused(refusal.words())
+    }
+
     fn gets_the_dot(&self) {
         let (sim, who) = (&self.mailer.sim, self.mailer.who);
         let call = self.call.expect("a health check has no message");
@@ -160,6 +174,9 @@ impl Dialogue<'_> {
         self.steps
             .borrow_mut()
             .push_back(if takes { Step::Taken } else { Step::Dot });
+        if takes && self.has_refused.get() {
+            sim.oracle.report().event("bystander: a mail went to the others");
+        }
         if takes {
             sim.note(|| format!("the provider accepts {}", self.message_id));
             sim.oracle.accepted(call, &self.recipients.borrow(), &self.message_id);
@@ -173,6 +190,7 @@ impl Dialogue<'_> {
                 "250-hello\r\n250-PIPELINING\r\n250 AUTH PLAIN"
             }
             Step::Hello => "250-hello\r\n250 AUTH PLAIN",
+            Step::Refused(reply) => reply,
             Step::Login => "235 welcome",
             Step::Data if self.recipients.borrow().is_empty() => "554 5.5.1 no valid recipients",
             Step::Data => "354 go on",
@@ -236,14 +254,11 @@ impl Socket for &Dialogue<'_> {
             return Ok(());
         }
         for line in str::from_utf8(bytes).expect("a command is text").lines() {
-            self.recipients
-                .borrow_mut()
-                .extend(line.strip_prefix("RCPT TO:").map(str::to_owned));
             self.steps.borrow_mut().push_back(match &line[..4] {
                 "EHLO" => Step::Hello,
                 "AUTH" => Step::Login,
                 "MAIL" => Step::Sender,
-                "RCPT" => Step::Recipient,
+                "RCPT" => self.gets_a_recipient(&line["RCPT TO:".len()..]),
                 "DATA" => Step::Data,
                 _ => Step::Other,
             });

@@ -9,6 +9,7 @@ pub use sealpost_testkit::START_MS;
 use versions::{PROFILES, PROGRAMS, Version};
 pub use versions::{Profile, Program, SMTP_URL, version};
 
+use super::bystander::Bystander;
 use super::choices::{Choices, Subject};
 use super::deploys::Deploys;
 use super::fallback::Fallback;
@@ -81,6 +82,8 @@ pub struct Setting {
     pub fallback: Fallback,
     /// The limits of its versions, one after the other; none in most runs.
     pub stages: Vec<Stage>,
+    /// Set in the runs about guards, which have no other theme.
+    pub bystander: Option<Bystander>,
 }
 
 /// A row that kills whoever touches it, for as long as there is one.
@@ -153,6 +156,7 @@ impl Setting {
             urgency: Urgency::default(),
             deploys: Deploys::default(),
             stages: Vec::new(),
+            bystander: None,
             fallback: Fallback::draw(choices, profile),
         }
         .perhaps_together(choices)

@@ -53,6 +53,8 @@ pub struct OutboxRow {
     pub revision: i64,
     /// Whether the relay admits it.
     pub bulk: bool,
+    pub priority: u8,
+    pub created_at: i64,
 }
 
 /// A pause as it stands.
@@ -63,6 +65,16 @@ pub struct PauseRow {
     pub probe: Option<String>,
     pub strikes: i64,
     pub mail_probes_at: Option<i64>,
+    pub created_at: i64,
+    /// When a mail last met its fault.
+    pub mail_failed_at: i64,
+}
+
+impl PauseRow {
+    /// Whether it holds only bulk mail, and refused mail that is not urgent.
+    pub fn is_partial(&self) -> bool {
+        ["refusal_unexplained", "testing_recipient"].contains(&self.reason.as_str())
+    }
 }
 
 /// What the oracle looks at in an attempt.

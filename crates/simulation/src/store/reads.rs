@@ -21,7 +21,7 @@ impl Store {
                 "SELECT id, idempotency_key, family, status, cause, claim_token, claim_expires_at, relay_at,
                    next_attempt_at, not_before, not_after, request_sha256, provider_scope, provider_message_id, recipient_hash,
                    updated_at, delivery, resend_of, resolved_at, iif(request_id <> idempotency_key, request_id, NULL), seq,
-                   publish_count, doubts, revision, bulk, provider, copy_of
+                   publish_count, doubts, revision, bulk, provider, copy_of, priority, created_at
                  FROM outbox",
             )
             .expect("the schema is as the oracle knows it");
@@ -55,6 +55,8 @@ impl Store {
                     bulk: row.get(24)?,
                     provider: row.get(25)?,
                     copy_of: row.get(26)?,
+                    priority: row.get(27)?,
+                    created_at: row.get(28)?,
                 })
             })
             .expect("the rows of the outbox");
@@ -91,7 +93,10 @@ impl Store {
     fn read_pauses(&self) -> BTreeMap<String, PauseRow> {
         let mut statement = self
             .connection
-            .prepare_cached("SELECT scope, until, probe_token, reason, strikes, mail_probes_at FROM pauses")
+            .prepare_cached(
+                "SELECT scope, until, probe_token, reason, strikes, mail_probes_at, created_at,
+                   coalesce(mail_failed_at, created_at) FROM pauses",
+            )
             .expect("the schema is as the oracle knows it");
         let rows = statement
             .query_map([], |row| {
@@ -101,6 +106,8 @@ impl Store {
                     probe: row.get(2)?,
                     strikes: row.get(4)?,
                     mail_probes_at: row.get(5)?,
+                    created_at: row.get(6)?,
+                    mail_failed_at: row.get(7)?,
                 };
                 Ok((row.get(0)?, pause))
             })

@@ -1,0 +1,134 @@
+//! The app of these runs: it asks for mails, and lets time pass.
+
+use std::rc::Rc;
+
+use serde_json::{Value as Json, json};
+
+use super::refusals::JUNK_DOMAIN;
+use super::{CODES, EXPIRES_AFTER_S};
+use crate::endpoints::Ask;
+use crate::limits::flood;
+use crate::report::Invariant::{B1, B2, I1, I6};
+use crate::run::run_until;
+use crate::schedule::{self, TICK_MS};
+use crate::setting::{Fact, MARKER, PLAIN_FAMILY, Program, fact_of};
+use crate::sim::Sim;
+
+/// From the request until a provider has a good code, in ms. That leaves time for one refusal and the move to the other provider.
+const SOON_MS: i64 = 6_000;
+/// By how much a request's clock may differ from the time of its row, in ms.
+const SLACK_MS: i64 = 3_000;
+
+/// Whom a mail is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum To {
+    Good,
+    Junk,
+    /// The same person each time.
+    SameGood,
+    SameJunk,
+    Archive,
+}
+
+pub(super) struct App<'a> {
+    pub(super) sim: &'a Rc<Sim>,
+    pub(super) is_calm: bool,
+    /// All that it has asked for.
+    pub(super) facts: Vec<Fact>,
+}
+
+impl To {
+    /// Each fact spells an address with other capitals, so that a mail tells its fact.
+    fn address(self, fact: u32) -> String {
+        let word = flood::spelt(fact);
+        match self {
+            Self::Good => format!("{MARKER}.{fact}@example.org"),
+            Self::Junk => format!("{MARKER}.{fact}{JUNK_DOMAIN}"),
+            Self::SameGood => format!("{MARKER}.{word}@example.org"),
+            Self::SameJunk => format!("{MARKER}.{word}{JUNK_DOMAIN}"),
+            Self::Archive => format!("{MARKER}.{word}.archive@example.org"),
+        }
+    }
+}
+
+impl App<'_> {
+    /// Asks for so many mails in one request. Each has these recipients, the first of them in `to`.
+    pub(super) fn asks(&mut self, count: usize, family: &'static str, recipients: &[(&str, To)]) -> Vec<Fact> {
+        let (sim, from) = (self.sim, self.facts.len());
+        for number in from as u32..(from + count) as u32 {
+            let like = if family == PLAIN_FAMILY { family } else { CODES };
+            let mut fact = fact_of(number, like, (None, None), true);
+            (fact.family, fact.intent["family"]) = (family, family.into());
+            fact.to = recipients[0].1.address(number);
+            for (field, _) in recipients {
+                let those = recipients.iter().filter(|one| one.0 == *field);
+                fact.intent[field] = those.map(|one| one.1.address(number)).collect();
+            }
+            sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::Last)));
+            sim.oracle.meets_limits(&fact.name, true);
+            self.facts.push(fact);
+        }
+        let (world, facts) = (Rc::clone(sim), self.facts[from..].to_vec());
+        sim.note(|| {
+            format!(
+                "the app asks for {count} of {family}, from fact {from} to {}",
+                facts[0].to
+            )
+        });
+        let intents: Json = facts.iter().map(|fact| fact.intent.clone()).collect();
+        let what = Ask {
+            method: "POST",
+            path: "/v1/intents".to_owned(),
+            body: json!({ "intents": intents }).to_string(),
+            authorization: Some("Bearer metered"),
+            ..Ask::default()
+        };
+        sim.kernel
+            .spawn(0, async move { flood::call(&world, &what, &facts).await });
+        self.facts[from..].to_vec()
+    }
+
+    /// Lets time pass, with a tick at each full minute.
+    pub(super) fn waits(&self, ms: i64) {
+        let (sim, end) = (self.sim, self.sim.now() + ms);
+        for minute in sim.now() / TICK_MS + 1..=end / TICK_MS {
+            run_until(sim, minute * TICK_MS);
+            schedule::fire(sim);
+        }
+        run_until(sim, end);
+    }
+
+    /// Somebody waits for a code with these recipients.
+    pub(super) fn needs_a_code(&mut self, recipients: &[(&str, To)], when: &str) {
+        let code = self.asks(1, CODES, recipients).remove(0);
+        self.waits(SOON_MS);
+        if self.is_calm {
+            self.sim.oracle.has_left(&code.name, B1, when);
+        }
+    }
+
+    pub(super) fn has_lost_nothing(&self) {
+        let is_owed = |fact: &&Fact| self.is_calm && fact.family != CODES && !fact.to.ends_with(JUNK_DOMAIN);
+        for fact in self.facts.iter().filter(is_owed) {
+            self.sim.oracle.has_left(&fact.name, B2, "in the end");
+        }
+    }
+
+    /// No code was offered after its `expires_after`, and none has expired before.
+    pub(super) fn has_kept_its_deadlines(&self) {
+        let oracle = &self.sim.oracle;
+        for code in self.facts.iter().filter(|fact| fact.family == CODES) {
+            let Some(row) = oracle.row_of(&code.name) else { continue };
+            let end = row.created_at + i64::from(EXPIRES_AFTER_S) * 1_000;
+            if oracle.calls_for(&code.name).iter().any(|call| call.at > end + SLACK_MS) {
+                oracle.violation(I6, format!("a call for {} after its expires_after", row.id));
+            }
+            if row.status == "expired" {
+                oracle.report().event("bystander: a code expired");
+                if row.not_after.is_none_or(|at| at < end - SLACK_MS) {
+                    oracle.violation(I1, format!("{} has expired before its expires_after", row.id));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! How each provider refuses a junk address, and how it says in unknown words that the account is at its hourly limit.
+
+use std::cell::Cell;
+
+use sealpost::ports::MailAnswer;
+use serde_json::json;
+
+use super::ABOUT;
+use crate::choices::Choices;
+use crate::setting::MARKER;
+
+/// The domain of all junk addresses.
+pub(super) const JUNK_DOMAIN: &str = "@junk.example.org";
+/// The only reply for which an address may be suppressed.
+pub const USER_UNKNOWN: &str = "550 5.1.1 User unknown";
+/// Resend says this of bytes that it never takes.
+pub const MALFORMED: &str = "Invalid `to` field.";
+
+/// A provider, a status, the name of the error, and its words, in which `TO` stands for the address. A mail server replies to RCPT.
+type Way = (&'static str, u16, &'static str, &'static str);
+
+#[rustfmt::skip]
+const OF_JUNK: [Way; 15] = [
+    ("smtp", 550, "", "550 no route to that domain"),
+    ("smtp", 550, "", USER_UNKNOWN),
+    ("smtp", 552, "", "552 5.2.2 Mailbox full"),
+    ("smtp", 450, "", "450 4.1.2 Recipient address rejected: Domain not found"),
+    ("smtp", 554, "", "554 5.7.1 Relay access denied"),
+    ("ses", 403, "AccessDeniedException",
+        "User `arn:aws:iam::1:user/app' is not authorized to perform `ses:SendEmail' on resource `arn:aws:ses:eu-west-1:1:identity/TO'"),
+    ("ses", 400, "MessageRejected", "Email address is not verified. The following identities failed the check in region EU-WEST-1: TO"),
+    ("ses", 400, "BadRequestException", "Illegal address"),
+    ("cloudflare", 500, "E_DELIVERY_FAILED", ""),
+    ("cloudflare", 400, "E_RECIPIENT_NOT_ALLOWED", ""),
+    ("cloudflare", 400, "E_RECIPIENT_SUPPRESSED", ""),
+    ("cloudflare", 400, "E_VALIDATION_ERROR", ""),
+    ("resend", 403, "validation_error", "You can only send testing emails to your own email address."),
+    ("resend", 422, "validation_error", MALFORMED),
+    ("resend", 400, "undeliverable", "Nobody is there."),
+];
+
+#[rustfmt::skip]
+const OF_THE_LIMIT: [Way; 4] = [
+    ("smtp", 550, "", "550 Kontingent aufgebraucht"),
+    ("ses", 400, "AllowanceException", "None is left."),
+    ("cloudflare", 400, "E_VALIDATION_ERROR", "This account has had its share."),
+    ("resend", 400, "allowance", "None is left."),
+];
+
+/// What the providers of one run refuse.
+#[derive(Clone, Debug, Default)]
+pub struct Refusals {
+    /// The way in which the families' provider refuses junk, and that of the fallback, which may also take it.
+    pub(super) of_junk: Cell<[Option<Way>; 2]>,
+    /// The provider whose account is at its limit.
+    pub(super) full: Cell<Option<&'static str>>,
+}
+
+/// One refusal.
+pub struct Refusal {
+    way: Way,
+    /// The address that it is about, unless it is about the account.
+    pub junk: Option<String>,
+}
+
+impl Refusals {
+    pub(super) fn draw(choices: &Choices, providers: [Option<&str>; 2]) -> Self {
+        let ways = |provider| Vec::from_iter(OF_JUNK.into_iter().filter(|way| way.0 == provider));
+        Self {
+            of_junk: Cell::new(providers.map(|provider| Some(choices.one(ABOUT, &ways(provider?))))),
+            full: Cell::new(None),
+        }
+    }
+
+    /// What a provider says to a request or a command with this text.
+    pub fn of(&self, provider: &str, text: &str) -> Option<Refusal> {
+        if self.full.get() == Some(provider) {
+            let way = OF_THE_LIMIT.into_iter().find(|way| way.0 == provider)?;
+            return Some(Refusal { way, junk: None });
+        }
+        let way = self.of_junk.get().into_iter().flatten().find(|way| way.0 == provider)?;
+        let before = &text[..text.find(JUNK_DOMAIN)?];
+        let junk = Some(format!("{}{JUNK_DOMAIN}", &before[before.rfind(MARKER)?..]));
+        Some(Refusal { way, junk })
+    }
+}
+
+impl Refusal {
+    pub const fn words(&self) -> &'static str {
+        self.way.3
+    }
+
+    /// As an API gives it.
+    pub fn answer(&self) -> MailAnswer {
+        let (provider, status, name, words) = self.way;
+        let message = words.replace("TO", self.junk.as_deref().unwrap_or_default());
+        let body = match provider {
+            "ses" => json!({ "__type": name, "message": message }),
+            "cloudflare" => json!({ "code": name, "message": message }),
+            _ => json!({ "statusCode": status, "name": name, "message": message }),
+        };
+        MailAnswer::Response {
+            status,
+            headers: Vec::new(),
+            body: Some(body.to_string().into_bytes()),
+        }
+    }
+}

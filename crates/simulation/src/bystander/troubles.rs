@@ -1,0 +1,159 @@
+//! What goes on beside the good codes.
+
+use std::rc::Rc;
+
+use super::app::{App, To};
+use super::refusals::{JUNK_DOMAIN, Refusals};
+use super::{ABOUT, Bystander, CODES, CODES_PER_PERSON, MAILINGS, PER_DAY, Trouble};
+use crate::oracle::{Call, DAY_MS};
+use crate::report::Invariant::B2;
+use crate::run::settle;
+use crate::schedule::TICK_MS;
+use crate::setting::{Fact, MARKER, PLAIN_FAMILY, Program};
+use crate::sim::Sim;
+
+const GOOD: &[(&str, To)] = &[("to", To::Good)];
+/// When a code follows the trouble, in ms: at once, within a pause, as that runs out, and after some probes.
+const AFTER_MS: [i64; 5] = [300, 5_000, 58_000, 61_000, 200_000];
+/// The mails of one mailing to an account at its limit.
+const MAILING: usize = 12;
+/// The calls that such an account gets of all mailings in a minute, once it has refused the first.
+const PROBES_PER_TICK: i64 = 1;
+/// From the end of that limit until all mails have left, in ticks: the longest wait of five minutes, a pause, and two ticks.
+const RECOVERED_TICKS: i64 = 8;
+
+pub fn play(sim: &Rc<Sim>, run: &Bystander) {
+    sim.note(|| format!("{run:?}"));
+    let (is_calm, facts) = (!run.has_faults, Vec::new());
+    let app = &mut App { sim, is_calm, facts };
+    sim.quiet.set(is_calm);
+    sim.recovery.is_timed.set(is_calm);
+    sim.webhooks.fall_silent();
+    app.waits(sim.choices.below(ABOUT, TICK_MS as u32).into());
+    match run.trouble {
+        Trouble::Junk => junk(app),
+        Trouble::PartlyJunk => partly_junk(app, &run.refusals),
+        Trouble::Loop => in_a_loop(app, &run.refusals),
+        Trouble::Mailing => mailing(app),
+        Trouble::HourlyLimit => hourly_limit(app, &run.refusals),
+    }
+    // Codes expire. Other junk may be tried for ever, so a provider takes it in the end.
+    let lasts = |fact: &Fact| fact.family != CODES && fact.to.ends_with(JUNK_DOMAIN);
+    if app.facts.iter().any(lasts) || sim.choices.chance(ABOUT, 500) {
+        run.refusals.of_junk.take();
+    }
+    settle(sim);
+    app.has_lost_nothing();
+    app.has_kept_its_deadlines();
+}
+
+fn a_code_follows(app: &mut App, when: &str) {
+    app.waits(app.sim.choices.one(ABOUT, &AFTER_MS));
+    app.needs_a_code(GOOD, when);
+}
+
+/// Junk comes from a sign-up form, in ordinary mail or in a mailing, and some more of it after the first good code.
+fn junk(app: &mut App) {
+    let choices = &app.sim.choices;
+    let family = choices.one(ABOUT, &[CODES, CODES, CODES, PLAIN_FAMILY, MAILINGS]);
+    let apart_ms = choices.one(ABOUT, &[400, 3_000, 15_000]);
+    let first = choices.one(ABOUT, &[(3, To::Junk), (15, To::Junk), (6, To::SameJunk)]);
+    for (count, to) in [first, (choices.one(ABOUT, &[1, 3]), To::Junk)] {
+        for _ in 0..count {
+            app.waits(apart_ms);
+            app.asks(1, family, &[("to", to)]);
+        }
+        a_code_follows(app, "after junk addresses");
+    }
+    app.asks(1, choices.one(ABOUT, &[PLAIN_FAMILY, MAILINGS]), GOOD);
+}
+
+/// A mail goes on at once without a recipient who is clearly refused for good. For any other it may wait a while.
+fn partly_junk(app: &mut App, refusals: &Refusals) {
+    let refusal = refusals.of("smtp", &format!("{MARKER}{JUNK_DOMAIN}"));
+    let says = |words| refusal.as_ref().is_some_and(|refusal| refusal.words().contains(words));
+    for field in ["cc", "bcc", "to"] {
+        let recipients = [GOOD[0], (field, app.sim.choices.one(ABOUT, &[To::Junk, To::SameJunk]))];
+        if says("5.1.1") || says("5.2.2") {
+            app.needs_a_code(&recipients, "beside a refused recipient");
+        } else {
+            // A refusal to relay holds the mail for everybody, until it expires.
+            app.asks(1, if says("Relay") { CODES } else { PLAIN_FAMILY }, &recipients);
+        }
+    }
+    a_code_follows(app, "after partly refused mails");
+}
+
+/// L1 and L2 see to it that the loop ends after ten, and that the archive gets every mail that goes out.
+fn in_a_loop(app: &mut App, refusals: &Refusals) {
+    let archive = (app.sim.choices.one(ABOUT, &["bcc", "cc"]), To::Archive);
+    for _ in 0..CODES_PER_PERSON + 3 {
+        app.asks(1, CODES, &[("to", To::SameGood), archive]);
+        app.waits(app.sim.choices.one(ABOUT, &[300, 5]));
+    }
+    app.needs_a_code(&[GOOD[0], archive], "beside a loop");
+    // That person stays left out of a mail for two, also when a refusal gives it a new request.
+    refusals.full.set(Some(app.sim.setting.profile.provider()));
+    app.asks(1, CODES, &[GOOD[0], ("to", To::SameGood)]);
+    app.waits(1_000);
+    refusals.full.take();
+}
+
+/// A mailing, a backlog or both take more than two days under `per_day`. A code comes in the evening, and one the next morning.
+fn mailing(app: &mut App) {
+    let (sim, mails) = (app.sim, 2 * PER_DAY as usize + 2);
+    let all = [MAILINGS, PLAIN_FAMILY, MAILINGS];
+    let families = sim.choices.one(ABOUT, &[&all[..1], &all[1..2], &all[..2], &all[1..]]);
+    for family in families {
+        app.asks(mails / families.len(), family, GOOD);
+    }
+    // The code may meet the claims of the first tick.
+    let after = || sim.choices.one(ABOUT, &[5_000, 0, 60, 120, TICK_MS + 60, 2 * TICK_MS]);
+    app.waits(TICK_MS - sim.now() % TICK_MS + after());
+    app.needs_a_code(GOOD, "behind a mailing");
+    // By then the day has begun on every clock.
+    app.waits(DAY_MS - sim.now() % DAY_MS + after().max(2 * sim.setting.skews[1].abs()));
+    app.needs_a_code(GOOD, "behind yesterday's mailing");
+}
+
+/// The provider refuses everything for a while. One mailing meets that first, and another comes when it is known.
+fn hourly_limit(app: &mut App, refusals: &Refusals) {
+    const ALARMS: &str = "SELECT count(*) FROM alarms WHERE code IN ('sending_paused', ?1)";
+    let (sim, oracle) = (app.sim, &app.sim.oracle);
+    let providers = &sim.config(Program::Last).providers;
+    refusals.full.set(Some(providers.usual));
+    let mut mails = app.asks(MAILING, MAILINGS, GOOD);
+    app.waits(3 * TICK_MS);
+    let (known_at, ticks) = (sim.now(), sim.choices.one(ABOUT, &[8, 8, 14, 57]));
+    mails.extend(app.asks(MAILING, MAILINGS, GOOD));
+    let ordinary = app.asks(1, PLAIN_FAMILY, GOOD);
+    match providers.fallback {
+        Some(_) => app.needs_a_code(GOOD, "although the fallback works"),
+        None => drop(app.asks(1, CODES, GOOD)),
+    }
+    app.waits(ticks * TICK_MS);
+    let calls = mails.iter().flat_map(|fact| oracle.calls_for(&fact.name));
+    let is_a_probe = |call: &Call| call.provider == providers.usual && call.at >= known_at;
+    let probes = std::collections::BTreeSet::from_iter(calls.filter(is_a_probe).map(|call| (call.at, call.key))).len();
+    if app.is_calm {
+        oracle.report().event("bystander: an account was at its limit");
+        if probes as i64 > PROBES_PER_TICK * (ticks + 1) {
+            oracle.violation(
+                B2,
+                format!("mailings make {probes} calls in {ticks} minutes at the limit"),
+            );
+        }
+        if sim.store.one_number(ALARMS, "provider_down") == 0 {
+            oracle.violation(B2, format!("no alarm stands after {ticks} minutes at the limit"));
+        }
+    }
+    sim.note(|| "the account has room again".to_owned());
+    refusals.full.take();
+    if sim.choices.chance(ABOUT, 600) {
+        app.needs_a_code(GOOD, "although the account has room again");
+    }
+    app.waits(RECOVERED_TICKS * TICK_MS);
+    for fact in mails.iter().chain(&ordinary).filter(|_| app.is_calm) {
+        oracle.has_left(&fact.name, B2, "long after the limit");
+    }
+}

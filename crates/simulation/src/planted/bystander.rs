@@ -1,0 +1,81 @@
+//! Guards that hold too much, or too little.
+
+use sealpost::ports::MailAnswer;
+
+use super::whole::in_sql;
+use super::{BASE, Planted};
+use crate::report::Invariant::{B1, B2, I6, I7, L2, L3, P3};
+
+const BULK_LEAVES: &str = "(rule.value ->> 'per_day') / 5";
+const PAUSES: &str = "AS probing FROM pauses";
+
+pub static ALL: [Planted; 11] = [
+    in_sql(
+        "bystander: a partial pause holds every mail",
+        B1,
+        &[(
+            "p.probe_token IS NOT :token AND NOT ",
+            "p.probe_token IS NOT :token AND 2 <> ",
+        )],
+    ),
+    Planted {
+        name: "bystander: a failed delivery counts as an outage",
+        breaks: B1,
+        answer: |answer| {
+            let has_failed = matches!(&answer, MailAnswer::Response { body: Some(body), .. }
+                if String::from_utf8_lossy(body).contains("E_DELIVERY_FAILED"));
+            if has_failed { MailAnswer::Disconnected } else { answer }
+        },
+        ..BASE
+    },
+    in_sql("bystander: a mailing takes the whole day", B1, &[(BULK_LEAVES, "0")]),
+    in_sql(
+        "bystander: a backlog takes the whole day",
+        B1,
+        &[("(rule.value ->> 'per_day') / 10", "0")],
+    ),
+    in_sql(
+        "bystander: a mailing leaves room only for codes",
+        L3,
+        &[(BULK_LEAVES, "(rule.value ->> 'per_day') / 10")],
+    ),
+    in_sql(
+        "bystander: an archive has a limit",
+        L2,
+        &[("r.outbox_id = o.id AND r.is_to))", "r.outbox_id = o.id))")],
+    ),
+    in_sql(
+        "bystander: a limit in unknown words raises no alarm",
+        B2,
+        &[(
+            "AND strikes > 0 AND iif(scope",
+            "AND strikes > 0 AND reason <> 'refusal_unexplained' AND iif(scope",
+        )],
+    ),
+    in_sql(
+        "bystander: a mailing hammers a full account",
+        B2,
+        &[(PAUSES, "AS probing FROM pauses WHERE reason <> 'refusal_unexplained'")],
+    ),
+    in_sql(
+        "bystander: the end of a partial pause wakes nothing",
+        P3,
+        &[(
+            "AND (:family IS NULL OR family = :family) LIMIT :rows_max)\nRETURNING",
+            "AND :family IS NULL LIMIT :rows_max)\nRETURNING",
+        )],
+    ),
+    in_sql(
+        "bystander: expires_after sets no deadline",
+        I6,
+        &[(
+            "j.value ->> 'not_after', j.value ->> 'letter_bytes'",
+            "nullif(j.value ->> 'not_after', :now + 600000), j.value ->> 'letter_bytes'",
+        )],
+    ),
+    in_sql(
+        "bystander: every refused recipient is suppressed",
+        I7,
+        &[("IS NULL AND one.value ->> 'is_unknown'", "IS NULL")],
+    ),
+];
