@@ -8,3 +8,14 @@ ALTER TABLE outbox_streaks ADD COLUMN mails INTEGER NOT NULL DEFAULT 0;
 
 -- When a mail last met the pause's fault. Health checks do not change it.
 ALTER TABLE pauses ADD COLUMN mail_failed_at INTEGER;
+
+-- Bulk mails reach their share of per_day first, so they stand last in its line.
+DROP INDEX outbox_app_limit;
+
+CREATE INDEX outbox_app_limit ON outbox (app || coalesce(app_tokens, ''), bulk, priority, seq)
+  WHERE status = 'retry' AND cause = 'app_limit';
+
+DROP VIEW outbox_over_limit;
+
+CREATE VIEW outbox_over_limit AS SELECT app || coalesce(app_tokens, '') AS owner, bulk, priority, seq, id, family, created_at
+  FROM outbox WHERE status = 'retry' AND cause = 'app_limit';

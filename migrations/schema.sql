@@ -131,7 +131,7 @@ CREATE TABLE outbox (
 CREATE INDEX outbox_admitted ON outbox (family, domain_hash, goes_alone)
   WHERE bulk = 1 AND status IN ('enqueued', 'processing');
 
-CREATE INDEX outbox_app_limit ON outbox (app || coalesce(app_tokens, ''), priority, seq)
+CREATE INDEX outbox_app_limit ON outbox (app || coalesce(app_tokens, ''), bulk, priority, seq)
   WHERE status = 'retry' AND cause = 'app_limit';
 
 CREATE INDEX outbox_batch_of ON outbox (batch_of) WHERE batch_of IS NOT NULL AND relay_at IS NOT NULL;
@@ -1061,5 +1061,5 @@ CREATE TABLE outbox_daily_counts (
   PRIMARY KEY (kind, day, name)
 ) STRICT, WITHOUT ROWID;
 
-CREATE VIEW outbox_over_limit AS SELECT app || coalesce(app_tokens, '') AS owner, priority, seq, id, family, created_at
+CREATE VIEW outbox_over_limit AS SELECT app || coalesce(app_tokens, '') AS owner, bulk, priority, seq, id, family, created_at
   FROM outbox WHERE status = 'retry' AND cause = 'app_limit';

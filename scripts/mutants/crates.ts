@@ -38,6 +38,10 @@ export function writeCrates(folder: string): void {
   mkdirSync(folder, { recursive: true });
   for (const path of [...INPUTS, ...PURE.map((name) => `src/${name}`)]) copy(path, path);
   for (const name of DECISIONS) copy(`src/pipeline/consume/${name}`, `decisions/${name}`);
+  // The tests of `route` take their mails from those of `next_step`.
+  for (const name of ['route', 'next_step']) copy(`src/mail/${name}`, `decisions/${name}`);
+  replace('decisions/route/tests.rs', /mail::next_step/, 'next_step');
+  replace('src/mail/facts.rs', /pub\(super\)/g, 'pub');
   for (const name of ['smtp', 'tests.rs']) copy(`src/provider/${name}`, `smtp/provider/${name}`);
   // The upper crates must see what their code sees in the real one. A macro's `use` cannot be public.
   replace('src/**/*.rs', /pub\(crate\)(?! use )/g, 'pub');
@@ -57,7 +61,7 @@ export function writeCrates(folder: string): void {
   ];
   const files = {
     'src/lib.rs': [ALLOW, ...PURE.map((name) => `pub mod ${name};`)],
-    'decisions/lib.rs': [ALLOW, `use sealpost::{${PURE}};`, ...DECISIONS.map((name) => `mod ${name};`)],
+    'decisions/lib.rs': [ALLOW, `use sealpost::{${PURE}, mail::*};`, 'mod route;\n#[cfg(test)]\nmod next_step;', ...DECISIONS.map((name) => `mod ${name};`)],
     'smtp/lib.rs': [ALLOW, `use sealpost::{${PURE.filter((name) => name !== 'provider')}};`, SMTP_ALONE],
     'Cargo.toml': [
       ...['package', 'features', 'dependencies', 'build-dependencies'].map(section),

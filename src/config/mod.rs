@@ -190,7 +190,7 @@ impl Config {
             dead_letter_queue_name: read::required(lookup, "DEAD_LETTER_QUEUE_NAME")?,
             events_queue_name: read::optional(lookup, "EVENTS_QUEUE_NAME"),
             app_endpoints: app_endpoints::read(lookup, &producers, &apps)?,
-            daily_limits: apps::daily_limits(&apps, &producers, &policy),
+            daily_limits: apps::daily_limits(&apps, &producers, policy),
             apps,
             resend_api: resend_api::read(lookup)?,
             caller: None,

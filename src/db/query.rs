@@ -76,6 +76,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "may_end_alone",
     "near_limits",
     "new_events",
+    "oldest_owed",
     "other_fingerprint",
     "other_meaning",
     "pace_has_room",

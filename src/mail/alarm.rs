@@ -149,7 +149,7 @@ impl Alarm {
                 "The provider gives errors or no answer, and these mails wait for their next try. Look at its status page; when it is well again, try-now spares them the wait."
             }
             Self::SendingPaused => {
-                "Sending is paused, and mails wait. Run sealpost causes to see what to mend, then lift the pause."
+                "Sending is paused, and the mails wait. Run sealpost causes to see what to mend, then lift the pause."
             }
             Self::ProviderDown => {
                 "A provider is paused. Mails that it has certainly not taken go through the fallback until it works again. Run sealpost causes to see whether there is something to mend."

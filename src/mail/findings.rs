@@ -3,6 +3,9 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::codes::Cause;
+use super::codes::provider::ends_by_itself;
+
 /// The findings of one round of calls.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Findings {
@@ -31,6 +34,13 @@ pub struct NewPause {
     pub mail: Option<String>,
     /// See [`Pause::mail_probes_at`](super::facts::Pause::mail_probes_at).
     pub mail_probes_at: Option<i64>,
+}
+
+impl NewPause {
+    /// Whether it is an alarm at once.
+    pub fn needs_a_person(&self) -> bool {
+        !ends_by_itself(self.reason) && Cause::ProviderRefuses != self.reason
+    }
 }
 
 /// A provider's unexplained refusals since it last accepted a mail.

@@ -51,7 +51,8 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explaine
     let waited = match known.last_wait.as_deref().map(Wait::entry_of) {
         Some(Some(entry)) => Some(entry.history),
         Some(None) => Some("It waited for another attempt."),
-        None => (mail.status == Status::Expired && mail.bulk).then_some(NOT_ADMITTED),
+        None => (mail.status == Status::Expired && mail.bulk && mail.not_after > Some(known.row.created_at))
+            .then_some(NOT_ADMITTED),
     };
     Ok(Explained {
         id: mail.id.clone(),

@@ -11,14 +11,14 @@ use crate::http::answers::{Time, answers};
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
 use crate::mail::alarm::LATE_MAX;
-use crate::mail::codes::Trouble;
+use crate::mail::codes::provider::ends_by_itself;
+use crate::mail::codes::{Cause, Trouble};
 use crate::mail::providers::{PAUSE_PREFIX, pause_scope};
 use crate::mail::time::Millis;
 use crate::operate::pauses::{ShownPause, listed};
 use crate::operate::story::time;
 use crate::ports::database::{DatabaseError, DatabaseObject};
 use crate::ports::{Clock as _, World};
-use crate::provider::code::ends_by_itself;
 use crate::provider::webhook_secrets::WebhookSecrets;
 
 /// Ticks that may be missed before the relay counts as stopped.
@@ -46,7 +46,8 @@ fn stops_sending(pause: &Pause, all: &[Pause], config: &Config, now: Millis) -> 
     let is_grave = !ends_by_itself(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX;
     // A provider's pause holds until a probe has succeeded.
     let holds = pause.until > now.get() || pause.scope.starts_with(PAUSE_PREFIX);
-    is_wide && is_grave && pause.strikes > 0 && holds
+    // Retries alone may be those of junk addresses.
+    is_wide && is_grave && Cause::ProviderRefuses != pause.reason.as_str() && pause.strikes > 0 && holds
 }
 
 const fn trouble_of(error: &DatabaseError) -> Trouble {

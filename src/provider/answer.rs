@@ -5,13 +5,13 @@
 
 use core::time::Duration;
 
-use super::code::ProviderCode;
 use crate::mail::codes::Cause;
+use crate::mail::codes::provider::ProviderCode;
 use crate::mail::message::address::Address;
 
 /// The wait after any quota. Nobody knows when it has room again: it may count the last 24 hours, or be raised, and a `Retry-After`
-/// beside it may be that of a rate limit.
-pub const QUOTA_WAIT: Duration = Duration::from_secs(10 * 60);
+/// beside it may be that of a rate limit. A code that is valid for ten minutes still gets an attempt.
+pub const QUOTA_WAIT: Duration = Duration::from_secs(5 * 60);
 /// The longest wait that a provider can ask for: an absurd value must not silence a mail for good.
 pub const WAIT_CAP: Duration = Duration::from_secs(24 * 60 * 60);
 

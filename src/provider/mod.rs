@@ -30,7 +30,6 @@ use self::settings::{BadSetting, Settings};
 use self::summary::MailSummary;
 use self::webhook::{EventWays, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
 use crate::mail::codes::RefusalCode;
-pub use crate::mail::codes::provider as code;
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::head::Head;
 use crate::mail::problem::FieldError;

@@ -15,7 +15,7 @@ describe('limits', () => {
 
   test('a person over the limit gets no mail, and is left out of one to others', async () => {
     const to = somebody('flooded');
-    const mails = await recorded([guarded(to), guarded(to), guarded(somebody('other'), { cc: [to] })]);
+    const mails = await recorded([guarded(to), guarded(to), guarded([somebody('other'), to])]);
     const ids = mails.map(({ id }) => id);
     assert.equal(mails[1].cause, 'recipient_limit');
     assert.deepEqual(await settled(ids), ['sent', 'suppressed', 'sent']);

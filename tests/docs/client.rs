@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use crate::text::types;
+use sealpost::mail::codes::provider::ProviderCode;
 use sealpost::mail::codes::{Cause, Codes, FieldCode, RefusalCode};
 use sealpost::mail::delivery::EventKind;
 use sealpost::mail::status::{Standing, Status};
-use sealpost::provider::code::ProviderCode;
 
 use crate::text::{read, renewed};
 

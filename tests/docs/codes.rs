@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use sealpost::mail::codes::provider::ProviderCode;
 use sealpost::mail::codes::{Cause, CauseGroup, Codes, FieldCode, LogCode, RefusalCode, Trouble};
-use sealpost::provider::code::ProviderCode;
 use serde_json::json;
 
 use crate::text::{read, renewed};

@@ -3,11 +3,11 @@
 use core::time::Duration;
 
 use proptest::prelude::*;
+use sealpost::mail::codes::provider::ProviderCode;
 use sealpost::mail::id::MESSAGE_ID_CHARS_MAX;
 use sealpost::mail::time::Millis;
 use sealpost::ports::MailAnswer;
 use sealpost::provider::answer::Answer;
-use sealpost::provider::code::ProviderCode;
 use sealpost::provider::resend::classify::classify;
 use sealpost::provider::retry_after::{RETRY_AFTER_CAP, RETRY_AFTER_FLOOR};
 use serde_json::{Value, json};

@@ -82,7 +82,7 @@ async fn a_refusal_ends_its_own_mail_and_no_other() {
 async fn a_fault_of_the_account_uses_up_no_try_and_everything_leaves_afterwards() {
     for (kind, alarm, calls_max) in [
         ("rate_limit", "alarm_raised", 1_000),
-        ("daily_quota", "sending_paused", 7),
+        ("daily_quota", "sending_paused", 10),
         ("unverified_domain", "sending_paused", 11),
         ("invalid_key", "sending_paused", 11),
     ] {

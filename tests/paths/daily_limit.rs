@@ -256,10 +256,12 @@ async fn released_bulk_mails_that_are_paused_leave_their_room_to_others() {
     let mut world = TestWorld::with(config("shop: per_day=0")).await;
     world.config.policy = policy_with(|family| family.bulk = family.name == "notice");
     submit(&world, "shop", 0..2).await;
-    ok(world.post("/emails", "Bearer shop", &crate::emails::email("ada")).await);
     world.pause("notice", DAY).await;
     world.config.daily_limits = config("shop: per_day=2").daily_limits;
     assert_eq!(sent_after(&world, MINUTE).await, 0);
+    world.config.daily_limits[0].per_day = 0;
+    ok(world.post("/emails", "Bearer shop", &crate::emails::email("ada")).await);
+    world.config.daily_limits[0].per_day = 2;
     assert_eq!(sent_after(&world, MINUTE).await, 1);
 }
 

@@ -126,7 +126,7 @@ async fn one_good_answer_among_errors_ends_no_pause() {
 
 #[tokio::test]
 async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later() {
-    for (fault, minutes) in [("daily_quota", 12), ("accept_then_drop", 30)] {
+    for (fault, minutes) in [("daily_quota", 7), ("accept_then_drop", 30)] {
         let world = world_with(&[], true).await;
         world.mailer.fault(fault, 1);
         code(&world, "a").await;

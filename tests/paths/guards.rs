@@ -74,7 +74,7 @@ async fn failed_deliveries_at_cloudflare_stop_a_mailing_and_no_code() {
     for number in 0..10 {
         world.mailer.throws("E_DELIVERY_FAILED");
         let id = code(&world, &format!("junk{number}")).await;
-        assert_eq!(world.state(&id).await, state("unknown", "delivery_failed"));
+        assert_eq!(world.state(&id).await, state("unknown", "unclear_delivery"));
     }
     assert_eq!(world.status(&code(&world, "good").await).await, "sent");
     bulk(&world, "announcement", "a", 30).await;
@@ -82,6 +82,36 @@ async fn failed_deliveries_at_cloudflare_stop_a_mailing_and_no_code() {
     world.tick().await;
     world.run_without_ticks(30 * SECOND).await;
     assert!(world.count("unknown").await <= 10 + 5, "one round of calls at most");
+}
+
+#[tokio::test]
+async fn twenty_failed_deliveries_in_a_row_are_an_outage() {
+    let world = world(CLOUDFLARE).await;
+    for number in 0..25 {
+        world.mailer.throws("E_DELIVERY_FAILED");
+        code(&world, &format!("k{number}")).await;
+    }
+    assert_eq!([world.count("unknown").await, world.count("retry").await], [20, 5]);
+}
+
+#[tokio::test]
+async fn a_junk_code_is_not_late_between_its_deadline_and_the_next_tick() {
+    let world = world(smtp::SETTINGS).await;
+    let mut mail = notice_with_key("junk");
+    mail["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
+    refuses(&world, 1);
+    world.record(&[mail]).await;
+    // If no consumer ends it, it is late after all.
+    for (time, status, alarms) in [(11 * MINUTE, 200, 0), (2 * MINUTE, 503, 1)] {
+        world.clock.advance(time);
+        world.tick().await;
+        let late = items(&world, "/v1/alarms")
+            .await
+            .iter()
+            .filter(|one| one["alarm"] == "rows_late")
+            .count();
+        assert_eq!((look(&world, "/health").await.status, late), (status, alarms));
+    }
 }
 
 #[tokio::test]
@@ -152,6 +182,21 @@ async fn a_mailing_leaves_room_under_per_day_also_the_next_morning() {
             world.clock.advance(DAY);
         }
     }
+}
+
+#[tokio::test]
+async fn a_held_receipt_does_not_wait_behind_a_newsletter() {
+    let mut world = shop("shop: per_day=0").await;
+    world.config.policy = policy_with(|family| (family.priority, family.bulk) = (5, family.name == "report"));
+    submit(
+        &world,
+        &Vec::from_iter((0..9).map(|key| report(&format!("r{key}"), Json::Null))),
+    )
+    .await;
+    let id = submit(&world, &[notice_with_key("receipt")]).await;
+    world.config.daily_limits[0].per_day = 5;
+    world.run_queue_for(2 * MINUTE, MINUTE).await;
+    assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 4));
 }
 
 #[tokio::test]

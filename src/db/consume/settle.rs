@@ -10,11 +10,11 @@ use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::db::waits::doubling_waits;
 use crate::db::watch::alarms::{PauseAlarm, Raised};
 use crate::mail::codes::Cause;
+use crate::mail::codes::provider::ProviderCode;
 use crate::mail::findings::{Findings, NewPause};
 use crate::mail::providers::{Providers, pause_scope};
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
-use crate::provider::code::{ProviderCode, ends_by_itself};
 
 /// What a settle found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -116,7 +116,7 @@ impl Written {
                 now = now
             ));
         }
-        let needs_a_person = pauses.iter().any(|pause| !ends_by_itself(pause.reason));
+        let needs_a_person = pauses.iter().any(NewPause::needs_a_person);
         Self {
             states,
             ended,

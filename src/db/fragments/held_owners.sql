@@ -5,4 +5,4 @@
       FROM held WHERE name IS NOT NULL)
     SELECT name, sample.seq, sample.app FROM held
       CROSS JOIN outbox sample
-        ON sample.seq = (SELECT seq FROM outbox_over_limit WHERE owner = name ORDER BY priority, seq))
+        ON sample.seq = (SELECT seq FROM outbox_over_limit WHERE owner = name ORDER BY bulk, priority, seq))

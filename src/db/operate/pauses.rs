@@ -14,11 +14,11 @@ use super::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::mail::codes::provider::{ProviderCode, ends_by_itself};
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::time::Millis;
 use crate::mail::wait::{Ends, Wait};
 use crate::ports::database::{Database, DatabaseError, Statement};
-use crate::provider::code::{ProviderCode, ends_by_itself};
 
 /// The most mails that one transaction wakes; each costs an update and an event. The next tick wakes the next ones, and
 /// no pace that we know sends as many in a minute.

@@ -6,12 +6,12 @@ use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_all};
 use crate::mail::alarm::{Alarm, LATE_MAX, mail_page};
 use crate::mail::app_event::FAILING_FOR;
+use crate::mail::codes::provider::OUTAGE_CODES;
 use crate::mail::daily::{DailyLimit, day_of};
 use crate::mail::rates::{PAUSED_FOR_RATE, Tolerance, alarm_rules};
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::BrokerError;
 use crate::ports::database::{Database, DatabaseError, Statement};
-use crate::provider::code::OUTAGE_CODES;
 
 words!(Alarm);
 

@@ -6,9 +6,9 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
 use crate::mail::app_event::FAILING_FOR;
+use crate::mail::codes::provider::OUTAGE_CODES;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
-use crate::provider::code::OUTAGE_CODES;
 
 /// The most mails that each part counts. An open dashboard asks every few seconds.
 pub const CAUSE_ROWS_MAX: i64 = 1_000;

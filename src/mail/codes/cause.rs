@@ -136,7 +136,7 @@ codes! {
             ProviderBraked = "provider_braked",
             InvocationFull = "invocation_full",
             SenderChanged = "sender_changed";
-        /// After a rate limit, the mail waits as long as the provider says. A used-up quota pauses all mails of that provider, and is tried again every ten minutes.
+        /// After a rate limit, the mail waits as long as the provider says. A used-up quota pauses all mails of that provider, for five minutes at a time.
         CauseGroup::Attempt =>
             ProviderRateLimited = "provider_rate_limited",
             ProviderDayQuota = "provider_day_quota",

@@ -82,7 +82,7 @@ codes! {
         Unreachable = "unreachable";
 
         /// Cloudflare could not deliver the mail, and does not say whether anything went out. The mail becomes `unknown`.
-        DeliveryFailed = "delivery_failed";
+        UnclearDelivery = "unclear_delivery";
 
         /// The call got an [unclear response](states.md#unclear-responses), so the provider may have accepted the mail. Resend's call is repeated while that is safe; otherwise the mail becomes `unknown`. From a mail server, `service_unavailable` means that nothing went out.
         // A 2xx answer without a usable message id.
@@ -148,7 +148,7 @@ impl ProviderCode {
     /// Whether a pause for this reason is partial, because the fault may lie with a few recipients. Statements use the fragment
     /// `is_partial`.
     pub fn pauses_in_part(reason: &str) -> bool {
-        Self::RefusalUnexplained == reason || Self::TestingRecipient == reason
+        Self::RefusalUnexplained == reason || Self::TestingRecipient == reason || Cause::ProviderRefuses == reason
     }
 
     /// Whether it is one of [`OUTAGE_CODES`].
@@ -164,7 +164,12 @@ impl ProviderCode {
 
 /// Whether a pause for this reason ends without a person. If it lasts, the alarm about late mails reports it.
 pub fn ends_by_itself(reason: &str) -> bool {
-    let left_open = [ProviderCode::AnswerWithoutId, ProviderCode::ConflictUnknown].map(ProviderCode::as_str);
+    let left_open = [
+        ProviderCode::AnswerWithoutId,
+        ProviderCode::ConflictUnknown,
+        ProviderCode::UnclearDelivery,
+    ]
+    .map(ProviderCode::as_str);
     Cause::ProviderRateLimited == reason || OUTAGE_CODES.contains(&reason) || left_open.contains(&reason)
 }
 

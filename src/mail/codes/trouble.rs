@@ -17,7 +17,7 @@ codes! {
         QueueRefuses = "queue_refuses";
         /// Fix the reason for the [pause](runbook.md#pauses), and lift it. A pause for a temporary fault counts after ten minutes, and that of one provider only if a family has no other that works.
         SendingPaused = "sending_paused";
-        /// A pause, a limit or a family's mode holds an [urgent mail](families.md#urgent-mails) for more than 30 seconds. Run `sealpost causes`.
+        /// A pause, a limit or a family's mode holds an [urgent mail](families.md#urgent-mails) until more than 30 seconds after it was due. Run `sealpost causes`.
         UrgentMailHeld = "urgent_mail_held";
         /// A [large request](reference.md#large-requests) or mail has waited more than ten seconds for the memory of the instance that responds, or was refused with `worker_busy` in the last minute. Send fewer large attachments at once.
         MemoryShort = "memory_short";

@@ -22,7 +22,7 @@ const HEALTH_CHECK_POLL: Duration = Duration::from_secs(15);
 /// For so many claims a mail prefers a provider that has put it off to one that may leave it in doubt.
 const SPARED_CLAIMS: u32 = 3;
 /// For how many times `PAUSE_MS` at most a refused mail leaves the probe to others.
-const YIELDED_PAUSES_MAX: u32 = 4;
+const YIELDED_PAUSES_MAX: u32 = 2;
 /// The time between two mails that probe for an unclear fault grows by this factor at most.
 const HIDDEN_GROWTH_MAX: u32 = 8;
 /// For how many times `PAUSE_MS` health checks that fail keep mails from probing. The fault may be the check's own.

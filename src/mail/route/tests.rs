@@ -152,7 +152,7 @@ fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
         ("resend:ran_out resend:partial smtp:never mail:bulk behind", "provider_refuses 2s"),
         ("resend:ran_out resend:partial smtp:never resend:refused", "provider_refuses 60s"),
         ("resend:ran_out resend:partial resend:lifted smtp:never resend:refused", "resend"),
-        (&often, "provider_refuses 240s"),
+        (&often, "provider_refuses 120s"),
     ] {
         assert_eq!(routed(words).0, expected, "{words}");
     }

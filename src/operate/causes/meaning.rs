@@ -2,11 +2,11 @@
 
 use super::Class;
 use crate::db::watch::causes::Kept;
+use crate::mail::codes::provider::{ACCOUNT_CODES, ProviderCode, ends_by_itself};
 use crate::mail::explain::{INVALID_DATA_CAUSES, May, REFUSES_ALL, REFUSES_ONE};
 use crate::mail::providers::{PAUSE_PREFIX, Providers};
 use crate::mail::rates::PAUSED_FOR_RATE;
 use crate::provider;
-use crate::provider::code::{ACCOUNT_CODES, ProviderCode, ends_by_itself};
 
 /// The scope of a pause of everything.
 pub(super) const EVERYTHING: &str = "*";
@@ -156,7 +156,7 @@ fn paused(kept: &Kept, remedy: Option<&'static str>) -> Meaning {
             "Sending is paused: the provider fails",
             "Its last answer was an error, or was lost. One mail at a time tries whether it works again, and the others wait.",
         ),
-        reason if is_an_answer(reason) => (
+        reason if is_an_answer(reason) || reason == "provider_refuses" => (
             "Bulk mails and retries are paused: the provider refuses our mails",
             REFUSES_ALL,
         ),

@@ -13,6 +13,7 @@ use super::settle::log_pauses;
 use crate::config::Config;
 use crate::db::consume::settle::{HealthCheck, settle, start_health_checks};
 use crate::mail::codes::LogCode;
+use crate::mail::codes::provider::ends_by_itself;
 use crate::mail::findings::Findings;
 use crate::mail::id::claim_token;
 use crate::mail::message::address;
@@ -21,7 +22,6 @@ use crate::mail::providers::PAUSE_PREFIX;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, HEALTH_CHECK_PREFIX, Log as _, MailRequest, Mailer as _, World};
 use crate::provider;
-use crate::provider::code::ends_by_itself;
 
 /// The checks in a row that end a pause. A provider that fails every other call passes one.
 const PASSES: u32 = 3;

@@ -57,7 +57,7 @@ pub(super) enum NotCalled {
 /// When a request that has to wait is claimed again, unless something wakes it before.
 pub(super) fn due_after(waiting: &Waiting<'_>, request: &ProviderRequest, now: Millis) -> Millis {
     let until = waiting.until.unwrap_or(now.plus(BLOCKED_WAIT_MAX));
-    // A quota is probed every ten minutes for up to a month. A backlog that came back each time would use up the free plan's day,
+    // A quota is probed every few minutes for up to a month. A backlog that came back each time would use up the free plan's day,
     // so it sleeps ever longer, and `wake.sql` brings the probes.
     let is_backlog = waiting.wait == Wait::Paused && !request.is_urgent();
     let quota = waiting

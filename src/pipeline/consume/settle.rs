@@ -17,7 +17,6 @@ use crate::ports::database::DatabaseError;
 use crate::ports::subrequests::REQUEST;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 use crate::provider;
-use crate::provider::code::ends_by_itself;
 
 /// How often a list of changes that the database refuses is halved: enough to isolate one bad row among a hundred.
 const HALVINGS_MAX: u32 = 7;
@@ -134,7 +133,7 @@ pub(super) fn log_pauses<W: World>(world: &W, findings: &Findings, settled: &Set
         match (pause.scopes.first().and_then(provider_of), is_new) {
             (Some(provider), true) => log.write(Level::Warn, LogCode::ProviderDown, &[provider, reason]),
             (Some(_), false) => {}
-            (None, true) if ends_by_itself(pause.reason) => log.write(Level::Warn, LogCode::SendingPaused, &[reason]),
+            (None, true) if !pause.needs_a_person() => log.write(Level::Warn, LogCode::SendingPaused, &[reason]),
             (None, true) => log.write(Level::Alarm, LogCode::SendingPaused, &[reason]),
             (None, false) => log.write(Level::Warn, LogCode::SendingStillPaused, &[reason]),
         }

@@ -5,10 +5,10 @@ use core::time::Duration;
 use serde_json::Value as Json;
 
 use super::id_of;
+use crate::mail::codes::provider::ProviderCode as Code;
 use crate::ports::MailAnswer;
 use crate::provider::BINDING_MISSING;
 use crate::provider::answer::{Answer, QUOTA_WAIT, ThrottleKind};
-use crate::provider::code::ProviderCode as Code;
 use crate::provider::words::Words;
 
 /// The wait after a rate limit, which names none.
@@ -84,7 +84,7 @@ fn thrown(code: &str) -> Answer {
         },
         "E_INTERNAL_SERVER_ERROR" => ambiguous(Code::InternalServerError),
         // It is about this mail's recipients, but nothing says whether it was taken before it failed.
-        "E_DELIVERY_FAILED" => ambiguous(Code::DeliveryFailed),
+        "E_DELIVERY_FAILED" => ambiguous(Code::UnclearDelivery),
         _ if code.starts_with("E_HEADER") => refused(Code::InvalidParameter),
         _ => ambiguous(Code::StatusUnexpected),
     }

@@ -3,11 +3,11 @@
 use serde_json::{Value as Json, json};
 
 use super::*;
+use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::delivery::{BounceKind, EventKind, Named};
 use crate::mail::message::head::Head;
 use crate::mail::message::letter::Letter;
 use crate::provider::answer::ThrottleKind;
-use crate::provider::code::ProviderCode as Code;
 use crate::provider::{BINDING_MISSING, build_request};
 use crate::render::{Draft, Sender};
 

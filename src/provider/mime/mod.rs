@@ -14,10 +14,10 @@ use serde_json::{Map, Value as Json};
 
 use self::file::{Label, Stretch};
 use super::answer::Answer;
-use super::code::ProviderCode;
 use super::outline::Outline;
 use super::summary::{MailSummary, leading_members, of_members};
 use crate::mail::codes::FieldCode;
+use crate::mail::codes::provider::ProviderCode;
 use crate::mail::message::attachment::{DATABASE_BYTES_MAX, base64_len, from_base64, total_bytes};
 use crate::mail::message::recipients::Role;
 use crate::mail::problem::{Fault, FieldError, Pointer};
@@ -161,14 +161,14 @@ fn names_sender(answer: &MailAnswer, body: &str) -> bool {
         .replace("\\u003c", " ")
         .replace("\\u003e", " ");
     if let Some((_, rest)) = said.split_once("identity/") {
-        // An identity is an address or a domain.
+        // An identity is an address or a domain. One above the sender's domain may as well be a recipient's.
         let identity = rest
             .split([' ', '\'', '`', '"', '\\'])
             .next()
             .unwrap_or_default()
             .to_ascii_lowercase();
-        let is_whole = |start: &str| start.is_empty() || (start.ends_with(['@', '.']) && !identity.contains('@'));
-        return from.to_ascii_lowercase().strip_suffix(&identity).is_some_and(is_whole);
+        let from = from.to_ascii_lowercase();
+        return from == identity || from.ends_with(&format!("@{identity}"));
     }
     said.contains("not verified")
         && said

@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use serde_json::Value as Json;
 
 use super::classify::classify;
+use crate::mail::codes::provider::ProviderCode;
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::ports::MailAnswer;
 use crate::provider::Batching;
 use crate::provider::answer::Answer;
-use crate::provider::code::ProviderCode;
 
 /// A batch request is the JSON array of its mails' own bodies, byte for byte and in their order.
 pub(super) struct JsonArray;

@@ -3,8 +3,8 @@
 //! The provider's pages disagree on the status of a bad key (400, 401 or 403), hence the lines that look at the
 //! message. The sentences are compared in lower case.
 
+use crate::mail::codes::provider::ProviderCode;
 use crate::provider::answer::ThrottleKind;
-use crate::provider::code::ProviderCode;
 
 /// What a line of the table decides; waits are filled in when it is applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,10 +4,10 @@ use core::time::Duration;
 
 use serde_json::Value as Json;
 
+use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::id::is_message_id;
 use crate::ports::MailAnswer;
 use crate::provider::answer::{Answer, QUOTA_WAIT, ThrottleKind};
-use crate::provider::code::ProviderCode as Code;
 use crate::provider::words::Words;
 
 /// The wait after too many calls a second.

@@ -3,9 +3,9 @@
 use serde_json::{Value as Json, json};
 
 use super::*;
+use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::delivery::{BounceKind, Named};
 use crate::provider::answer::ThrottleKind;
-use crate::provider::code::ProviderCode as Code;
 use crate::provider::tests::{access, frozen};
 
 fn error(status: u16, name: &str, message: &str) -> MailAnswer {
@@ -23,8 +23,8 @@ fn error(status: u16, name: &str, message: &str) -> MailAnswer {
 fn denied_access_is_about_the_sender_only_if_it_names_their_identity() {
     for (identity, code) in [
         ("no.reply@mail.example.org", Code::DomainNotVerified),
-        ("mail.example.org", Code::DomainNotVerified),
-        ("Example.org", Code::DomainNotVerified),
+        ("Mail.example.org", Code::DomainNotVerified),
+        ("example.org", Code::TestingRecipient),
         ("reply@mail.example.org", Code::TestingRecipient),
         ("ample.org", Code::TestingRecipient),
     ] {

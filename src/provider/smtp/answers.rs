@@ -4,10 +4,10 @@ use serde::{Deserialize, Serialize};
 
 use super::refusal::{self, BUSY, denies_the_recipient, is_final_for_the_recipient};
 use super::reply::Reply;
+use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::message::address;
 use crate::ports::MailAnswer;
 use crate::provider::answer::{Answer, RefusedRecipient};
-use crate::provider::code::ProviderCode as Code;
 use crate::provider::mime::HEALTH_CHECK_ID;
 
 /// Characters of the server's own name for a mail that become part of the message id.

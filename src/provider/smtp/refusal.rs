@@ -4,8 +4,8 @@ use core::time::Duration;
 
 use super::answers::Step;
 use super::reply::Reply;
+use crate::mail::codes::provider::ProviderCode as Code;
 use crate::provider::answer::{Answer, QUOTA_WAIT, ThrottleKind};
-use crate::provider::code::ProviderCode as Code;
 use crate::provider::words::{LIMIT, Words};
 
 /// The answer for a mail that has found the server busy with our other mails.

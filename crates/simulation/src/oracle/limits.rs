@@ -91,7 +91,7 @@ impl Oracle {
     pub fn has_released(&self, who: Who, now: i64) {
         let state = &mut *self.inner.borrow_mut();
         let held = state.rows.values().filter(|row| row.is_over_limit());
-        let Some(held) = held.min_by_key(|row| (row.priority, row.seq)) else {
+        let Some(held) = held.min_by_key(|row| (row.bulk, row.priority, row.seq)) else {
             return;
         };
         let (stage, first_day) = &state.limits.workers[&who.invocation];

@@ -166,10 +166,7 @@ impl State {
             self.report.event("event: duplicate_seen");
             return true;
         }
-        // The end of a call that Cloudflare could not deliver has the same name as the news that a mail has failed.
-        let ends_a_call =
-            event.cause == "delivery_failed" && event.from.as_deref() == Some("processing") && event.to == "unknown";
-        if let Some(delivery) = event.cause.strip_prefix("delivery_").filter(|_| !ends_a_call) {
+        if let Some(delivery) = event.cause.strip_prefix("delivery_") {
             self.report.checked(Invariant::I10);
             if self.replayed.get(&event.outbox_id) != Some(&event.to) {
                 let what = format!("news of {} was written beside another state", event.outbox_id);

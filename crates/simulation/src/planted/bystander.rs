@@ -48,8 +48,8 @@ pub static ALL: [Planted; 11] = [
         "bystander: a limit in unknown words raises no alarm",
         B2,
         &[(
-            "AND strikes > 0 AND iif(scope",
-            "AND strikes > 0 AND reason <> 'refusal_unexplained' AND iif(scope",
+            "AND reason <> 'provider_refuses'",
+            "AND reason NOT IN ('provider_refuses', 'refusal_unexplained')",
         )],
     ),
     in_sql(

@@ -73,7 +73,7 @@ pub struct PauseRow {
 impl PauseRow {
     /// Whether it holds only bulk mail, and refused mail that is not urgent.
     pub fn is_partial(&self) -> bool {
-        ["refusal_unexplained", "testing_recipient"].contains(&self.reason.as_str())
+        ["refusal_unexplained", "testing_recipient", "provider_refuses"].contains(&self.reason.as_str())
     }
 }
 

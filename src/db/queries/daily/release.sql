@@ -11,10 +11,11 @@ WITH owners AS MATERIALIZED (
     LEFT JOIN json_each(:limits) rule ON rule.key = {limit_of_mail}),
 in_turn AS (
   SELECT o.seq, coalesce(min(:rows_max, {daily_ceiling} - used) - under_way, :rows_max) AS room,
-    sum({daily_weight}) OVER (PARTITION BY owners.position ORDER BY o.priority, o.seq
+    sum({daily_weight}) OVER (PARTITION BY owners.position ORDER BY o.bulk, o.priority, o.seq
       ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS ahead
   FROM owners LEFT JOIN json_each(:limits) rule ON rule.key = owners.position CROSS JOIN outbox o
-    ON o.seq IN (SELECT seq FROM outbox_over_limit WHERE owner = owners.name ORDER BY priority, seq LIMIT :rows_max)
+    ON o.seq IN (SELECT seq FROM outbox_over_limit WHERE owner = owners.name
+      ORDER BY bulk, priority, seq LIMIT :rows_max)
   WHERE coalesce(first_ceiling > used + under_way, has_token))
 UPDATE outbox SET cause = 'released', next_attempt_at = :now, relay_at = min(relay_at, :now), updated_at = :now
 WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')

@@ -10,7 +10,7 @@ SELECT (SELECT max(version) FROM schema_migrations) AS schema_version,
       AND EXISTS (SELECT 1 FROM (SELECT status, cause, due_since FROM open_mails
         ORDER BY relay_at, seq LIMIT 1000) AS open
         WHERE status IN ('pending', 'retry') AND cause <> 'held' AND due_since <= :now)) AS broker_error,
-  (SELECT owed_since FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT 1) AS oldest_due_at,
+  {oldest_owed} AS oldest_due_at,
   (SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
       FROM waiting) AS bulk_due_at,
   (SELECT count(*) FROM (SELECT 1 FROM {bulk_by_domain} WHERE family > '' LIMIT 1000)) AS bulk_waiting,

@@ -1,8 +1,7 @@
 -- Raises and updates alarms. `AlarmCheck::add` in src/db/watch/alarms.rs explains the rules. The terms are
 -- nested, because a Durable Object takes at most five in one compound SELECT.
 WITH found (code, figure) AS MATERIALIZED (
-  SELECT 'rows_late', :now - (SELECT owed_since FROM owed_mails WHERE owed_since <= :late_since
-    ORDER BY owed_since LIMIT 1)
+  SELECT 'rows_late', :now - {oldest_owed}
   UNION ALL SELECT 'letters_late', (SELECT :now - created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0
     ORDER BY seq LIMIT 1) UNION ALL SELECT * FROM (SELECT 'queue_stuck', :stuck UNION ALL {app_alarms})
   UNION ALL {high_rates} UNION ALL SELECT * FROM (SELECT 'database_large', :large_mb UNION ALL SELECT 'queue_refuses',
@@ -32,7 +31,7 @@ WITH found (code, figure) AS MATERIALIZED (
 INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard)
 SELECT code, figure, :now, :now, iif(waits, NULL, :now), figure, iif(waits, 0, 2)
 FROM (SELECT *, code = 'queue_refuses' AND (SELECT broker_error FROM relay_health) IS NOT :no_queue AS waits FROM found)
-WHERE figure <> 0 AND (code <> 'letters_late' OR figure >= :now - :late_since)
+WHERE figure <> 0 AND (code NOT IN ('rows_late', 'letters_late') OR figure >= :now - :late_since)
   AND (code <> 'input_parked' OR figure >= :parked_alarm_at)
 ON CONFLICT (code) DO UPDATE SET figure = excluded.figure, seen_at = :now,
   (told_figure, told_at, unheard) = (SELECT iif(is_known, min(told_figure, excluded.figure), excluded.figure),

@@ -7,13 +7,14 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use crate::config::{Config, Timing};
+use crate::mail::codes::Cause;
+use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::facts::{Mail, Pause, Surroundings};
 use crate::mail::findings::{Findings, NewPause, Streak};
 use crate::mail::providers::pause_scope;
 use crate::mail::route::{Route, grown};
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
-use crate::provider::code::ProviderCode as Code;
 
 /// Unexplained refusals may be the account's once new mails to this many people have met them in a row.
 const STREAK_PEOPLE: usize = 3;
@@ -33,6 +34,8 @@ pub(super) enum Signal {
     Unexplained {
         failure: Failure,
         is_new: bool,
+        /// Set if it leaves its mail in doubt. Then even first attempts are a risk, and a long streak is this outage.
+        outage: Option<Failure>,
     },
     Fails(Failure),
     /// An error that begins no pause, and renews one whose probe meets it.
@@ -161,26 +164,34 @@ impl<'a> Breaker<'a> {
             Signal::Nothing => {}
             Signal::Works => self.findings.ended.extend(probed.map(|pause| pause.scope.clone())),
             Signal::Accepted => self.accepted(mail, provider),
-            Signal::Unexplained { failure, is_new } => {
-                let begun = || Streak {
-                    provider: provider.to_owned(),
-                    since: now.get(),
-                    mails: 0,
-                    recipients: Vec::new(),
-                };
-                let mut streak = self.streak(provider).cloned().unwrap_or_else(begun);
+            Signal::Unexplained {
+                failure,
+                is_new,
+                outage,
+            } => {
                 // The retries of urgent mails pass the pause, so junk among them would renew it before any other mail could probe.
                 let counts = is_new || !self.around.program.passes_partial_pause(mail, provider);
-                let is_another = is_new || (counts && self.has_overtaken(mail, provider));
-                streak.mails = streak.mails.saturating_add(is_another.into());
-                if is_new && !streak.recipients.contains(&mail.recipient_hash) {
-                    streak.recipients.push(mail.recipient_hash.clone());
-                    streak.recipients.truncate(STREAK_PEOPLE);
+                let is_overtaken = counts && self.has_overtaken(mail, provider);
+                let streak = self.lengthen_streak(provider, is_new.then_some(&mail.recipient_hash), is_overtaken, now);
+                match (
+                    streak.recipients.len() >= STREAK_PEOPLE,
+                    streak.mails >= STREAK_MAILS,
+                    outage,
+                ) {
+                    _ if !counts => {}
+                    (true, true, Some(outage)) => self.hear(Signal::Fails(outage), mail, provider, now),
+                    (true, ..) => self.pause(failure, mail, provider, now),
+                    (_, true, _) => {
+                        let reason = Cause::ProviderRefuses.as_str();
+                        self.pause(Failure { reason, ..failure }, mail, provider, now);
+                    }
+                    // The provider has accepted other mail, so this probe is refused for its own sake.
+                    _ => self.findings.ended.extend(
+                        probed
+                            .filter(|pause| is_overtaken && pause.is_partial())
+                            .map(|pause| pause.scope.clone()),
+                    ),
                 }
-                if counts && (streak.recipients.len() >= STREAK_PEOPLE || streak.mails >= STREAK_MAILS) {
-                    self.pause(failure, mail, provider, now);
-                }
-                self.set_streak(provider, Some(streak));
             }
             Signal::Fails(mut failure) => {
                 let own = self.around.pause(&pause_scope(provider));
@@ -205,6 +216,29 @@ impl<'a> Breaker<'a> {
                 self.hear(Signal::StillFails(failure), mail, provider, now);
             }
         }
+    }
+
+    /// Adds a refusal to the provider's streak: of a new mail to this `person`, or of a retry, which counts only once in each streak.
+    fn lengthen_streak(
+        &mut self,
+        provider: &'static str,
+        person: Option<&String>,
+        is_overtaken: bool,
+        now: Millis,
+    ) -> Streak {
+        let begun = || Streak {
+            provider: provider.to_owned(),
+            since: now.get(),
+            mails: 0,
+            recipients: Vec::new(),
+        };
+        let mut streak = self.streak(provider).cloned().unwrap_or_else(begun);
+        streak.mails = streak.mails.saturating_add((person.is_some() || is_overtaken).into());
+        let another = person.filter(|person| !streak.recipients.contains(person));
+        streak.recipients.extend(another.cloned());
+        streak.recipients.truncate(STREAK_PEOPLE);
+        self.set_streak(provider, Some(streak.clone()));
+        streak
     }
 
     fn set_streak(&mut self, provider: &'static str, streak: Option<Streak>) {

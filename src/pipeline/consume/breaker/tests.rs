@@ -76,7 +76,11 @@ fn answer(breaker: &mut Breaker<'_>, letters: &str) {
         first: Duration::from_secs(60),
         ..FAILURE
     };
-    let refusal = |is_new| Signal::Unexplained { failure, is_new };
+    let refusal = |is_new| Signal::Unexplained {
+        failure,
+        is_new,
+        outage: None,
+    };
     for letter in letters.chars() {
         let (signal, mail) = match letter {
             '+' => (Signal::Accepted, mail("a")),
@@ -151,6 +155,42 @@ fn a_mail_that_passes_a_partial_pause_is_not_its_probe() {
     breaker.admit(&refused(0), "resend");
     breaker.hear(Signal::StillFails(FAILURE), &refused(0), "resend", NOW);
     assert_eq!([breaker.probes.join(" "), paused(&breaker)], ["notice", ""]);
+}
+
+#[test]
+fn a_probe_that_other_mail_has_overtaken_ends_a_partial_pause_only() {
+    for (reason, letters, ends) in [
+        ("provider_refuses", "<", true),
+        ("provider_refuses", "a-", false),
+        ("timed_out", "<", false),
+    ] {
+        let (config, mut pause) = (config(""), pause("notice", 0));
+        reason.clone_into(&mut pause.reason);
+        let around = around(&config, &[pause]);
+        let mut breaker = Breaker::new(&config, &around, Vec::new());
+        answer(&mut breaker, letters);
+        assert_eq!(breaker.findings.ended.contains("notice"), ends, "{reason} {letters}");
+    }
+}
+
+#[test]
+fn retries_alone_raise_no_alarm_and_those_that_pass_renew_no_pause() {
+    for (before, letter, alarms) in [
+        ("<".repeat(19), "<", vec![false]),
+        ("ab".to_owned(), "c", vec![true]),
+        ("abc".to_owned(), "?", vec![]),
+    ] {
+        let config = config("");
+        let around = around(&config, &[]);
+        let mut breaker = Breaker::new(&config, &around, Vec::new());
+        answer(&mut breaker, &before);
+        breaker.findings.pauses.clear();
+        answer(&mut breaker, letter);
+        assert_eq!(
+            Vec::from_iter(breaker.findings.pauses.iter().map(NewPause::needs_a_person)),
+            alarms
+        );
+    }
 }
 
 #[test]

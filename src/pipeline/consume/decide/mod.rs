@@ -10,12 +10,12 @@ use super::breaker::{Failure, Signal};
 use crate::config::Timing;
 use crate::mail::attempt::{GivesUp, Outcome, Refusal};
 use crate::mail::codes::Cause;
+use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::route::RATE_LIMITS_PER_REFUSAL;
 use crate::mail::status::Status;
 use crate::mail::time::backoff::{BACKOFF_CAP, backoff, spread};
 use crate::mail::time::window::Repetition;
 use crate::provider::answer::{Answer, ThrottleKind};
-use crate::provider::code::ProviderCode as Code;
 
 /// The wait of a mail that the next claim may take.
 pub(super) const SHORT_WAIT: Duration = Duration::from_secs(1);
@@ -121,7 +121,7 @@ pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (De
             code: code @ Code::TestingRecipient,
         } => (
             kept(code, case.was_overtaken, case, timing),
-            unexplained(code, case, timing),
+            unexplained(code, None, case, timing),
         ),
         Answer::Misconfigured { code } => match (code, case.sender) {
             (Code::DomainNotVerified, Sender::Former) if !history.is_in_doubt => {
@@ -192,14 +192,17 @@ pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (De
 }
 
 /// The fault may be that of one recipient or of the account, and only the responses to other mails can tell.
-fn unexplained(code: Code, case: &Case, timing: &Timing) -> Signal {
+fn unexplained(code: Code, outage: Option<Failure>, case: &Case, timing: &Timing) -> Signal {
     let reason = if Code::pauses_in_part(code.as_str()) {
         code
     } else {
         Code::RefusalUnexplained
     };
+    let mut failure = Failure::of_account(reason.as_str(), timing.pause, timing.pause, timing);
+    failure.hidden_for = outage.map_or(failure.hidden_for, |outage| outage.hidden_for);
     Signal::Unexplained {
-        failure: Failure::of_account(reason.as_str(), timing.pause, timing.pause, timing),
+        failure,
+        outage,
         is_new: !case.was_refused && !case.history.is_a_batch,
     }
 }
@@ -284,9 +287,7 @@ fn unclear(code: &'static str, asked: Duration, case: &Case, timing: &Timing) ->
         Decision::new(next, Outcome::Ambiguous, code)
     };
     let failure = outage(code, OUTAGE_PAUSE);
-    let signal = if Code::DeliveryFailed == code {
-        unexplained(Code::DeliveryFailed, case, timing)
-    } else if case.role.has_fallback() && !case.history.is_in_doubt {
+    let signal = if case.role.has_fallback() && !case.history.is_in_doubt {
         // Each further mail that meets this could not move any more, or would be unknown. A repetition may fail for its own sake.
         let hidden_for = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
         Signal::Fails(Failure { hidden_for, ..failure })
@@ -301,6 +302,14 @@ fn unclear(code: &'static str, asked: Duration, case: &Case, timing: &Timing) ->
             ..outage(code, PROBE_PAUSE)
         })
     };
+    if let Signal::Fails(outage) = signal
+        && Code::UnclearDelivery == code
+    {
+        return (
+            decision.counted(),
+            unexplained(Code::UnclearDelivery, Some(outage), case, timing),
+        );
+    }
     (decision.counted(), signal)
 }
 

@@ -70,7 +70,7 @@ fn decided(answer: &Answer, words: &str) -> String {
     };
     let signal = match signal {
         Signal::Nothing | Signal::Accepted | Signal::Works => format!("{signal:?}"),
-        Signal::Unexplained { failure, is_new } => shown(if is_new { "New" } else { "Known" }, failure),
+        Signal::Unexplained { failure, is_new, .. } => shown(if is_new { "New" } else { "Known" }, failure),
         Signal::Fails(failure) => shown("Fails", failure),
         Signal::StillFails(failure) => shown("StillFails", failure),
         Signal::SlowDown(failure) => shown("SlowDown", failure),
@@ -176,8 +176,9 @@ fn each_answer_has_one_decision() {
             ("own", "throttled: Waits(1s) provider_down Outdated; Fails 900s..900s hidden 1020s"),
         ]),
         (Answer::InProgress { wait: seconds(86_400) }, &[("", "in_progress: Waits(3600s) provider_in_progress; Nothing")]),
-        (Answer::Ambiguous { code: Code::DeliveryFailed, wait: None }, &[
-            ("keyless", "ambiguous: Ends(Unknown) delivery_failed try; New 60s..60s hidden 180s"),
+        (Answer::Ambiguous { code: Code::UnclearDelivery, wait: None }, &[
+            ("keyless", "ambiguous: Ends(Unknown) unclear_delivery try; New 60s..60s"),
+            ("keyless own", "ambiguous: Ends(Unknown) unclear_delivery try; New 60s..60s hidden 1800s"),
         ]),
         (Answer::PayloadConflict, &[("", "payload_conflict: Ends(Unknown) payload_conflict try; Works")]),
         (Answer::Ambiguous { code: Code::TimedOut, wait: None }, &[

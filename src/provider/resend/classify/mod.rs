@@ -16,11 +16,11 @@ use core::time::Duration;
 use serde_json::Value as Json;
 
 use super::rules::{MALFORMED_WORDS, Meaning, RULES, Rule};
+use crate::mail::codes::provider::ProviderCode;
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::ports::MailAnswer;
 use crate::provider::answer::{Answer, QUOTA_WAIT, ThrottleKind};
-use crate::provider::code::ProviderCode;
 use crate::provider::retry_after;
 use crate::provider::words::Words;
 

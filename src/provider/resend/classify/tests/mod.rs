@@ -5,8 +5,8 @@ mod waits;
 use std::collections::BTreeSet;
 
 use super::*;
+use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::id::MESSAGE_ID_CHARS_MAX;
-use crate::provider::code::ProviderCode as Code;
 
 /// What a line expects. Waits have tests of their own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -266,7 +266,7 @@ fn every_code_is_used() {
         .collect();
     used.extend([Code::TimedOut, Code::Disconnected]);
     // Only Cloudflare and mail servers say these.
-    used.extend([Code::SuppressedByProvider, Code::SendingNotReady, Code::DeliveryFailed]);
+    used.extend([Code::SuppressedByProvider, Code::SendingNotReady, Code::UnclearDelivery]);
     used.extend([Code::AccountSuspended, Code::TlsFailed, Code::Unreachable]);
     used.extend([Code::RefusedByServer, Code::RecipientUnknown, Code::DeferredByServer]);
     let unused: Vec<&Code> = Code::ALL.iter().filter(|code| !used.contains(code)).collect();
