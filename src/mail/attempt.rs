@@ -101,7 +101,7 @@ pub struct Refusals {
     pub provider: String,
     /// How many short rate limits there were.
     pub rate_limits: u32,
-    /// How many others.
+    /// How many others. Each raises it at least to the other provider's count, so that the two take turns from then on.
     pub count: u32,
     /// When the last of those came (Unix ms).
     pub last_at: Option<i64>,

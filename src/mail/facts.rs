@@ -222,15 +222,18 @@ impl Mail {
     pub fn refusals_with(&self, refusal: Refusal, provider: &str, now: Millis) -> Vec<Refusals> {
         let mut own = self.refusals_by(provider).cloned().unwrap_or_default();
         provider.clone_into(&mut own.provider);
+        let others = self.refusals.iter().filter(|other| other.provider != provider);
         if refusal == Refusal::RateLimit {
             own.rate_limits = own.rate_limits.saturating_add(1);
         } else {
-            own.count = own.count.saturating_add(1);
+            own.count = others
+                .clone()
+                .map(|other| other.count)
+                .fold(own.count.saturating_add(1), u32::max);
             let (deferrals, since) = own.deferrals.unwrap_or((0, now.get()));
             own.deferrals = (refusal == Refusal::Deferral).then_some((deferrals.saturating_add(1), since));
             (own.last_at, own.for_good) = (Some(now.get()), refusal == Refusal::ForGood);
         }
-        let others = self.refusals.iter().filter(|other| other.provider != provider);
         others.cloned().chain([own]).collect()
     }
 

@@ -81,6 +81,7 @@ fn a_mail_takes_the_provider_that_is_not_paused_and_has_refused_it_least() {
         ("resend:slow resend:slow", "resend"),
         ("resend:slow resend:slow resend:slow", "smtp"),
         ("resend:refused smtp:refused", "resend"),
+        ("resend:refused resend:refused resend:refused smtp:refused", "resend"),
         ("resend:refused smtp:paused", "resend"),
         ("resend:paused smtp:refused", "smtp"),
         ("resend:paused smtp:never", "provider_down 9s"),
