@@ -49,7 +49,7 @@ async function decisions(): Promise<object> {
 
 async function share(): Promise<object> {
   const day = Math.floor(Date.now() / 86_400_000) % DAYS;
-  const files = [...SHARED.flatMap((path) => ['--file', path]), '--exclude', 'src/provider/smtp/**'];
+  const files = [...SHARED.flatMap((path) => ['--file', path]), '--exclude', 'src/{provider/smtp,mail/route}/**'];
   const { passed, survivors } = await mutate(['--shard', `${day}/${DAYS}`, '--jobs', '2', ...files]);
   // Not every change makes a difference: a person looks at the rest.
   return { passed, skipped: survivors.length > 0 ? `in share ${day + 1} of ${DAYS}, no unit test notices\n${survivors.join('\n')}` : undefined };

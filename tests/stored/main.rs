@@ -142,6 +142,12 @@ async fn open_whole(record: &Json) -> Program {
     open(record, "", &[]).await
 }
 
+/// A sentence of the alarm `app_limit_near` in 0.5.0, and now that `per_day` keeps room for urgent mail.
+const NEAR_LIMIT: [&str; 2] = [
+    "At the limit its mails wait, urgent ones too.",
+    "Its bulk mails wait from now on, and at the limit urgent ones do too.",
+];
+
 /// Tells what was there and is gone or changed. What is new passes, in lists too.
 fn compare(path: &str, was: &Json, is: &Json, faults: &mut Vec<String>) {
     match (was, is) {
@@ -177,6 +183,7 @@ fn compare(path: &str, was: &Json, is: &Json, faults: &mut Vec<String>) {
         }
         // 0.3.0 gave these mails a `Message-ID`, and did not tell it.
         (Json::Null, Json::String(is)) if path.ends_with("/message_id") && is.ends_with(".stored@example.org>") => {}
+        (Json::String(was), Json::String(is)) if was.replace(NEAR_LIMIT[0], NEAR_LIMIT[1]) == *is => {}
         // The record has `0` where the Worker wrote `0.0`.
         (Json::Number(was), Json::Number(is)) if was.as_f64() == is.as_f64() => {}
         _ if was == is => {}
