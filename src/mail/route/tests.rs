@@ -36,6 +36,8 @@ fn routed(words: &str) -> (String, Option<u64>) {
             "unclear" => "timed_out".clone_into(&mut pauses.last_mut().unwrap().reason),
             "partial" => "refusal_unexplained".clone_into(&mut pauses.last_mut().unwrap().reason),
             "for_long" => pauses.last_mut().unwrap().mail_failed_at = NOW.get() - 45 * 60_000,
+            "in_doubt" => mail = facts::maybe_accepted(mail),
+            "renewed" => pauses.last_mut().unwrap().until += 7_000,
             "lifted" => pauses.last_mut().unwrap().mail_probes_at = Some(0),
             "deferred" => mail.refusals = mail.refusals_with(Refusal::Deferral, provider, NOW),
             "junk" => mail.last_error = Some("refusal_unexplained".to_owned()),
@@ -63,7 +65,12 @@ fn routed(words: &str) -> (String, Option<u64>) {
         probes: &probes,
         now: NOW,
     };
-    let chosen = match route.choose(true) {
+    let chosen = if probes.is_empty() {
+        super::route(&mail, &around, NOW)
+    } else {
+        route.choose(true)
+    };
+    let chosen = match chosen {
         Ok(provider) => provider.to_owned(),
         Err(Waiting { wait, until, .. }) => format!("{} {:?}", wait.entry().cause, until.unwrap().since(NOW)),
     };
@@ -102,6 +109,8 @@ fn a_mail_is_a_probe_only_where_nothing_else_can_be() {
         ("resend:ran_out resend:for_long", "resend"),
         ("resend:paused smtp:ran_out smtp:unclear smtp:for_long", "smtp"),
         ("resend:needs_mail mail:waited", "smtp"),
+        ("resend:paused mail:in_doubt", "provider_down 9s"),
+        ("resend:ran_out smtp:needs_mail smtp:renewed", "resend"),
         ("resend:needs_mail behind", "smtp"),
         ("resend:ran_out smtp:refused", "resend"),
         ("resend:ran_out smtp:ran_out", "resend"),
@@ -153,6 +162,7 @@ fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
         ("resend:ran_out resend:partial smtp:never mail:bulk behind", "provider_refuses 2s"),
         ("resend:ran_out resend:partial smtp:never resend:refused", "provider_refuses 60s"),
         ("resend:ran_out resend:partial resend:lifted smtp:never resend:refused", "resend"),
+        ("resend:paused resend:partial smtp:ran_out smtp:lifted", "resend"),
         (&often, "provider_refuses 120s"),
     ] {
         assert_eq!(routed(words).0, expected, "{words}");

@@ -194,6 +194,31 @@ fn retries_alone_raise_no_alarm_and_those_that_pass_renew_no_pause() {
 }
 
 #[test]
+fn a_long_streak_that_leaves_mails_in_doubt_pauses_everything() {
+    let config = config("");
+    let around = around(&config, &[]);
+    let mut breaker = Breaker::new(&config, &around, Vec::new());
+    answer(&mut breaker, &"abc".repeat(6));
+    let failure = Failure {
+        reason: "refusal_unexplained",
+        ..FAILURE
+    };
+    for expected in ["notice", "notice *"] {
+        breaker.hear(
+            Signal::Unexplained {
+                failure,
+                is_new: true,
+                outage: Some(FAILURE),
+            },
+            &mail("d"),
+            "resend",
+            NOW,
+        );
+        assert_eq!(paused(&breaker), expected);
+    }
+}
+
+#[test]
 fn a_failure_pauses_everything_or_beside_a_fallback_its_provider_and_the_longest_counts() {
     let longer = Failure {
         first: Duration::from_secs(7),
