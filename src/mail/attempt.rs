@@ -81,6 +81,9 @@ pub enum GivesUp {
     FirstCopy,
 }
 
+/// So many short rate limits weigh as much as one refusal.
+pub const RATE_LIMITS_PER_REFUSAL: u32 = 3;
+
 /// How a provider has refused a mail that goes on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
@@ -101,7 +104,7 @@ pub struct Refusals {
     pub provider: String,
     /// How many short rate limits there were.
     pub rate_limits: u32,
-    /// How many others. Each raises it at least to the other provider's count, so that the two take turns from then on.
+    /// How many others.
     pub count: u32,
     /// When the last of those came (Unix ms).
     pub last_at: Option<i64>,

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::attempt::{Refusal, Refusals};
+use super::attempt::{RATE_LIMITS_PER_REFUSAL, Refusal, Refusals};
 use super::codes::Cause;
 use super::codes::provider::ProviderCode;
 use super::delivery::EventKind;
@@ -218,23 +218,23 @@ impl Mail {
         plain.map_or(0, |refusals| refusals.count)
     }
 
-    /// Its refusals with one more.
+    /// Its refusals with one more. The list is in the order in which the providers take their next turns.
     pub fn refusals_with(&self, refusal: Refusal, provider: &str, now: Millis) -> Vec<Refusals> {
         let mut own = self.refusals_by(provider).cloned().unwrap_or_default();
         provider.clone_into(&mut own.provider);
-        let others = self.refusals.iter().filter(|other| other.provider != provider);
         if refusal == Refusal::RateLimit {
             own.rate_limits = own.rate_limits.saturating_add(1);
         } else {
-            own.count = others
-                .clone()
-                .map(|other| other.count)
-                .fold(own.count.saturating_add(1), u32::max);
+            own.count = own.count.saturating_add(1);
             let (deferrals, since) = own.deferrals.unwrap_or((0, now.get()));
             own.deferrals = (refusal == Refusal::Deferral).then_some((deferrals.saturating_add(1), since));
             (own.last_at, own.for_good) = (Some(now.get()), refusal == Refusal::ForGood);
         }
-        others.cloned().chain([own]).collect()
+        let keeps_turn = refusal == Refusal::RateLimit && !own.rate_limits.is_multiple_of(RATE_LIMITS_PER_REFUSAL);
+        let mut all = self.refusals.clone();
+        all.retain(|other| other.provider != provider);
+        all.insert(if keeps_turn { 0 } else { all.len() }, own);
+        all
     }
 
     /// The hashes of its recipients' domains, each once.

@@ -5,6 +5,7 @@
 
 use core::time::Duration;
 
+use super::attempt::RATE_LIMITS_PER_REFUSAL;
 use super::codes::provider::ProviderCode;
 use super::facts::{Mail, Pause, Surroundings};
 use super::family::Mode;
@@ -13,8 +14,6 @@ use super::providers::{Providers, pause_scope};
 use super::time::Millis;
 use super::wait::{Wait, Waiting};
 
-/// So many short rate limits weigh as much as one refusal.
-pub const RATE_LIMITS_PER_REFUSAL: u32 = 3;
 /// How often a mail that waits for a probe is looked at. The queue keeps its message for so short a wait.
 const PROBE_POLL: Duration = Duration::from_secs(2);
 /// How often a mail that waits for a health check is looked at.
@@ -55,7 +54,7 @@ pub fn route<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Resu
     .choose(!mail.may_have_been_accepted())
 }
 
-/// The providers that a mail may take. The one that has refused it least comes first, or else its family's.
+/// The providers that a mail may take. Its family's comes first until that has failed it. If both have, they take turns.
 pub fn providers_of(mail: &Mail, providers: &Providers) -> Vec<&'static str> {
     let is_ruled_out = |provider: &&str| {
         let for_good = mail.refusals_by(provider).is_some_and(|refusals| refusals.for_good);
@@ -66,7 +65,8 @@ pub fn providers_of(mail: &Mail, providers: &Providers) -> Vec<&'static str> {
             .ways_of(&mail.family)
             .filter(|provider| !is_ruled_out(provider)),
     );
-    all.order_by_key(|provider| setbacks(mail, provider));
+    let turn = |provider: &str| mail.refusals.iter().position(|those| those.provider == provider);
+    all.order_by_key(|provider| has_failed(mail, provider).then(|| turn(provider)));
     all
 }
 
@@ -84,28 +84,16 @@ impl<'a> Route<'_, 'a> {
         let (mail, program) = (self.mail, &self.around.program);
         let frozen_for = mail.provider.as_deref().filter(|_| mail.request_sha256.is_some());
         let present = program.providers.of_mail(&mail.family, frozen_for);
-        let waits = ["*", &mail.family].map(|scope| self.for_pause(Wait::Paused, self.around.pause(scope)?, present));
-        if let Some(longest) = waits.into_iter().flatten().rev().max_by_key(|waiting| waiting.until) {
-            return Err(longest);
-        }
-        let (mode, keeps_its_request) = (program.mode_of(&mail.family), program.keeps_request_of(mail));
-        // An unknown family has unknown quiet hours and pace. A mail that may have been accepted is repeated all the same: the
-        // provider's key will expire, and a repetition makes no second mail.
-        if mode.map_or(keeps_its_request && !mail.may_have_been_accepted(), |mode| {
-            mode != Mode::Live
-        }) {
-            return Err(Waiting::open_ended(Wait::OnHold));
-        }
-        if keeps_its_request && !program.has_account_of(mail) {
-            return Err(Waiting::open_ended(Wait::OtherAccount));
-        }
-        let providers = match may_move && mode.is_some() {
+        let providers = match may_move && program.mode_of(&mail.family).is_some() {
             true => providers_of(mail, program.providers),
             false => vec![present],
         };
         let mut waits = Vec::new();
         for provider in &providers {
-            match self.for_provider(provider, &providers) {
+            match self
+                .for_family(provider)
+                .or_else(|| self.for_provider(provider, &providers))
+            {
                 None => return Ok(provider),
                 Some(waiting) => waits.push(waiting),
             }
@@ -120,13 +108,31 @@ impl<'a> Route<'_, 'a> {
     pub fn other_provider_in(&self, provider: &str) -> Option<Duration> {
         let providers = self.around.program.providers;
         let mut all = providers.ways_of(&self.mail.family);
-        let other = all.find(|other| *other != provider && refusals(self.mail, other) == 0)?;
+        let other = all.find(|other| *other != provider && !has_refused(self.mail, other))?;
         let until = self.around.pause(&pause_scope(other)).and_then(|pause| {
             let checked_at = providers.is_unclear(pause).then(|| self.now.plus(HEALTH_CHECK_POLL));
             self.for_pause(Wait::ProviderDown, pause, other)
                 .map_or(checked_at, |waiting| waiting.until)
         });
         Some(until.unwrap_or(self.now).since(self.now))
+    }
+
+    /// The wait that the pauses and settings of the mail's family put before a call to this provider.
+    fn for_family(&self, provider: &str) -> Option<Waiting<'a>> {
+        let (mail, program) = (self.mail, &self.around.program);
+        let waits = ["*", &mail.family].map(|scope| self.for_pause(Wait::Paused, self.around.pause(scope)?, provider));
+        if let Some(longest) = waits.into_iter().flatten().rev().max_by_key(|waiting| waiting.until) {
+            return Some(longest);
+        }
+        let (mode, keeps_its_request) = (program.mode_of(&mail.family), program.keeps_request_of(mail));
+        // An unknown family has unknown quiet hours and pace. A mail that may have been accepted is repeated all the same: the
+        // provider's key will expire, and a repetition makes no second mail.
+        if mode.map_or(keeps_its_request && !mail.may_have_been_accepted(), |mode| {
+            mode != Mode::Live
+        }) {
+            return Some(Waiting::open_ended(Wait::OnHold));
+        }
+        (keeps_its_request && !program.has_account_of(mail)).then_some(Waiting::open_ended(Wait::OtherAccount))
     }
 
     /// The wait for one pause, unless the mail passes it or may be its probe.
@@ -170,7 +176,7 @@ impl<'a> Route<'_, 'a> {
             failed_at.since(Millis::new(pause.created_at)),
         );
         let needs_a_mail = pause.mail_probes_at.map_or(failed_at.plus(trusted_for), Millis::new) <= now;
-        let is_safer = |other: &&str| setbacks(mail, other) == 0 && self.risk(other) < self.risk(provider);
+        let is_safer = |other: &&str| !has_failed(mail, other) && self.risk(other) < self.risk(provider);
         if providers.iter().any(is_safer) {
             // Health checks probe in the mail's place, as far as they can. Probes are the last calls of a claim, so a mail that was
             // claimed before might never get its slot as one.
@@ -207,16 +213,14 @@ impl<'a> Route<'_, 'a> {
     }
 }
 
-/// How often a provider has refused the mail, or left its first copy unclear.
-fn setbacks(mail: &Mail, provider: &str) -> u32 {
-    refusals(mail, provider).saturating_add(u32::from(mail.first_copy_provider.as_deref() == Some(provider)))
+/// Whether a provider has refused the mail, or left its first copy unclear.
+fn has_failed(mail: &Mail, provider: &str) -> bool {
+    has_refused(mail, provider) || mail.first_copy_provider.as_deref() == Some(provider)
 }
 
-fn refusals(mail: &Mail, provider: &str) -> u32 {
-    let those = mail.refusals_by(provider);
-    those.map_or(0, |those| {
-        those.count.saturating_add(those.rate_limits / RATE_LIMITS_PER_REFUSAL)
-    })
+fn has_refused(mail: &Mail, provider: &str) -> bool {
+    mail.refusals_by(provider)
+        .is_some_and(|those| those.count > 0 || those.rate_limits >= RATE_LIMITS_PER_REFUSAL)
 }
 
 #[cfg(test)]

@@ -79,7 +79,7 @@ fn routed(words: &str) -> (String, Option<u64>) {
 }
 
 #[test]
-fn a_mail_takes_the_provider_that_is_not_paused_and_has_refused_it_least() {
+fn a_mail_takes_the_provider_that_is_not_paused_and_whose_turn_it_is() {
     for (words, expected) in [
         ("", "resend"),
         ("resend:paused", "smtp"),
@@ -89,6 +89,15 @@ fn a_mail_takes_the_provider_that_is_not_paused_and_has_refused_it_least() {
         ("resend:slow resend:slow resend:slow", "smtp"),
         ("resend:refused smtp:refused", "resend"),
         ("resend:refused resend:refused resend:refused smtp:refused", "resend"),
+        ("resend:refused smtp:refused resend:slow resend:slow", "resend"),
+        (
+            "resend:refused smtp:refused resend:slow resend:slow resend:slow",
+            "smtp",
+        ),
+        (
+            "resend:refused resend:slow resend:slow resend:slow smtp:refused",
+            "resend",
+        ),
         ("resend:refused smtp:paused", "resend"),
         ("resend:paused smtp:refused", "smtp"),
         ("resend:paused smtp:never", "provider_down 9s"),
@@ -139,7 +148,10 @@ fn a_mail_is_a_probe_only_where_nothing_else_can_be() {
         ("mail:family_ran_out", "resend"),
         ("mail:family_ran_out behind", "paused 2s"),
         ("resend:needs_mail_soon smtp:never resend:refused", "resend"),
-        ("mail:family_ran_out resend:refused mail:junk", "provider_refuses 60s"),
+        (
+            "mail:family_ran_out resend:refused smtp:never mail:junk",
+            "provider_refuses 60s",
+        ),
     ] {
         assert_eq!(routed(words).0, expected, "{words}");
     }
