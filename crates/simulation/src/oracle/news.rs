@@ -247,6 +247,14 @@ impl State {
                     true => weight(last).0 == 0 || is_dropped(last) || self.gives_way(last, &row.id),
                     false => weight(told).0 > weight(last).0 && !(is_dropped(told) && is_delivery(last)),
                 });
+            // So does one that was accepted, and of which nothing more is heard.
+            let has_other = self
+                .mail_of
+                .iter()
+                .any(|(other, of)| other != message_id && *of == row.id);
+            if is_dropped(last) && has_other && row.delivery.as_deref() == Some("sent") {
+                continue;
+            }
             if !possible
                 .chain(of_the_other)
                 .any(|told| row.delivery.as_deref() == Some(word(told.news)))
