@@ -1,9 +1,7 @@
 // Decides whom a file suppresses, and why. A wrong suppression loses mail, so a row in doubt is left out and named.
 import { WrongArguments } from '../lib/say.mjs';
-import { decoded, type LeftOut, type Row, rowsOf } from './rows.ts';
+import { decoded, type LeftOut, type Row, refuseTooMany, rowsOf } from './rows.ts';
 import { COLUMNS, FILES, folded, MENTIONED_REASON, REASON_WORDS, REASONS, REPLIES, type Reason, WORDS } from './words.ts';
-
-export const ADDRESSES_MAX = 1_000_000;
 
 const NO_REASON = 'it gives no reason that Sealpost knows: say which with --reason';
 const NOT_SUPPRESSED = 'it does not say that the address is suppressed';
@@ -53,7 +51,7 @@ export function readList(bytes: Buffer, fileName: string, given?: Reason): List 
       if (typeof reason === 'string') found.push({ at: row.at, address, reason });
       else if (reason.why === REACTIVATED) reactivated.add(address);
     }
-    if (found.length > ADDRESSES_MAX) throw new WrongArguments(`The file has more than ${ADDRESSES_MAX.toLocaleString('en')} addresses. Split it.`);
+    refuseTooMany(found.length);
   }
   if (found.length === 0 && list.leftOut.some(({ why }) => why === NO_REASON))
     throw new WrongArguments(

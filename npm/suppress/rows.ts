@@ -8,6 +8,12 @@ const DELIMITERS = [',', ';', '\t', '|'];
 /** How many lines one quoted field may span. */
 const RECORD_LINES_MAX = 100;
 
+export const ADDRESSES_MAX = 1_000_000;
+
+export function refuseTooMany(addresses: number): void {
+  if (addresses > ADDRESSES_MAX) throw new WrongArguments(`The file has more than ${ADDRESSES_MAX.toLocaleString('en')} addresses. Split it.`);
+}
+
 export interface Row {
   at: number;
   /** Folded; none without a header. */
@@ -45,7 +51,9 @@ function* jsonRows(text: string): Iterable<Row | LeftOut> {
   const pages = parsedJson(`[${text}]`) ?? parsedJson(`[${text.replace(/([\]}])\s*(?=[[{])/g, '$1,')}]`);
   if (!pages) throw new WrongArguments('The file begins as JSON, but is not valid JSON. It may be cut off: export it again.');
   let at = 0;
-  for (const entry of pages.flatMap(entriesOf)) {
+  const entries = pages.flatMap(entriesOf);
+  refuseTooMany(entries.length);
+  for (const entry of entries) {
     const isObject = typeof entry === 'object' && entry !== null;
     const names = isObject && !Array.isArray(entry) ? Object.keys(entry).map(folded) : [];
     const cells = (isObject ? Object.values(entry) : [entry]).map((value) => (typeof value === 'string' ? value.trim() : JSON.stringify(value)));
@@ -73,7 +81,19 @@ function entriesOf(page: unknown): unknown[] {
   return isEntry || lists.length !== 1 ? [page] : lists.flat();
 }
 
+/** Counts the records with an address without parsing them, which would take a minute for a million. */
+function recordsWithAddress(lines: string[]): number {
+  let [records, quotedUntil] = [0, -1];
+  for (const [index, line] of lines.entries()) {
+    const isQuoted = index <= quotedUntil;
+    if (!isQuoted && line.includes('@')) records += 1;
+    if (line.split('"').length % 2 === 0) quotedUntil = isQuoted ? index : index + RECORD_LINES_MAX;
+  }
+  return records;
+}
+
 function* textRows(lines: string[]): Iterable<Row | LeftOut> {
+  refuseTooMany(recordsWithAddress(lines));
   const declared = lines[0]?.match(/^"?sep=([^"])/i)?.[1];
   const any = declared ? [declared] : DELIMITERS;
   const start = lines.findIndex((line) => headerOf(line, any));

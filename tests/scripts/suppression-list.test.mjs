@@ -1,7 +1,8 @@
 // What `sealpost suppress --file` reads from a file. tests/contract/command.test.mjs sends one to the Worker.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ADDRESSES_MAX, readList } from '../../npm/suppress/list.ts';
+import { readList } from '../../npm/suppress/list.ts';
+import { ADDRESSES_MAX } from '../../npm/suppress/rows.ts';
 
 /** Each entry as `local part:reason`, and then the places that are left out. */
 function read(content, name = 'list.csv', reason = undefined) {
@@ -62,6 +63,8 @@ const REFUSED = [
   ['a reason in a heading', `# Unsubscribed\n${A}`, /--reason/],
   ['a reason in a note', `email,notes\n${A},unsubscribed by phone`, /--reason/],
   ['half of a JSON file', `[{"email": "${A}"`, /cut off/],
+  // Its first row would be refused as that of an allowlist.
+  ['too many rows before it reads one', `address,domain\n${'"a@b",\n'.repeat(ADDRESSES_MAX + 1)}`, /more than 1,000,000/],
   ['too many addresses', `${'a@b '.repeat(1_000)}\n`.repeat(ADDRESSES_MAX / 1_000 + 1), /more than 1,000,000/],
 ];
 for (const [what, content, said, name, reason] of REFUSED) test(`refuses ${what}`, () => assert.throws(() => read(content, name, reason), said));
