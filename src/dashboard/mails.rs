@@ -100,8 +100,11 @@ pub(super) fn mail_table(
 fn recipients(mailboxes: &[String]) -> Markup {
     html! {
         @for (place, mailbox) in mailboxes.iter().take(RECIPIENTS_SHOWN).enumerate() {
-            @if place > 0 { ", " }
-            (foreign(split_mailbox(mailbox).1))
+            @if place > 0 { " " }
+            span {
+                (foreign(split_mailbox(mailbox).1))
+                @if place.saturating_add(1) < mailboxes.len().min(RECIPIENTS_SHOWN) { "," }
+            }
         }
         @if mailboxes.len() > RECIPIENTS_SHOWN { " and " (mailboxes.len().saturating_sub(RECIPIENTS_SHOWN)) " more" }
         @if let Some((name, _)) = mailboxes.first().map(|first| split_mailbox(first)).filter(|(name, _)| !name.is_empty()) {
