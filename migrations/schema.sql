@@ -407,9 +407,18 @@ CREATE TABLE suppressions (
   fact_at INTEGER,
   news_at INTEGER,
   outbox_id TEXT,
-  spares_from INTEGER, complained_about TEXT,
+  spares_from INTEGER,
+  complained_about TEXT, grounds TEXT,
   PRIMARY KEY (recipient_hash, family)
 ) STRICT, WITHOUT ROWID;
+
+CREATE TRIGGER outbox_suppression_confirmed BEFORE INSERT ON suppressions WHEN NEW.grounds IS NULL
+BEGIN
+  UPDATE suppressions SET grounds = NULL
+  WHERE recipient_hash = NEW.recipient_hash AND family = NEW.family AND grounds IS NOT NULL;
+END;
+
+CREATE INDEX outbox_suppressions_by_age ON suppressions (created_at, recipient_hash, family);
 
 CREATE TRIGGER suppressions_changed AFTER UPDATE ON suppressions
 WHEN OLD.lifted_at IS NOT NEW.lifted_at OR OLD.until IS NOT NEW.until OR OLD.reason <> NEW.reason
@@ -1063,3 +1072,16 @@ CREATE TABLE outbox_daily_counts (
 
 CREATE VIEW outbox_over_limit AS SELECT app || coalesce(app_tokens, '') AS owner, bulk, priority, seq, id, family, created_at
   FROM outbox WHERE status = 'retry' AND cause = 'app_limit';
+
+CREATE TABLE outbox_refused_mails (
+  recipient_hash TEXT NOT NULL,
+  app TEXT NOT NULL,
+  -- Empty unless it is a family of the project. Like the code, it is never a text from outside.
+  family TEXT NOT NULL,
+  code TEXT NOT NULL,
+  count INTEGER NOT NULL,
+  last_at INTEGER NOT NULL,
+  PRIMARY KEY (recipient_hash, app, family, code)
+) STRICT;
+
+CREATE INDEX outbox_refused_mails_by_age ON outbox_refused_mails (last_at);

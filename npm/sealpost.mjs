@@ -29,6 +29,7 @@ const verbs = {
   backup: verbOf('backup', 'backup'),
   restore: verbOf('backup', 'restore'),
   suppress: verbOf('suppress', 'suppress'),
+  'lift-suppression': verbOf('suppress', 'undoImport'),
   database: verbOf('local', 'runDatabase'),
   provider: verbOf('local', 'runProvider'),
 };

@@ -15,8 +15,13 @@ export interface EventData {
   tags: Record<string, string>;
   /** The mail's own headers. Sealpost sends them from 0.4.0 on. */
   headers?: { name: string; value: string }[];
-  /** `cause` is that of the mail's new state, or the word of the provider's event. */
-  sealpost: { family: FamilyName; cause: string };
+  sealpost: {
+    family: FamilyName;
+    /** The cause of the mail's new state, or the word of the provider's event. */
+    cause: string;
+    /** The event may be about any of the mail's recipients, whoever is in `to`. Mark no address as bad then. */
+    recipientUnclear?: boolean;
+  };
 }
 
 /** The types of events, each with what its `data` has besides. */

@@ -1,4 +1,5 @@
-// `sealpost suppress --file`. Each request is one transaction that may be repeated, so after a death the command is run again.
+// `sealpost suppress --file`, and its undo. Each request is one transaction that may be repeated, so after a death the command is run again.
+import { hash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { Worker } from '../backup/worker.ts';
@@ -11,10 +12,28 @@ import { REASONS, type Reason } from './words.ts';
 const FILE_BYTES_MAX = 200_000_000;
 /** The Worker takes a body of 64 KiB, which also holds the note. */
 const ADDRESSES_BYTES_MAX = 56_000;
+/** Each imported suppression stores the id. */
+const ID_CHARS = 16;
+const ONE_BY_ONE = 'For such an import, check each address with `recipient`, and lift only those that it alone has suppressed.';
 /** Codes of `crates/command/src/exit.rs`. */
 const EXIT = { done: 0, notConfirmed: 4, linesLeftOut: 7 };
 
 type Options = Record<string, string>;
+
+interface Job {
+  list: List;
+  options: Options;
+  worker: Worker;
+  importId: string | undefined;
+  dryRun: boolean;
+}
+
+/** What is printed with and without `--json`, and the exit code. */
+interface Outcome {
+  report: object;
+  lines: string[];
+  code: number;
+}
 
 interface Counts {
   families: string[];
@@ -25,6 +44,7 @@ interface Counts {
 interface Answer extends Counts {
   lifted: number[];
   invalid: number[];
+  undone?: number;
 }
 
 interface Report {
@@ -39,17 +59,27 @@ interface Report {
 const tell = (text: string): boolean => process.stderr.write(`${text}\n`);
 const figure = (count: number): string => count.toLocaleString('en');
 
-export async function suppress(options: Options): Promise<number> {
+export const suppress = (options: Options): Promise<number> => run(options, sendImport);
+export const undoImport = (options: Options): Promise<number> => run(options, sendUndo);
+
+async function run(options: Options, send: (job: Job) => Promise<Outcome>): Promise<number> {
   const { file = '' } = options;
   const list = readList(bytesOf(file), basename(file), options.reason as Reason | undefined);
-  const isDryRun = options['dry-run'] === 'true';
-  if (!isDryRun && options.yes !== 'true' && !(await isConfirmed(list, options))) {
+  const worker = new Worker(options, (part, text) => tell(`${part} ${text}`));
+  const job = { list, options, worker, importId: idOf(list, options), dryRun: options['dry-run'] === 'true' };
+  if (!job.dryRun && options.yes !== 'true' && !(await isConfirmed(() => send({ ...job, dryRun: true })))) {
     tell('sealpost: nothing was changed. Say --yes to do it, or --dry-run to see what it would do.');
     return EXIT.notConfirmed;
   }
-  const report = await send(list, options, isDryRun);
-  say(options.json === 'true' ? JSON.stringify(report) : shown(report));
-  return report.leftOut.length > 0 ? EXIT.linesLeftOut : EXIT.done;
+  const { report, lines, code } = await send(job);
+  say(options.json === 'true' ? JSON.stringify(report) : [...lines, ...(job.dryRun ? ['This was a dry run: nothing was changed.'] : [])].join('\n'));
+  return code;
+}
+
+/** An import is named by what it does, so its file may be sorted or saved in another way before the undo. */
+function idOf({ entries }: List, { family = '' }: Options): string {
+  const lines = entries.map(({ reason, address }) => `${reason} ${address}`).sort();
+  return hash('sha256', `${family}\n${lines.join('\n')}`).slice(0, ID_CHARS);
 }
 
 function bytesOf(file: string): Buffer {
@@ -61,40 +91,88 @@ function bytesOf(file: string): Buffer {
   throw new WrongArguments(`The file has more than ${FILE_BYTES_MAX / 1e6} MB. Split it.`);
 }
 
-async function isConfirmed(list: List, options: Options): Promise<boolean> {
+async function isConfirmed(dryRun: () => Promise<Outcome>): Promise<boolean> {
   if (!process.stdin.isTTY) return false;
-  const answer = await ask(`${shown(await send(list, options, true))}\nDo it? [y/N] `);
+  const answer = await ask(`${(await dryRun()).lines.join('\n')}\nDo it? [y/N] `);
   return /^y(es)?$/i.test(answer?.trim() ?? '');
 }
 
-async function send({ entries, leftOut, repeated, unit }: List, options: Options, dryRun: boolean): Promise<Report> {
-  const { family, note } = options;
-  const worker = new Worker(options, (part, text) => tell(`${part} ${text}`));
+/** Sends as many of the first entries as one request holds, and takes them out of `waiting`. */
+async function sendSome(job: Job, waiting: Entry[], undo?: true): Promise<[Entry[], Answer]> {
+  const { worker, options, importId, dryRun } = job;
+  let addresses: string[] = [];
+  try {
+    const answer = await worker.post<Answer>('suppressions/import', () => {
+      addresses = fitting(waiting.slice(0, worker.rowsMax));
+      return { addresses, reason: waiting[0]?.reason, family: options.family, note: options.note, importId, undo, dryRun };
+    });
+    return [waiting.splice(0, addresses.length), answer];
+  } catch (error) {
+    // A Worker up to 0.5.0 refuses `importId`.
+    if (!(error instanceof Failure) || error.cause !== 'order_invalid' || !importId) throw error;
+    if (undo) throw new Failure(`The Worker is of an earlier release, whose imports cannot be taken back. ${ONE_BY_ONE}`);
+    tell(`The Worker is of an earlier release. Only an import after ${worker.commands.deploy()} can be taken back.`);
+    job.importId = undefined;
+    return sendSome(job, waiting);
+  }
+}
+
+const interrupted = (error: unknown, done: number, { dryRun }: Job): unknown =>
+  error instanceof Failure && !dryRun && done > 0
+    ? new Failure(`${error.message}\n${figure(done)} addresses are done. Run the command again for the rest.`)
+    : error;
+
+async function sendUndo(job: Job): Promise<Outcome> {
+  const { list, worker, dryRun } = job;
+  const waiting = [...new Map(list.entries.map((entry) => [entry.address, entry])).values()];
+  const report = { dryRun, addresses: waiting.length, undone: 0, stillSuppressed: 0 };
+  while (waiting.length > 0) {
+    const [, { undone = 0, unchanged }] = await sendSome(job, waiting, true).catch((error) => Promise.reject(interrupted(error, report.undone, job)));
+    report.undone += undone;
+    report.stillSuppressed += unchanged;
+    worker.progress('checked', `${figure(report.addresses - waiting.length)} of ${figure(report.addresses)} addresses`);
+  }
+  const lines = [
+    `${figure(report.addresses)} in the file: ${figure(report.undone)} ${dryRun ? 'would be ' : ''}taken back, ${figure(report.stillSuppressed)} still suppressed for another reason`,
+    report.undone > 0
+      ? `Mails that the import has stopped stay unsent. Find them with ${worker.commands.command('search --state suppressed')}, and use send-again.`
+      : `Nothing of this import is left. If you have not taken it back before, use the file as it was imported, with the same name, --reason and --family.\nAn import by a release up to 0.5.0 cannot be taken back. ${ONE_BY_ONE}`,
+  ];
+  return { report, lines, code: EXIT.done };
+}
+
+function undoCommand({ options, worker }: Job): string {
+  const quoted = (word: string): string => {
+    if (/^[\w./:-]+$/.test(word)) return word;
+    return process.platform === 'win32' ? `"${word}"` : `'${word.replaceAll("'", "'\\''")}'`;
+  };
+  const flags = ['file', 'reason', 'family'].flatMap((name) => (options[name] ? [`--${name}`, quoted(options[name])] : []));
+  return worker.commands.command(`lift-suppression ${flags.join(' ')}`);
+}
+
+async function sendImport(job: Job): Promise<Outcome> {
+  const { list, options, worker, dryRun } = job;
+  const { entries, leftOut, repeated, unit } = list;
   const report: Report = { dryRun, reasons: {}, repeated, unit, lifted: [], leftOut: [...leftOut] };
   let done = 0;
   for (const reason of REASONS) {
     const waiting = entries.filter((entry) => entry.reason === reason);
     try {
       while (waiting.length > 0) {
-        let addresses: string[] = [];
-        const answer = await worker.post<Answer>('suppressions/import', () => {
-          addresses = fitting(waiting.slice(0, worker.rowsMax));
-          return { addresses, reason, family, note, dryRun };
-        });
-        add(report, reason, waiting.splice(0, addresses.length), answer);
-        done += addresses.length;
+        const [sent, answer] = await sendSome(job, waiting);
+        add(report, reason, sent, answer);
+        done += sent.length;
         worker.progress(dryRun ? 'checked' : 'imported', `${figure(done)} of ${figure(entries.length)} addresses`);
       }
     } catch (error) {
-      if (!(error instanceof Failure)) throw error;
-      if (error.cause !== 'family_unknown' || family !== undefined)
-        throw dryRun || done === 0 ? error : new Failure(`${error.message}\n${figure(done)} addresses are done. Run the command again for the rest.`);
+      if (!(error instanceof Failure) || error.cause !== 'family_unknown' || options.family !== undefined) throw interrupted(error, done, job);
       for (const { at } of waiting) report.leftOut.push({ at, why: 'it is an unsubscription, and no family has unsubscribe = true: import it with --family' });
     }
   }
   report.leftOut.sort((one, other) => one.at - other.at);
   report.lifted.sort((one, other) => one - other);
-  return report;
+  const undo = job.importId && !dryRun && done > 0 ? [`To take it back, keep the file and run ${undoCommand(job)}.`] : [];
+  return { report, lines: [...shown(report), ...undo], code: report.leftOut.length > 0 ? EXIT.linesLeftOut : EXIT.done };
 }
 
 /** As many of the first addresses as one request holds. */
@@ -112,7 +190,7 @@ function add(report: Report, reason: Reason, sent: Entry[], answer: Answer): voi
   }
 }
 
-function shown({ dryRun, reasons, repeated, unit, lifted, leftOut }: Report): string {
+function shown({ dryRun, reasons, repeated, unit, lifted, leftOut }: Report): string[] {
   const counts = Object.entries(reasons).map(([reason, { families, suppressed, unchanged }]) => {
     const all = reason === 'complained' ? 'all but requested families' : 'all mail';
     const stopped = families.includes('*') ? all : families.join(', ');
@@ -123,6 +201,5 @@ function shown({ dryRun, reasons, repeated, unit, lifted, leftOut }: Report): st
     ...lifted.map((at) => `${unit} ${at}: this suppression was lifted in Sealpost, and stays lifted`),
     ...(counts.length > 0 ? counts : ['There is no address to suppress.']),
     `${figure(leftOut.length)} left out, ${figure(lifted.length)} lifted before, ${figure(repeated)} repeated in the file`,
-    ...(dryRun ? ['This was a dry run: nothing was changed.'] : []),
-  ].join('\n');
+  ];
 }

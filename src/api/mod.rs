@@ -13,6 +13,7 @@ pub(crate) mod letters;
 pub(crate) mod mcp;
 pub(crate) mod page;
 pub(crate) mod receipts;
+mod refusals;
 pub(crate) mod replays;
 pub(crate) mod resubscribe;
 pub(crate) mod routes;

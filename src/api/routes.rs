@@ -1,6 +1,9 @@
 //! Checks a request's caller and calls the handler of its endpoint.
 
+use serde_json::Value;
+
 use super::endpoints::{Access, Endpoint, endpoint, methods};
+use super::refusals::{Shape, count_refused_mails};
 use super::{backup, emails, events, flows, forms, letters, mcp, receipts, replays, resubscribe, unsubscribe};
 use crate::config::{Config, Forms, Lookup, Role, SettingError};
 use crate::dashboard;
@@ -144,6 +147,23 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
 }
 
 async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
+    let answer = record(world, config, request).await;
+    let shape = Shape {
+        body_bytes_max: BODY_BYTES_MAX,
+        list: "/intents",
+        family_of: |intent| {
+            intent
+                .get("family")
+                .and_then(Value::as_str)
+                .unwrap_or_default()
+                .to_owned()
+        },
+    };
+    count_refused_mails(world, config, request, shape, &answer, &[]).await;
+    answer
+}
+
+async fn record<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     if !is_json(request.content_type) {
         return Response::problem(RefusalCode::JsonExpected, "Send the intents as application/json.");
     }

@@ -7,6 +7,7 @@ use super::mails::{MailRow, mail_table};
 use super::parts::{alert, buttons, foreign};
 use super::personal::{self, Revealed};
 use super::search::filters;
+use super::troubles::refused_mails;
 use super::words::{moment, refusal};
 use crate::http::answers::Time;
 use crate::http::message::Response;
@@ -38,6 +39,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         .as_ref()
         .map(|next| visit.button(&given.with("after", next).url("find"), "Look further back"));
     let body = html! {
+        (refused_mails(visit, &found.refused))
         (filters(visit, "find", rows.len()))
         @if !rows.is_empty() {
             (personal::offer(visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))

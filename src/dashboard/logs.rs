@@ -62,6 +62,7 @@ fn deed(entry: &LogEntry) -> (String, Markup) {
         "unknown_resolve" => ("Sent an unknown mail again", mail()),
         "recipient_suppressed" => ("Suppressed a recipient", suppression()),
         "suppressions_imported" => ("Imported suppressions", plain(&format!("{result} {subject}"))),
+        "import_undone" => ("Took back an import", plain(&format!("{result} of its addresses"))),
         "suppression_lifted" => ("Lifted a suppression", suppression()),
         "person_forgotten" => ("Erased a person's data", recipient()),
         "pause_set" => ("Paused sending", plain(scope(subject))),

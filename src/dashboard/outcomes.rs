@@ -67,6 +67,7 @@ fn erased(removed: &Removed) -> Vec<String> {
         (removed.pledges, "pledge"),
         (removed.form_submissions, "submitted form"),
         (removed.shared_calls.unwrap_or_default(), "shared call's text"),
+        (removed.refused_mails.unwrap_or_default(), "refused mail"),
     ];
     let found = kinds.into_iter().filter(|(count, _)| *count > 0);
     found.map(|(count, thing)| counted(count, thing)).collect()

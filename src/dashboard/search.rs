@@ -12,6 +12,7 @@ use super::mails::{MailRow, mail_table};
 use super::parts::{alert, buttons, family_filter, hidden, input, link, mail_url, paging, plain, select};
 use super::personal::{self, Revealed};
 use super::states::STATES;
+use super::troubles;
 use super::words::{or_empty, refusal, short};
 use crate::http::message::Response;
 use crate::mail::order::Gather as _;
@@ -86,10 +87,11 @@ async fn is_also_a_part<W: World>(context: &PageContext<'_, W>, text: &str, name
     found.is_ok_and(|found| found.items.iter().any(|mail| !is_named(&mail.id)))
 }
 
-/// Whether an address that has no mails is cut short, as `ada@example.co` is, and nobody whose page could show a suppression.
+/// Whether an address that has no mails is cut short, as `ada@example.co` is, and nobody whose page could show a suppression
+/// or a refusal.
 async fn is_part_of_an_address<W: World>(context: &PageContext<'_, W>, text: &str, hash: &str) -> bool {
     let known = context.read::<Recipient>(&Fields::of(&[("recipientHash", hash)])).await;
-    if !known.is_ok_and(|known| known.entries.is_empty()) {
+    if !known.is_ok_and(|known| known.entries.is_empty() && known.refused.is_empty()) {
         return false;
     }
     let found = context
@@ -155,6 +157,9 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let empty = match or_empty(&found.next) {
         "" if FILTERS.iter().any(|name| given.has(name)) => "No mail matches these filters.",
+        "" if matches!(&recipient, Some(Ok(known)) if !known.refused.is_empty()) => {
+            "No mail to this address was recorded."
+        }
         "" if !hash.is_empty() => {
             "No mail went to exactly this address. It may have been mistyped when the mail was sent, so search for the name, or for the part before the @."
         }
@@ -163,6 +168,7 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let body = html! {
         @if let Some(recipient) = &recipient { (controls::suppressions_of(visit, recipient)) }
+        @if let Some(Ok(known)) = &recipient { (troubles::refused_mails(visit, &known.refused)) }
         (filters(visit, "mails", if given.has("q") { rows.len() } else { usize::MAX }))
         @if let Some(refused) = &refused {
             (alert(refusal(refused)))

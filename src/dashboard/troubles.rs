@@ -17,6 +17,7 @@ use crate::mail::explain::May;
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::rates::is_rate_reason;
 use crate::mail::time::{Millis, whole_ms};
+use crate::operate::causes::refused::RefusedMail;
 use crate::operate::causes::{Class, Holdup};
 use crate::operate::health::health;
 use crate::operate::queues::QueueStats;
@@ -44,6 +45,8 @@ const EXPLAINED_BY: [(&str, &[Class]); 7] = [
 const RELAY: &str = "relay_";
 /// Missed ticks after which the dashboard shows the relay as stopped. `/health` waits for more, because it pages people.
 const TICKS_MISSED_MAX: u32 = 2;
+/// Mails with a wrong address that an app may be refused in an hour, on average, before that counts as a trouble.
+const TYPOS_PER_HOUR_MAX: i64 = 3;
 
 /// The troubles, and what was read for them that pages show too.
 pub(super) struct Troubles {
@@ -85,6 +88,7 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     let has_stopped = silence.is_some_and(|time| time > visit.config.timing.tick.saturating_mul(TICKS_MISSED_MAX))
         || codes.iter().any(|code| code.starts_with(RELAY));
     codes.retain(|code| !code.starts_with(RELAY));
+    let (typos, causes): (Vec<_>, Vec<_>) = causes.into_iter().partition(|cause| is_typo(cause, visit.now));
     // The answer lists causes with the same title next to each other.
     let groups = causes.chunk_by(|one, other| one.title == other.title);
     let is = |group: &[Holdup], class| group.iter().any(|cause| cause.class == class);
@@ -101,9 +105,43 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
         @if is_read && !has_stopped && wrong.is_empty() && codes.is_empty() {
             p.note.good { "Mail is going out, and no alarm is raised." }
         }
+        (cause(visit, &typos))
         @for group in on_purpose { (cause(visit, group)) }
     };
     Troubles { shown, stats, samples }
+}
+
+/// Whether these are refusals of no more wrong addresses than people type.
+fn is_typo(cause: &Holdup, now: Millis) -> bool {
+    let hours = (whole_ms(now.since(cause.since.0)) / 3_600_000).max(1);
+    cause.class == Class::Refused
+        && cause.cause.starts_with("address_")
+        && cause.mails <= hours.saturating_mul(TYPOS_PER_HOUR_MAX)
+}
+
+/// Shows the refused mails of one recipient.
+pub(super) fn refused_mails(visit: &Visit<'_>, refused: &[RefusedMail]) -> Markup {
+    if refused.is_empty() {
+        return html! {};
+    }
+    let lines = html! {
+        @for mail in refused {
+            p {
+                (counted(mail.times, "mail")) " of the app " (mail.app)
+                @if let Some(family) = &mail.family { " · " (family) }
+                " · " code { (mail.code) } " · last " (when(mail.last_at, visit.now))
+                br; strong { (mail.explanation) }
+            }
+        }
+    };
+    let advice = "The app may have sent the same mail in another request, so look for it below. If it is missing, give the code to the app's developers: only the app can send it. In a batch, the fault may lie in another mail.";
+    trouble(
+        &badge("Refused", Tone::Warn),
+        "Mails to this recipient were refused",
+        &lines,
+        advice,
+        &[],
+    )
 }
 
 /// Whether one of the causes explains this alarm or trouble better.
@@ -138,6 +176,7 @@ fn cause(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
         Class::Queue => badge("Queue", Tone::Warn),
         Class::Ours => badge("To fix", Tone::Bad),
         Class::Unknown => badge("Unknown", Tone::Bad),
+        Class::Refused if is_typo(first, visit.now) => badge("Refused", Tone::Plain),
         Class::Refused => badge("Refused", Tone::Bad),
         Class::App => badge("App", Tone::Bad),
         Class::Recovering => badge("Provider", Tone::Good),

@@ -165,6 +165,12 @@ pub static MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0022_waiting.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 23,
+        name: "0023_refusals_and_imports",
+        script: include_str!("../../migrations/0023_refusals_and_imports.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

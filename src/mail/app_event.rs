@@ -165,6 +165,9 @@ pub struct OwnData {
     pub family: String,
     /// The cause of the mail's new state, or the word of the provider's event.
     pub cause: String,
+    /// `true` if the provider's event may be about any of the mail's recipients, whoever is in `to`. Otherwise it is left out.
+    #[serde(rename = "recipientUnclear", skip_serializing_if = "Option::is_none")]
+    pub recipient_unclear: Option<bool>,
 }
 
 /// What some types of event add to `data`. A text that the provider did not give is empty.

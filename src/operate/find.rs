@@ -4,11 +4,13 @@
 //! The intake stores a search text with each mail. A mail without one is matched by its letter, and gets one for the next search.
 //! A crash after any step leaves only the line in the log and some of those texts.
 
+use super::causes::refused::RefusedMail;
 use super::handler::{Context, Failure};
 use super::search::{FoundMail, SearchArguments, filter, named, shown};
 use super::story::time;
 use crate::db::operate::find::{Candidate, begin, candidates, found, keep};
 use crate::db::operate::search::Filter;
+use crate::db::watch::refusals;
 use crate::http::answers::{Time, answers};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::mail::codes::RefusalCode;
@@ -93,7 +95,12 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<FoundByP
             Some(row) => shown(row, hash.as_deref()),
             None => shown(row, None),
         });
+    let refused = match hash.as_deref().filter(|_| page.after.is_none()) {
+        Some(hash) => refusals::of_recipient(world.database(), hash).await?,
+        None => Vec::new(),
+    };
     Ok(FoundByParts {
+        refused: refused.into_iter().map(RefusedMail::from).collect(),
         items: items
             .filter(|mail| filter.state.is_none_or(|state| state == mail.state))
             .collect(),
@@ -119,6 +126,8 @@ answers! {
     #[derive(Default)]
     struct FoundByParts {
         items: Vec<FoundMail>,
+        /// On the first page, if `q` names a recipient: their refused mails, whatever the filters.
+        refused: Vec<RefusedMail>,
         /// Send it as `after` to look further back; null if there are no older mails. Even an empty page may have one.
         next: Option<String>,
         /// When the oldest mail was recorded that this page has looked at.

@@ -171,6 +171,21 @@ test('support finds a mail by its address, reads it and sends it again, without 
   assert.doesNotMatch(urls.join(), /@|%40/);
 });
 
+test('support finds a refused mail, and a long subject leaves the address beside it whole', async (t) => {
+  const to = 'augusta.lovelace-king@analytical.example';
+  const [long] = notices('long', 1, { to, content: { subject: 'A subject that goes on and on. '.repeat(25).trim(), text: 'Hello' } });
+  await settled(stack, await record(stack, [long]));
+  const body = { intents: notices('refused', 1, { to, cc: 'alan@example' }) };
+  assert.equal((await stack.fetch('/v1/intents', { method: 'POST', token: stack.secrets.producerToken, body })).status, 422);
+  const page = await signedInAs(t, 'support', { PERSONAL_DATA: 'shown' });
+  await look(page, 'dashboard-typo');
+  await search(page, to);
+  await page.getByRole('heading', { name: 'Mails to this recipient were refused' }).waitFor();
+  await look(page, 'dashboard-refused');
+  await page.setViewportSize({ width: 1280, height: 900 });
+  assert.ok((await page.getByRole('cell').getByText(to).boundingBox()).height < 30, 'one line');
+});
+
 test('support finds a bounced mail by half a name, reads why, and sends it to the corrected address', async (t) => {
   const attachments = [{ filename: 'invoice.pdf', content: btoa('%PDF-1.4') }];
   const more = { family: 'report', to: 'Ada Byron <byron@exmaple.example>', tags: { invoice: '1042' }, attachments };

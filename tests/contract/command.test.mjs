@@ -183,7 +183,7 @@ describe('the command', () => {
     });
   }
 
-  test('suppress --file tries, imports and repeats a list of several requests, and names what it leaves out', async () => {
+  test('suppress --file tries, imports, repeats and takes back a list of several requests, and names what it leaves out', async () => {
     const file = join(stack.home, 'list.csv');
     const rows = Array.from({ length: 600 }, (_, number) => `listed-${number}-${'x'.repeat(50)}@${'y'.repeat(50)}.example.org,bounce`);
     writeFileSync(file, ['email,reason', ...rows, 'two..dots@example.org,bounce', 'listed@example.org,complaint', 'nobody,bounce'].join('\n'));
@@ -191,12 +191,16 @@ describe('the command', () => {
     assert.equal((await run('--json')).code, 4);
     assert.equal((await run('--family none --yes')).code, 3);
     assert.match((await run('--dry-run')).out, /^line 602 is left out.*^line 604 is left out.*^bounced: 600 would be suppressed/ms);
-    assert.match((await run('--yes')).out, /^complained: 1 suppressed.*^bounced: 600 suppressed/ms);
+    assert.match((await run('--yes')).out, /^complained: 1 suppressed.*^bounced: 600 suppressed.*sealpost lift-suppression --file \S+list.csv --url/ms);
     assert.equal((await sealpost('lift-suppression --address listed@example.org --yes')).code, 0);
     const { code, out } = await run('--yes --json');
     const { reasons, lifted } = JSON.parse(out);
     assert.deepEqual([code, reasons.bounced, lifted], [7, { families: ['*'], suppressed: 0, unchanged: 600 }, [603]]);
-    await stack.sql("DELETE FROM suppressions WHERE reason = 'bounced' AND outbox_id IS NULL");
+    const undo = `lift-suppression --file ${file}`;
+    assert.equal((await asProcess(undo)).code, 4);
+    assert.match((await asProcess(`${undo} --family campaign --yes`)).out, / 0 taken back, 600 still.*the same name/s);
+    assert.match((await asProcess(`${undo} --dry-run`)).out, / 600 would be taken back, 0 still/);
+    assert.match((await asProcess(`${undo} --yes`)).out, / 600 taken back, 0 still/);
   });
 
   test('a role that is too low ends with 3, and names the role that may do it', async (context) => {

@@ -13,6 +13,7 @@ const ERRORS_MAX = 20;
 /** No request can bring these about, as `families.toml` is. */
 const OUT_OF_REACH = {
   secret_needs_template: 'only releases up to 0.4.0 give it',
+  content_nul: 'only releases up to 0.5.0 give it',
   header_not_taken: 'Resend takes every header: tests/paths/cloudflare.rs',
   not_carried: 'Resend carries everything: tests/paths/recipients.rs',
   family_not_allowed: 'the token has no rules: settings.test.mjs',
@@ -65,7 +66,6 @@ const INTENTS = [
   ['/id', 'send_id_invalid', { id: '' }],
   ['/content', 'content_required', content({ text: undefined })],
   ['/content/text', 'content_empty', content({ text: '' })],
-  ['/content/html', 'content_nul', content({ html: 'a\0' })],
   ['/content', 'object_expected', { content: 'Good news.' }],
   ['/data', 'letter_too_large', template({ data: { note: letters(256 * 1024) } })],
   ['/content/text', 'letter_too_large', content({ text: letters(2 * 1024 * 1024 + 1) })],

@@ -14,6 +14,7 @@ pub const STORED: &[(&str, &str)] = &[
     ("letterbox", "intent"),
     ("letters", "body"),
     ("provider_requests", "body"),
+    ("suppressions", "grounds"),
 ];
 
 /// A parameter or `table.column`, and then the steps into its JSON, as in `:intents/*/keys/0/key`. `*` is any element or member.
@@ -112,8 +113,8 @@ impl<'a> Tokens<'a> {
             }
             "json_array_length" | "json_each" | "json_extract" | "json_remove" | "json_type" => 1,
             "json_replace" | "json_set" => 2,
-            "json" | "json_array" | "json_group_array" | "json_group_object" | "json_object" | "json_quote"
-            | "json_valid" => return Some(Vec::new()),
+            "json" | "json_array" | "json_group_array" | "json_group_object" | "json_object" | "json_patch"
+            | "json_quote" | "json_valid" => return Some(Vec::new()),
             other => return (!other.starts_with("json")).then(Vec::new),
         };
         let arguments = self.arguments(at)?;

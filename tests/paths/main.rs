@@ -70,6 +70,7 @@ mod recipient_limit;
 mod recipients;
 mod refusals_shown;
 mod refused_recipients;
+mod refused_requests;
 mod relay;
 mod requested;
 mod resend_handlers;

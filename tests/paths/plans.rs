@@ -481,8 +481,11 @@ impl Tour {
         for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
             self.order(path, who.clone()).await;
         }
-        let list = json!({ "addresses": ["ada@example.com"], "reason": "bounced" });
-        self.order("/v1/suppressions/import", list).await;
+        for undo in [false, true] {
+            let list =
+                json!({ "addresses": ["bo@example.com"], "reason": "bounced", "importId": "the-list", "undo": undo });
+            self.order("/v1/suppressions/import", list).await;
+        }
         let until = self.world.clock.now().plus(Duration::from_secs(60)).to_string();
         let pause = json!({ "scope": "announcement", "until": until, "reason": "manual" });
         self.order("/v1/pauses", pause).await;
@@ -540,6 +543,7 @@ impl Tour {
             "/v1/replays",
             "/v1/replays/b",
             "/v1/suppressions",
+            "/v1/suppressions?after=0.*",
             "/v1/undelivered",
             "/v1/unknown",
             &day,

@@ -235,6 +235,17 @@ async fn resends_bounce_suppresses_nobody_if_a_copy_may_be_meant_and_the_mail_sa
         (&json!("bounced"), &json!(true))
     );
     assert_eq!(suppressed(&world).await, "");
+    assert_eq!(unclear_events(&world).await, ["email.bounced"]);
+    world.sql("DELETE FROM receipts", vec![]).await;
+    assert_eq!(unclear_events(&world).await, ["email.bounced"]);
+}
+
+/// The types of the events which tell the app that their recipient is unclear.
+async fn unclear_events(world: &TestWorld) -> Vec<Json> {
+    let feed = world.call("GET", "/v1/events", PRODUCER, &[], &Json::Null).await.body;
+    let events = feed["items"].as_array().unwrap().iter();
+    let unclear = events.filter(|event| event["data"]["sealpost"]["recipientUnclear"] == true);
+    unclear.map(|event| event["type"].clone()).collect()
 }
 
 #[tokio::test]
@@ -266,6 +277,7 @@ async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_ans
         (&json!("sent"), &json!(false))
     );
     assert_eq!(suppressed(&world).await, "c");
+    assert!(unclear_events(&world).await.is_empty());
 }
 
 #[tokio::test]

@@ -77,6 +77,14 @@ impl Person {
         first["suppressed"].clone()
     }
 
+    /// Imports the person under this name, or takes that back. A repetition must change nothing.
+    async fn named_import(&self, name: &str, reason: &str, undo: bool) {
+        let body = json!({ "addresses": ["Ada@example.com"], "reason": reason, "importId": format!("the-list-{name}"), "undo": undo });
+        assert_eq!(order(&self.world, "/v1/suppressions/import", &body).await.status, 200);
+        let again = order(&self.world, "/v1/suppressions/import", &body).await.body;
+        assert_eq!(again[if undo { "undone" } else { "suppressed" }], 0);
+    }
+
     /// Takes the suppression back to how schema 7 had it, and migrates it again.
     async fn migrate(&self) {
         self.world
@@ -199,4 +207,65 @@ async fn an_imported_unsubscription_stops_only_families_with_a_link() {
     });
     assert_eq!(person.import("unsubscribed").await, 1);
     assert_eq!(person.gets().await, [false, true, true]);
+}
+
+#[tokio::test]
+async fn an_undo_takes_back_its_import_and_nothing_else() {
+    const ALL: [bool; 3] = [true; 3];
+    const NONE: [bool; 3] = [false; 3];
+    const REQUESTED: [bool; 3] = [false, true, true];
+    // `a+manual` imports the list a, and `a-` takes it back.
+    for (steps, gets) in [
+        ("a+manual a-", ALL),
+        ("a+complained a+bounced a-", ALL),
+        ("a+manual b-", NONE),
+        ("a+manual a- b+complained", REQUESTED),
+        ("a+manual b+complained a-", REQUESTED),
+        ("b+complained a+manual a-", REQUESTED),
+        ("a+manual b+manual a-", NONE),
+        ("a+manual b+manual b-", NONE),
+        ("a+manual b+manual a- b-", ALL),
+        ("a+manual unnamed a-", NONE),
+        ("a+manual lift a- a+manual", ALL),
+        ("operator a+manual a-", NONE),
+        ("a+manual operator a-", NONE),
+        ("for-an-hour a+manual a-", NONE),
+        ("for-an-hour a+manual a- wait", ALL),
+        ("for-an-hour a+manual b+complained a-", NONE),
+        ("for-an-hour a+manual b+complained a- wait", REQUESTED),
+        ("email.bounced a+bounced a-", NONE),
+        ("a+bounced email.bounced a+bounced a-", NONE),
+        ("email.complained a+manual a-", REQUESTED),
+        ("a+complained email.complained a-", REQUESTED),
+        ("a+manual many a-", NONE),
+    ] {
+        let person = Person::new().await;
+        for step in steps.split(' ') {
+            match (step, step.split_once(['+', '-'])) {
+                ("operator", _) => person.operator(None).await,
+                ("for-an-hour", _) => person.operator(Some(HOUR)).await,
+                ("wait", _) => person.world.clock.advance(HOUR),
+                ("unnamed", _) => drop(person.import("manual").await),
+                ("lift", _) => drop(
+                    order(
+                        &person.world,
+                        "/v1/suppressions/lift",
+                        &json!({ "address": "ada@example.com" }),
+                    )
+                    .await,
+                ),
+                ("many", _) => {
+                    for number in 0..16 {
+                        person
+                            .named_import(&(number % 8).to_string(), "manual", number >= 8)
+                            .await;
+                    }
+                }
+                (_, Some((name, ""))) => person.named_import(name, "manual", true).await,
+                (_, Some((name, reason))) => person.named_import(name, reason, false).await,
+                (kind, None) => person.event(kind, 0).await,
+            }
+        }
+        assert_eq!(person.gets().await, gets, "{steps}");
+    }
 }

@@ -3,7 +3,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    MINUTE, PRODUCER, Request, TestWorld, Wire, config_with, hear, notice_to, notice_with_key, one_sent, order, state,
+    MINUTE, PRODUCER, Request, TestWorld, Wire, config_with, hear, look, notice_to, notice_with_key, one_sent, order,
+    state,
 };
 
 fn announcement(key: &str, to: &str) -> Json {
@@ -223,4 +224,52 @@ async fn a_mail_keeps_its_link_when_it_is_tried_again_and_never_goes_out_without
     world.run_queue_for(5 * MINUTE, 5 * MINUTE).await;
     assert_eq!(world.state(&id).await.1, "public_url_missing");
     assert_eq!(world.mailer.accepted(), 1);
+}
+
+#[tokio::test]
+async fn a_click_after_an_import_outlasts_its_undo() {
+    let world = TestWorld::new().await;
+    world.record(&[announcement("first", "a")]).await;
+    world.run_queue_for(MINUTE, MINUTE).await;
+    let mut list =
+        json!({ "addresses": ["a@example.com", "b@example.com"], "reason": "unsubscribed", "importId": "the-list" });
+    order(&world, "/v1/suppressions/import", &list).await;
+    click(&world, &link(&world)).await;
+    list["undo"] = json!(true);
+    assert_eq!(
+        order(&world, "/v1/suppressions/import", &list).await.body["unchanged"],
+        1
+    );
+    let ids = world.record(&["a", "b"].map(|to| announcement(to, to))).await;
+    world.run_queue_for(2 * MINUTE, MINUTE).await;
+    assert_eq!(world.statuses(&ids).await, ["suppressed", "sent"]);
+    // It must never be taken for an import.
+    list["importId"] = Json::Null;
+    assert_eq!(
+        order(&world, "/v1/suppressions/import", &list).await.body["code"],
+        "selection_invalid"
+    );
+}
+
+#[tokio::test]
+async fn the_list_has_the_newest_first_and_a_released_cursor_goes_on_by_hash() {
+    let world = TestWorld::new().await;
+    for number in 0..6 {
+        world.suppress(&format!("n{number}@example.com")).await;
+        world.clock.advance(number % 2 * MINUTE);
+    }
+    let all = async |mut after: Json, member: &str| {
+        let mut values = Vec::new();
+        while let Some(cursor) = after.as_str() {
+            let page = look(&world, &format!("/v1/suppressions?limit=1&after={cursor}"))
+                .await
+                .body;
+            values.push(page["items"][0][member].to_string());
+            after = page["next"].clone();
+        }
+        assert_eq!(values.len(), 6);
+        values
+    };
+    assert!(all(json!(""), "createdAt").await.iter().rev().is_sorted());
+    assert!(all(json!("0".repeat(64) + ".*"), "recipientHash").await.is_sorted());
 }

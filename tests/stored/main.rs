@@ -216,7 +216,17 @@ async fn repeat_all(program: &Program, record: &Json) -> Vec<String> {
 async fn faults(program: &Program, record: &Json) -> Vec<String> {
     let mut faults = Vec::new();
     for (path, was) in members(&record["lists"]) {
-        compare(path, was, &program.get(path).await, &mut faults);
+        let mut is = program.get(path).await;
+        // Releases up to 0.5.0 listed them by hash.
+        let mut was = was.clone();
+        for page in [&mut was, &mut is]
+            .into_iter()
+            .filter(|_| path.starts_with("/v1/suppressions"))
+        {
+            let items = page["items"].as_array_mut().expect("a list");
+            items.sort_by_key(|one| format!("{}{}", one["recipientHash"], one["family"]));
+        }
+        compare(path, &was, &is, &mut faults);
     }
     for (table, was) in members(&record["business"]) {
         let columns: Vec<String> = members(&was[0])

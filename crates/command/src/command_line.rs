@@ -24,8 +24,9 @@ const VERIFY: &str = "verify";
 const SINCE: &str = "since";
 /// The operations that the help leaves out, because `token list` and `suppress --file` run them.
 const HIDDEN: [&str; 2] = ["tokens", "import_suppressions"];
-/// The operation that also takes a file, and the argument for that.
+/// The operations that also take a file, and the argument for that.
 pub(super) const SUPPRESS: &str = "suppress";
+pub(super) const LIFT: &str = "lift-suppression";
 const LIST: &str = "file";
 /// The text of a search.
 const SOUGHT: &str = "q";
@@ -83,6 +84,23 @@ fn verb(operation: &'static Operation) -> Command {
                 .conflicts_with_all(["address", "recipientHash", "until"])
                 .help("Import a provider's export or a list of up to 1,000,000 addresses; --reason is for lines that give none"),
         );
+    }
+    if command.get_name() == LIFT {
+        let of_one = ["address", "recipientHash", "createdAt"];
+        command = command.args([
+            Arg::new(LIST)
+                .long(LIST)
+                .value_name("FILE")
+                .conflicts_with_all(of_one)
+                .help("As an admin, take back the import of this file; give the same --reason and --family as then"),
+            Arg::new("reason")
+                .long("reason")
+                .value_name("REASON")
+                .requires(LIST)
+                .conflicts_with_all(of_one)
+                .value_parser(["bounced", "complained", "unsubscribed", "manual"])
+                .help("The --reason of the import"),
+        ]);
     }
     if operation.name == restored::RESOLVE {
         command = restored::with_arguments(command);
@@ -209,7 +227,7 @@ pub(super) fn arguments(
 
 /// Whether a file of suppressions is given, which the host reads.
 pub(super) fn imports(operation: &Operation, matches: &ArgMatches) -> bool {
-    operation.name == SUPPRESS && matches.contains_id(LIST)
+    matches!(kebab_case(operation.name).as_str(), SUPPRESS | LIFT) && matches.contains_id(LIST)
 }
 
 /// Whether the log shall be verified.

@@ -55,7 +55,7 @@ const GROUPS: &[(&str, &[(&str, &str)])] = &[
         ("recipient", "Shows one person's recent mails and suppressions"),
         ("suppress", "Stops mail to an address, or to a list from a file"),
         ("suppressions", "Lists the suppressed recipients"),
-        ("lift-suppression", "Allows mail to a suppressed recipient again"),
+        ("lift-suppression", "Allows mail to a recipient again, or undoes an import"),
         ("forget", "Erases one person's personal data"),
     ]),
     ("Resolve unknown outcomes", &[

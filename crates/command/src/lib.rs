@@ -72,7 +72,7 @@ async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) ->
                 Some((id.to_string(), value.into()))
             };
             let mut options: Map<_, _> = given.ids().filter_map(typed).collect();
-            if let tools::BACKUP | tools::RESTORE | command_line::SUPPRESS = verb {
+            if let tools::BACKUP | tools::RESTORE | command_line::SUPPRESS | command_line::LIFT = verb {
                 let worker = settings::read(host, given).await?;
                 if deployment::Kept::of_stack(host).worker_url.as_ref() != Some(&worker.url) {
                     options.insert("secrets".to_owned(), deployment::secrets(host).to_string().into());

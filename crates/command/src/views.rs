@@ -10,7 +10,7 @@ pub(super) fn for_people(operation: &Operation, body: &Value) -> Value {
         "rates" => rates(body),
         "search" | "find" => {
             let row = |mail| Value::Object(pick(mail, &["id", "family", "state", "createdAt"]));
-            let mut shown = pick(body, &["next", "lookedBackTo"]);
+            let mut shown = pick(body, &["next", "lookedBackTo", "refused"]);
             shown.insert("items".to_owned(), list(body, "items").map(row).collect());
             Value::Object(shown)
         }

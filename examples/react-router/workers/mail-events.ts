@@ -6,7 +6,7 @@ import { news } from './news';
 export class MailEvents extends WorkerEntrypoint {
   /** If this throws, the outbox sends the event again. */
   async onEvent(event: MailEvent): Promise<void> {
-    // An app with users would also mark the address here, where `event.type` is 'email.bounced'.
+    // An app with users would also mark the address here, after a permanent bounce without `data.sealpost.recipientUnclear`.
     await news().tell(event.data.email_id);
   }
 }

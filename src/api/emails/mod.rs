@@ -7,7 +7,6 @@
 pub(super) mod errors;
 mod mend;
 mod proxy;
-mod refusals;
 mod repeated;
 pub(super) mod send;
 pub(super) mod stored;

@@ -5,9 +5,10 @@
 
 use core::time::Duration;
 
-use super::refusals::count_refusals;
+use crate::api::refusals::count_refusals;
 use crate::config::Config;
 use crate::db::passed::take_slot;
+use crate::db::watch::refusals::Refusal;
 use crate::http::message::{Content, Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::message::secrets::HIDDEN_CODE;
@@ -52,7 +53,11 @@ pub(in crate::api) async fn pass_on<W: World>(
         Err(refusal) => refusal,
     };
     let refused = answer.code().filter(|code| !code.may_have_written());
-    count_refusals(world, config, refused.map(RefusalCode::as_str).as_slice()).await;
+    let refused = refused.map(|code| Refusal {
+        code: code.as_str(),
+        ..Refusal::default()
+    });
+    count_refusals(world, config, refused.as_slice()).await;
     answer.with_header("cache-control", "no-store")
 }
 

@@ -5,9 +5,10 @@ use sha2::{Digest, Sha256};
 
 use super::Emails;
 use super::errors::sentences;
-use super::refusals::{code_of, count_refusals};
 use super::repeated::{Keyed, Placed, recipients};
+use super::translate::outline::family_of;
 use super::translate::{in_resends_names, intent_of};
+use crate::api::refusals::{Shape, code_of, count_refused_mails};
 use crate::config::Config;
 use crate::http::answers::answers;
 use crate::http::message::{Request, Response};
@@ -41,33 +42,26 @@ pub(super) async fn send<W: World>(
     request: &Request<'_>,
     endpoint: Emails<'_>,
 ) -> Result<Response, Failure> {
-    let mut tally = Tally {
-        mails: 1,
-        refused: Vec::new(),
-    };
-    let answer = record_request(world, config, request, endpoint, &mut tally).await;
-    // After a 503 the mails may be recorded, or come again.
-    if let Err(Failure::Refused(refusal)) = &answer
-        && let Some(code) = refusal.code().filter(|code| code.status() < 500)
-    {
-        tally.refused = vec![code_of(code, refusal.errors()); tally.mails];
+    let mut left_out = Vec::new();
+    let answer = record_request(world, config, request, endpoint, &mut left_out).await;
+    if let Ok(answer) | Err(Failure::Refused(answer)) = &answer {
+        let shape = Shape {
+            body_bytes_max: BODY_BYTES_MAX,
+            list: "",
+            family_of,
+        };
+        count_refused_mails(world, config, request, shape, answer, &left_out).await;
     }
-    count_refusals(world, config, &tally.refused).await;
     answer
 }
 
-/// How many mails a request has, as far as that is known, and a code for each that is refused.
-struct Tally {
-    mails: usize,
-    refused: Vec<&'static str>,
-}
-
+/// `codes` gets the position and the code of each mail that a permissive batch leaves out.
 async fn record_request<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
     endpoint: Emails<'_>,
-    tally: &mut Tally,
+    codes: &mut Vec<(usize, &'static str)>,
 ) -> Result<Response, Failure> {
     let is_batch = matches!(endpoint, Emails::SendBatch);
     let refused = |problem: Problem| Failure::Refused(Response::refused(&problem));
@@ -86,10 +80,6 @@ async fn record_request<W: World>(
     // Without a key, no other request is ever compared with this one.
     let [hash, former_hash] = key.map(|_| hashes_of(&document, request.uploads)).unwrap_or_default();
     let key = key.map_or_else(|| request_id(world.random()), |key| format!("key {key}"));
-    tally.mails = document
-        .as_array()
-        .filter(|_| is_batch)
-        .map_or(1, |mails| mails.len().max(1));
     let mails = match (is_batch, document) {
         (false, mail) => vec![mail],
         (true, Value::Array(mails)) if (1..=INTENTS_MAX).contains(&mails.len()) => mails,
@@ -155,10 +145,10 @@ async fn record_request<W: World>(
     };
     let is_left_out = |index: &usize| mails.iter().all(|(place, _)| place != index);
     problems.retain(|(index, _)| is_left_out(index));
-    tally.refused = Vec::from_iter(
+    codes.extend(
         problems
             .iter()
-            .map(|(_, problem)| code_of(problem.code, &problem.errors)),
+            .map(|(index, problem)| (*index, code_of(problem.code, &problem.errors))),
     );
     let left_out = (0..keyed.mails).filter(is_left_out);
     let errors = left_out.map(|index| refused_email(index, &problems)).collect();

@@ -25,6 +25,7 @@ pub struct EventRow {
     pub cause: String,
     pub at: i64,
     pub recipient_hash: Option<String>,
+    pub recipient_unclear: bool,
     pub details: Option<String>,
     pub created_at: i64,
     pub email_id: String,

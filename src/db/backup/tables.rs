@@ -59,6 +59,7 @@ pub const TABLES: &[Table] = &[
     table("outbox_rates", "day,family"),
     table("outbox_rates_position", "id"),
     table("outbox_refusals", "app,code"),
+    table("outbox_refused_mails", "recipient_hash,app,family,code"),
     table("outbox_streaks", "provider"),
     table("outbox_deletion", "id"),
     table("outbox_links", "outbox_id"),

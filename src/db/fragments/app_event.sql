@@ -10,4 +10,6 @@ e.seq, e.outbox_id, coalesce(e.news, e.to_status) AS word, e.news IS NOT NULL AS
       WHERE earlier.resend_of IS NOT NULL OR first.cause = 'replaced_by_copy')
     SELECT id FROM earlier ORDER BY seq LIMIT 1)) AS email_id,
   iif(json_valid(l.body), iif(e.news IN ('bounced', 'failed', 'suppressed') AND {letter_size} <= 40000,
-    l.body, json_remove(l.body, '$.content.html', '$.content.text')), NULL) AS letter
+    l.body, json_remove(l.body, '$.content.html', '$.content.text')), NULL) AS letter,
+  CASE WHEN e.receipt_id IS NULL THEN 0 WHEN r.event_id IS NOT NULL THEN NOT {event_is_about_one}
+    ELSE EXISTS (SELECT 1 FROM outbox_recipients several WHERE several.outbox_id = o.id) END AS recipient_unclear

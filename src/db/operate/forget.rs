@@ -72,6 +72,9 @@ pub struct Removed {
     /// Stored requests of shared calls from which the person's mails were erased. It is left out if there were none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub shared_calls: Option<usize>,
+    /// Notes of refused mails to the person. It is left out if there were none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub refused_mails: Option<usize>,
 }
 
 /// The mails whose data had to stay.
@@ -190,6 +193,7 @@ pub async fn forget(
         letters = json(&found.refused),
         now = by.now
     ));
+    let refused_mails = transaction.fetch(query!("operate/forget_refused_mails", recipient_hash = recipient_hash));
     let leads = transaction.fetch(query!("operate/forget_lead", email = email));
     let invitations = transaction.fetch(query!("operate/forget_invitations", email = email));
     let applications = transaction.fetch(query!(
@@ -234,6 +238,7 @@ pub async fn forget(
             applications: results.count(&applications)?,
             pledges: results.count(&pledges)?,
             form_submissions: results.count(&form_submissions)?,
+            refused_mails: Some(results.count(&refused_mails)?).filter(|count| *count > 0),
             shared_calls: Some(results.count(&shared_calls)?).filter(|count| *count > 0),
         },
         stopped: stopped.map_or(Ok(Vec::new()), |stopped| results.all(&stopped))?,

@@ -13,6 +13,8 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 const HISTORY_ROWS_MAX: i64 = 200;
 /// The most mails of one recipient that one answer shows. Somebody who misses a mail usually means a recent one.
 const MAILS_MAX: i64 = 20;
+/// The most grounds that a suppression keeps apart. A list that is imported every night must not grow its rows for ever.
+const GROUNDS_MAX: i64 = 8;
 
 /// One recipient, for one family or for all.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,26 +74,34 @@ pub enum Listed {
     All,
 }
 
-/// Lists suppressions by hash and family, after the last one of the previous page.
+/// Lists suppressions, the newest first, after the last one of the previous page. Without its time, they follow by hash.
 pub async fn list(
     database: &impl Database,
     now: Millis,
     listed: Listed,
-    after: Option<Subject<'_>>,
+    (after_at, after): (Option<i64>, Subject<'_>),
     rows_max: i64,
 ) -> Result<Vec<Entry>, DatabaseError> {
-    let after = after.unwrap_or(Subject {
-        recipient_hash: "",
-        family: "",
-    });
-    let list = query!(
-        "operate/list_suppressions",
-        after_hash = after.recipient_hash,
-        after_family = after.family,
-        all = listed == Listed::All,
-        now = now,
-        rows_max = rows_max
-    );
+    let all = listed == Listed::All;
+    let list = match after_at {
+        Some(at) => query!(
+            "operate/list_suppressions",
+            after_at = at,
+            after_hash = after.recipient_hash,
+            after_family = after.family,
+            all = all,
+            now = now,
+            rows_max = rows_max
+        ),
+        None => query!(
+            "operate/suppressions_by_hash",
+            after_hash = after.recipient_hash,
+            after_family = after.family,
+            all = all,
+            now = now,
+            rows_max = rows_max
+        ),
+    };
     read_all(database, list).await
 }
 
@@ -142,7 +152,7 @@ pub async fn suppress(
         reason,
         spares_requested: false,
     };
-    transaction.add_all(list.statements(until, Lifts::Undone, by.now));
+    transaction.add_all(list.statements(until, Lifts::Undone, None, by.now));
     let entry = transaction.fetch(entry_of(subject));
     transaction.run(database).await?.one(&entry)
 }
@@ -168,7 +178,7 @@ enum Lifts {
 }
 
 impl List<'_> {
-    fn statements(&self, until: Option<Millis>, lifts: Lifts, now: Millis) -> Vec<Statement> {
+    fn statements(&self, until: Option<Millis>, lifts: Lifts, ground: Option<&str>, now: Millis) -> Vec<Statement> {
         let (hashes, families) = (json(&self.hashes), json(&self.families));
         vec![
             query!(
@@ -178,6 +188,7 @@ impl List<'_> {
                 reason = self.reason,
                 until = until,
                 spares = self.spares_requested,
+                ground = ground,
                 undoes_lift = lifts == Lifts::Undone,
                 now = now
             ),
@@ -203,9 +214,11 @@ pub struct ImportCounts {
 }
 
 /// Suppresses a list for good. A lift stays, because the list may be older; so a repetition changes nothing.
+/// With an `id`, it can be [taken back](undo_import).
 pub async fn import(
     database: &impl Database,
     list: List<'_>,
+    id: Option<&str>,
     by: &Attribution<'_>,
 ) -> Result<ImportCounts, DatabaseError> {
     let (hashes, families) = (json(&list.hashes), json(&list.families));
@@ -226,8 +239,50 @@ pub async fn import(
         operator = by.operator,
         note = by.note
     ));
-    transaction.add_all(list.statements(None, Lifts::Kept, by.now));
+    let stops = (list.reason, None::<i64>, list.spares_requested.then_some(0));
+    let ground = id.map(|id| serde_json::json!({ format!("{id} {}", list.reason): stops }).to_string());
+    if let Some(ground) = ground.as_deref() {
+        transaction.add(query!(
+            "operate/add_ground",
+            hashes = &hashes,
+            families = &families,
+            spares = list.spares_requested,
+            ground = ground,
+            grounds_max = GROUNDS_MAX
+        ));
+    }
+    transaction.add_all(list.statements(None, Lifts::Kept, ground.as_deref(), by.now));
     transaction.run(database).await?.one(&counts)
+}
+
+/// Takes back what an import did to these recipients. Returns for how many it did, and how many are still suppressed.
+pub async fn undo_import(
+    database: &impl Database,
+    hashes: &[&str],
+    id: &str,
+    by: &Attribution<'_>,
+) -> Result<(i64, i64), DatabaseError> {
+    let hashes = json(&hashes);
+    let mut transaction = TransactionBuilder::write();
+    let undone = transaction.fetch(query!(
+        "operate/undo_import_line",
+        hashes = &hashes,
+        import = id,
+        now = by.now,
+        operator = by.operator,
+        note = by.note
+    ));
+    transaction.add(query!(
+        "operate/undo_import_history",
+        hashes = &hashes,
+        import = id,
+        now = by.now
+    ));
+    transaction.add(query!("operate/undo_import_alone", hashes = &hashes, import = id));
+    transaction.add(query!("operate/undo_import_shared", hashes = &hashes, import = id));
+    let kept = transaction.fetch(query!("operate/count_suppressed", hashes = &hashes, now = by.now));
+    let results = transaction.run(database).await?;
+    Ok((results.first(&undone)?.unwrap_or(0), results.one(&kept)?))
 }
 
 fn entry_of(subject: Subject<'_>) -> Statement {

@@ -144,6 +144,11 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
         given_until = now.get().saturating_sub(ORDER_KNOWN_MS),
         rows_max = CLOSED_ENTRIES_MAX
     ));
+    transaction.add(query!(
+        "relay/prune_refused_mails",
+        refused_until = settled_until,
+        rows_max = CLOSED_ENTRIES_MAX
+    ));
     let due = transaction.fetch(query!(
         "relay/next_to_prune",
         settled_until = settled_until,

@@ -13,7 +13,6 @@ pub const PART_BYTES_MAX: usize = 2 * 1024 * 1024;
 
 const PART_REQUIRED: Fault = Fault::new(FieldCode::ContentRequired, "Send html, text or both.");
 const PART_EMPTY: Fault = Fault::new(FieldCode::ContentEmpty, "Send something or leave the field out.");
-const PART_NUL: Fault = Fault::new(FieldCode::ContentNul, "Remove the NUL characters.");
 const PART_TOO_LARGE: Fault = Fault::new(
     FieldCode::LetterTooLarge,
     "Send at most 2 MiB of html, and as much of text.",
@@ -80,16 +79,18 @@ pub(crate) fn subject(value: &Value) -> Result<String, Fault> {
     headers::check_value("subject", subject, headers::HEADER_VALUE_BYTES_MAX).map(|()| subject.to_owned())
 }
 
+/// No mail can carry a NUL, and React 18 leaves some in the HTML that it renders.
+pub(crate) fn without_nul(part: &str) -> String {
+    part.replace('\0', "")
+}
+
 fn part(value: &Value) -> Result<String, Fault> {
-    let part = fields::text(value)?;
+    let part = without_nul(fields::text(value)?);
     if part.is_empty() {
         return Err(PART_EMPTY);
     }
     if part.len() > PART_BYTES_MAX {
         return Err(PART_TOO_LARGE);
     }
-    if part.contains('\0') {
-        return Err(PART_NUL);
-    }
-    Ok(part.to_owned())
+    Ok(part)
 }

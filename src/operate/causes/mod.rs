@@ -1,7 +1,7 @@
 //! `GET /v1/causes`: what keeps mails from going out, grouped by cause, with what it means and what to do next.
 
 mod meaning;
-mod refused;
+pub(crate) mod refused;
 
 use futures_util::future::try_join;
 use serde::Serialize;
@@ -35,7 +35,7 @@ pub(crate) enum Class {
     Ours,
     /// Nobody knows whether they went out.
     Unknown,
-    /// Resend's API has refused mails or other requests of an app, so they were never recorded.
+    /// Mails or other requests of an app were refused, so they were never recorded.
     Refused,
     /// The app's endpoint does not accept the events about them.
     App,

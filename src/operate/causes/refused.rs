@@ -1,6 +1,9 @@
 //! Says what was wrong with a refused mail, of which only the code is stored.
 
+use crate::db::watch::refusals::RefusedFor;
+use crate::http::answers::{Time, answers};
 use crate::mail::codes::{Codes as _, FieldCode, RefusalCode};
+use crate::operate::story::time;
 
 /// How the codes of wrong fields begin, and what they mean. The first row that fits applies.
 #[rustfmt::skip]
@@ -26,7 +29,7 @@ const FIELDS: &[(&str, &str)] = &[
     ("file_type", "A file is of a type that mail servers refuse, such as a program."),
     ("attachment base64 content_id content_type file", "The mail has more files than it may have, or a file's content, name, type or link is missing or invalid."),
     ("content_unexpected data", "The mail has its own text where its family has a template, or the other way round."),
-    ("content", "The mail has neither text nor HTML, or they contain a NUL character."),
+    ("content", "The mail has neither text nor HTML, or one of them is empty."),
     ("template", "The mail's data lack a value that its template needs, or have one of the wrong kind."),
     ("subject", "The subject is empty or too long, or has a line break or a control character in it."),
     ("letter", "The mail's text is too large. Images that are embedded in the HTML are a common cause."),
@@ -55,6 +58,33 @@ pub(super) fn explanation(code: &str) -> String {
     let first = parts.next();
     let after_links = parts.map(|part| part.split_once(')').map_or(part, |(_, rest)| rest));
     String::from_iter(first.into_iter().chain(after_links)).replace(['[', '`'], "")
+}
+
+impl From<RefusedFor> for RefusedMail {
+    fn from(row: RefusedFor) -> Self {
+        Self {
+            explanation: explanation(&row.code),
+            app: row.app,
+            family: Some(row.family).filter(|family| !family.is_empty()),
+            code: row.code,
+            times: row.count,
+            last_at: time(row.last_at),
+        }
+    }
+}
+
+answers! {
+    /// A mail to this recipient whose request was refused. Another request may have recorded it.
+    struct RefusedMail {
+        app: String,
+        /// Null if the request named none that exists.
+        family: Option<String>,
+        /// The first fault of the request, which may lie in another mail of a batch.
+        code: String,
+        explanation: String,
+        times: i64,
+        last_at: Time,
+    }
 }
 
 #[cfg(test)]

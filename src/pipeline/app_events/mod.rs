@@ -28,6 +28,7 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
         sealpost: OwnData {
             family: row.mail.family.clone(),
             cause: row.cause.clone(),
+            recipient_unclear: row.recipient_unclear.then_some(true),
         },
         detail: detail(event_type, row, view.as_ref(), &created_at),
         ..view.map(|view| of_letter(&view, row, config)).unwrap_or_default()

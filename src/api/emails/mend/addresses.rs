@@ -73,7 +73,7 @@ fn mailbox(value: Value, is_no_name: fn(&str, AddressError) -> bool) -> Value {
 }
 
 /// A mended mailbox; `None` if it is none.
-pub(super) fn parsed(mailbox: &Value) -> Option<Address> {
+pub(in crate::api::emails) fn parsed(mailbox: &Value) -> Option<Address> {
     match mailbox.get("email") {
         Some(email) => address::from_parts(email.as_str()?, None).ok(),
         None => address::parse(mailbox.as_str()?).ok(),

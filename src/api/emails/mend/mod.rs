@@ -7,7 +7,7 @@ mod headers;
 
 use serde_json::{Map, Value};
 
-pub(super) use self::addresses::{mailboxes, sender};
+pub(super) use self::addresses::{mailboxes, parsed, sender};
 pub(super) use self::files::{content_type, file_name, other_content_id, with_content_id};
 pub(super) use self::headers::{headers, without_fields};
 use crate::mail::message::address::breaks_a_header;

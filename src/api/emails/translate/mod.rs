@@ -2,6 +2,7 @@
 //!
 //! It renames, and has each value [mended](super::mend). The intent's own checks find all that is still wrong.
 
+pub(in crate::api) mod outline;
 mod times;
 
 use std::borrow::Cow;
@@ -15,7 +16,7 @@ use crate::mail::family::EMAILS;
 use crate::mail::intent::{Checks, FactRequest, Intent, IntentRequest, ScheduleRequest, SendRequest, invalid};
 use crate::mail::message::attachment::ATTACHMENTS_MAX;
 use crate::mail::message::attachment::check::AttachmentRequest;
-use crate::mail::message::content::ContentRequest;
+use crate::mail::message::content::{ContentRequest, without_nul};
 use crate::mail::message::fields::{self, Member, request};
 use crate::mail::message::head::HeadRequest;
 use crate::mail::message::recipients::RecipientsRequest;
@@ -145,14 +146,10 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     let tag = |name| tags.as_ref()?.get(name);
     let has_template = mail.template.is_sent();
     let template = EmailTemplate::take(&mut mail.template.members(is_nothing));
-    let named = match template.id.get() {
-        None if has_template => return Err(refused(fields::REQUIRED, &template.id.place)),
-        id => id.or(tag(FAMILY_TAG)),
-    };
-    // Resend's aliases are written with hyphens.
-    let family = Value::from(named.map_or(EMAILS.name.to_owned(), |name| {
-        name.as_str().unwrap_or_default().replace('-', "_")
-    }));
+    if has_template && !template.id.is_sent() {
+        return Err(refused(fields::REQUIRED, &template.id.place));
+    }
+    let family = Value::from(family_name(&template, tags.as_ref()));
     // The intent's check refuses what is no such list.
     let files = mail
         .attachments
@@ -221,6 +218,14 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     checks.alone(&Member::ready(Pointer::default(), Some(request)))
 }
 
+fn family_name(template: &EmailTemplate<'_>, tags: Option<&Value>) -> String {
+    let named = template.id.get().or_else(|| tags?.get(FAMILY_TAG));
+    // Resend's aliases are written with hyphens.
+    named.map_or(EMAILS.name.to_owned(), |name| {
+        name.as_str().unwrap_or_default().replace('-', "_")
+    })
+}
+
 /// Reads the body of `PATCH /emails/{id}`.
 pub(super) fn new_time_of(body: &Value, now: Millis) -> Result<Millis, Problem> {
     let root = Member::<()>::root(body);
@@ -268,8 +273,6 @@ fn mended(mail: EmailRequest<'_>) -> EmailRequest<'_> {
         bcc: changed(mail.bcc, mend::mailboxes),
         reply_to: changed(mail.reply_to, mend::mailboxes),
         subject: changed(mail.subject, mend::subject),
-        html: without_nul(mail.html),
-        text: without_nul(mail.text),
         headers: changed(mail.headers, mend::headers),
         attachments: changed(mail.attachments, |files| mend::list(files).into()),
         ..mail
@@ -290,14 +293,6 @@ fn changed(member: Member<'_>, change: impl FnOnce(Value) -> Value) -> Member<'_
     Member { value, ..member }
 }
 
-/// HTML or text without NUL characters, which no mail can carry. It may have megabytes, so it is copied only if it has some.
-fn without_nul(mut part: Member<'_>) -> Member<'_> {
-    if let Some(text) = part.get().and_then(Value::as_str).filter(|text| text.contains('\0')) {
-        part.value = Some(Cow::Owned(text.replace('\0', "").into()));
-    }
-    part
-}
-
 /// One file. If its content id has to change, it changes in `html`, too.
 fn attachment<'a>(entry: &'a Member<'_>, html: &mut Member<'_>) -> AttachmentRequest<'a> {
     let mut file = EmailAttachment::take(&mut entry.members(is_nothing));
@@ -307,7 +302,9 @@ fn attachment<'a>(entry: &'a Member<'_>, html: &mut Member<'_>) -> AttachmentReq
         && let Some(new_id) = mend::other_content_id(id)
     {
         if let Some(text) = html.get().and_then(Value::as_str) {
-            html.value = Some(Cow::Owned(mend::with_content_id(text, id, &new_id).into()));
+            html.value = Some(Cow::Owned(
+                mend::with_content_id(&without_nul(text), id, &new_id).into(),
+            ));
         }
         file.content_id.value = Some(Cow::Owned(new_id.into()));
     }

@@ -1,7 +1,7 @@
--- One page of suppressions, by hash and family: those in force, or all.
+-- One page of suppressions, the newest first: those in force, or all.
 SELECT recipient_hash, family, reason, until, lifted_at, created_at, outbox_id
 FROM suppressions
-WHERE (recipient_hash, family) > (:after_hash, :after_family)
+WHERE (created_at, recipient_hash, family) < (:after_at, :after_hash, :after_family)
   AND (:all = 1 OR {suppression_in_force})
-ORDER BY recipient_hash, family
+ORDER BY created_at DESC, recipient_hash DESC, family DESC
 LIMIT :rows_max

@@ -1,7 +1,8 @@
 -- Suppresses recipients for an operator, as a fact of :now. A suppression that is in force and lasts as long stays.
 -- With :spares, requested families are spared, from the end of a suppression in force on.
-INSERT INTO suppressions (recipient_hash, family, reason, until, created_at, fact_at, spares_from, complained_about)
-SELECT h.value, f.value, :reason, :until, :now, :now, iif(:spares, 0, NULL), iif(:spares, '', NULL)
+INSERT INTO suppressions (recipient_hash, family, reason, until, created_at, fact_at, spares_from, complained_about,
+  grounds)
+SELECT h.value, f.value, :reason, :until, :now, :now, iif(:spares, 0, NULL), iif(:spares, '', NULL), :ground
 FROM json_each(:hashes) h CROSS JOIN json_each(:families) f
 WHERE true
 ON CONFLICT (recipient_hash, family) DO UPDATE SET

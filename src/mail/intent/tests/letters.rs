@@ -155,9 +155,9 @@ fn content_says_something_and_nothing_unknown() {
         ),
         (json!({"subject": "s", "text": ""}), "/content/text", "content_empty"),
         (
-            json!({"subject": "s", "text": "t", "html": "a\0"}),
+            json!({"subject": "s", "text": "t", "html": "\0"}),
             "/content/html",
-            "content_nul",
+            "content_empty",
         ),
         (
             json!({"subject": "s", "text": "t", "cc": "a@b.example"}),

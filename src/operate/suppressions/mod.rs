@@ -1,13 +1,19 @@
 //! Suppressions: who must not be written to, since when and why. An address is personal data: it comes in a body, never
 //! in a path or a query, and only its hash goes back.
 
+mod import;
+
+use futures_util::future::try_join;
 use serde::Deserialize;
 
+pub(crate) use self::import::{ADDRESSES_MAX, ImportedSuppressions, import};
+use super::causes::refused::RefusedMail;
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::config::Config;
 use crate::db::operate::mails::Latest;
-use crate::db::operate::suppressions::{self, Change, Entry, Lifted, List, Subject};
+use crate::db::operate::suppressions::{self, Change, Entry, Lifted, Subject};
+use crate::db::watch::refusals;
 use crate::http::answers::{Paged, Time, answers};
 use crate::http::lists::{Page, is_sha256, note, query_invalid};
 use crate::http::message::Response;
@@ -21,8 +27,6 @@ use crate::ports::{Clock as _, World};
 
 /// Every family.
 const ALL_FAMILIES: &str = "*";
-/// The most addresses of one request.
-pub(crate) const ADDRESSES_MAX: usize = 1_000;
 
 pub(crate) async fn list<W: World>(
     Context { world, request, .. }: Context<'_, W>,
@@ -33,16 +37,22 @@ pub(crate) async fn list<W: World>(
         Some("true") => suppressions::Listed::All,
         Some(_) => return Err(query_invalid().into()),
     };
-    let after = match page.after.as_deref().map(|cursor| cursor.split_once('.')) {
-        None => None,
-        Some(Some((recipient_hash, family))) => Some(Subject { recipient_hash, family }),
-        Some(None) => return Err(query_invalid().into()),
+    let parts = Vec::from_iter(page.after.iter().flat_map(|cursor| cursor.splitn(3, '.')));
+    let (at, recipient_hash, family) = match parts[..] {
+        [] => (Some(i64::MAX), "", ""),
+        [hash, family] => (None, hash, family),
+        [hash, family, at] => (Some(at.parse().map_err(|_| query_invalid())?), hash, family),
+        _ => return Err(query_invalid().into()),
     };
+    let after = (at, Subject { recipient_hash, family });
     let now = world.clock().now();
     let entries = suppressions::list(world.database(), now, listed, after, page.rows_max()).await?;
     Ok(page.answer(
         &entries,
-        |entry| format!("{}.{}", entry.recipient_hash, entry.family),
+        |entry| {
+            let at = at.map(|_| format!(".{}", entry.created_at)).unwrap_or_default();
+            format!("{}.{}{at}", entry.recipient_hash, entry.family)
+        },
         |entry| shown(entry, now),
     ))
 }
@@ -74,15 +84,6 @@ struct LiftArguments {
     recipient_hash: Option<String>,
     family: Option<String>,
     created_at: Option<String>,
-    note: Option<String>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct ImportArguments {
-    addresses: Vec<String>,
-    reason: Reason,
-    family: Option<String>,
     note: Option<String>,
 }
 
@@ -171,59 +172,6 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppre
     Ok(shown(&entry, now))
 }
 
-/// Each reason stops what it would stop if Sealpost had seen the bounce, the complaint or the unsubscription itself.
-pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<ImportedSuppressions, Failure> {
-    let Context { world, config, .. } = context;
-    let arguments: ImportArguments = context.request.json_body()?;
-    if !(1..=ADDRESSES_MAX).contains(&arguments.addresses.len()) {
-        return Err(Failure::refused(
-            RefusalCode::RecipientRequired,
-            "Send 1 to 1000 addresses.",
-        ));
-    }
-    let families: Vec<&str> = match (arguments.reason, arguments.family.as_deref()) {
-        (Reason::Unsubscribed, None) => {
-            let with_link = config.policy.families().filter(|family| family.unsubscribe);
-            with_link.map(|family| family.name).collect()
-        }
-        (_, family) => vec![known_family(config, family)?],
-    };
-    if families.is_empty() {
-        return Err(Failure::refused(
-            RefusalCode::FamilyUnknown,
-            "No family has unsubscribe = true. Name the family that these people have left.",
-        ));
-    }
-    let note = note(arguments.note)?;
-    let hash = |text: &String| Some(recipient_hash(&config.recipient_secret, &address::parse(text).ok()?));
-    let hashes: Vec<Option<String>> = arguments.addresses.iter().map(hash).collect();
-    let valid: Vec<&str> = hashes.iter().filter_map(Option::as_deref).collect();
-    let list = List {
-        hashes: &valid,
-        families: &families,
-        reason: arguments.reason.as_str(),
-        spares_requested: matches!(arguments.reason, Reason::Complained) && families == [ALL_FAMILIES],
-    };
-    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
-    let counts = suppressions::import(world.database(), list, &attribution).await?;
-    let lifted_hashes: Vec<&str> = counts.lifted.split(',').collect();
-    let (mut invalid, mut lifted) = (Vec::new(), Vec::new());
-    for (position, hash) in (0..).zip(&hashes) {
-        match hash.as_deref() {
-            None => invalid.push(position),
-            Some(hash) if lifted_hashes.contains(&hash) => lifted.push(position),
-            Some(_) => {}
-        }
-    }
-    Ok(ImportedSuppressions {
-        families: families.into_iter().map(str::to_owned).collect(),
-        suppressed: counts.suppressed,
-        unchanged: counts.unchanged,
-        lifted,
-        invalid,
-    })
-}
-
 pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppression, Failure> {
     let Context { world, config, .. } = context;
     let now = world.clock().now();
@@ -268,12 +216,18 @@ pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Recipie
         arguments.recipient_hash.as_deref(),
     )?;
     let now = world.clock().now();
-    let (entries, history, mails) = suppressions::look_up(world.database(), &hash).await?;
+    let database = world.database();
+    let ((entries, history, mails), refused) = try_join(
+        suppressions::look_up(database, &hash),
+        refusals::of_recipient(database, &hash),
+    )
+    .await?;
     Ok(Recipient {
         recipient_hash: hash.clone(),
         entries: entries.iter().map(|entry| shown(entry, now)).collect(),
         history: history.iter().map(change).collect(),
         mails: mails.iter().map(|one| mail(one, &hash)).collect(),
+        refused: refused.into_iter().map(RefusedMail::from).collect(),
     })
 }
 
@@ -320,6 +274,7 @@ answers! {
         entries: Vec<Suppression>,
         history: Vec<SuppressionChange>,
         mails: Vec<RecipientMail>,
+        refused: Vec<RefusedMail>,
     }
 
     /// A recipient who must not be written to.
@@ -332,15 +287,6 @@ answers! {
         lifted_at: Option<Time>,
         created_at: Time,
         outbox_id: Option<String>,
-    }
-
-    /// What became of a list. `lifted` and `invalid` are positions in `addresses`, from 0.
-    struct ImportedSuppressions {
-        families: Vec<String>,
-        suppressed: i64,
-        unchanged: i64,
-        lifted: Vec<i64>,
-        invalid: Vec<i64>,
     }
 
     /// One change of a suppression.

@@ -1,0 +1,99 @@
+//! Tells the operators what an app was refused, since many apps ignore the error.
+
+use core::pin::pin;
+use core::time::Duration;
+
+use futures_util::future::{Either, select};
+use serde_json::Value;
+
+use super::emails::translate::outline::recipients_of;
+use crate::config::Config;
+use crate::db::watch::refusals::{self, Refusal};
+use crate::http::message::{Request, Response};
+use crate::mail::codes::{LogCode, RefusalCode};
+use crate::mail::intent::{INTENTS_MAX, read_document};
+use crate::mail::problem::FieldError;
+use crate::mail::proof::keys::recipient_hash;
+use crate::ports::{Clock as _, Field, Level, Log as _, World};
+
+/// How long an answer waits for the count. A batch's other mails are recorded, and an app that gives up might send them again.
+const PATIENCE: Duration = Duration::from_secs(1);
+/// The most recipients of one request under which its refusal is noted.
+const NOTED_RECIPIENTS_MAX: usize = 10 * INTENTS_MAX;
+
+/// The code under which a refusal is counted: that of its first wrong field, if it has one.
+pub(super) fn code_of(code: RefusalCode, errors: &[FieldError]) -> &'static str {
+    match errors.first() {
+        Some(error) if code != RefusalCode::KeyKnownWithOtherMeaning => error.code.as_str(),
+        _ => code.as_str(),
+    }
+}
+
+/// Where an API has its mails in a body, and their families.
+pub(super) struct Shape {
+    pub(super) body_bytes_max: usize,
+    /// The JSON pointer of the mail, or of the list of mails.
+    pub(super) list: &'static str,
+    pub(super) family_of: fn(&Value) -> String,
+}
+
+/// Counts the mails that a request did not record: all if `answer` refuses it, or else those `left_out`, each with its position
+/// and code. The body is read again for this, so that an accepted request pays nothing.
+pub(super) async fn count_refused_mails<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    shape: Shape,
+    answer: &Response,
+    left_out: &[(usize, &'static str)],
+) {
+    // After a 503 the mails may be recorded, or come again.
+    let of_all = answer
+        .code()
+        .filter(|code| code.status() < 500)
+        .map(|code| code_of(code, answer.errors()));
+    if of_all.is_none() && left_out.is_empty() {
+        return;
+    }
+    let document = read_document(request.body.unwrap_or_default(), shape.body_bytes_max).unwrap_or_default();
+    let list = document.pointer(shape.list).unwrap_or(&document);
+    let mails = list.as_array().filter(|mails| !mails.is_empty());
+    let mails = mails.map_or(core::slice::from_ref(list), Vec::as_slice);
+    let (mut refused, mut room) = (Vec::new(), NOTED_RECIPIENTS_MAX);
+    for (position, mail) in mails.iter().enumerate() {
+        let own = left_out.iter().find(|(at, _)| *at == position).map(|(_, code)| *code);
+        let Some(code) = own.or(of_all) else { continue };
+        let recipients = recipients_of(mail).into_iter().take(room);
+        let hashes = Vec::from_iter(recipients.map(|address| recipient_hash(&config.recipient_secret, &address)));
+        room = room.saturating_sub(hashes.len());
+        let family = config
+            .policy
+            .family(&(shape.family_of)(mail))
+            .map_or("", |family| family.name);
+        refused.push(Refusal { code, family, hashes });
+    }
+    drop(document);
+    count_refusals(world, config, &refused).await;
+}
+
+/// Counts the caller's refused mails or requests. If that fails, only the log has them.
+pub(super) async fn count_refusals<W: World>(world: &W, config: &Config, refused: &[Refusal]) {
+    let (Some(app), Some(first)) = (&config.caller, refused.first()) else {
+        return;
+    };
+    let fields = [
+        ("app", Field::Id(&app.name)),
+        ("error", Field::Code(first.code)),
+        ("count", Field::count(refused.len())),
+    ];
+    world.log().write(Level::Warn, LogCode::AppRefused, &fields);
+    let counting = pin!(refusals::count(
+        world.database(),
+        &app.name,
+        refused,
+        world.clock().now()
+    ));
+    if let Either::Left((Err(error), _)) = select(counting, pin!(world.clock().sleep(PATIENCE))).await {
+        world.log().warn(LogCode::DatabaseFailed, error.code());
+    }
+}

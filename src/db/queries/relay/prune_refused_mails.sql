@@ -1,0 +1,3 @@
+-- Deletes the recipients of refused mails after the retention.
+DELETE FROM outbox_refused_mails
+WHERE rowid IN (SELECT rowid FROM outbox_refused_mails WHERE last_at <= :refused_until ORDER BY last_at LIMIT :rows_max)

@@ -1,0 +1,120 @@
+//! Imports a list of suppressions, and takes an import back.
+
+use serde::Deserialize;
+
+use super::{ALL_FAMILIES, Reason, known_family};
+use crate::config::Config;
+use crate::db::operate::suppressions::{self, List};
+use crate::http::answers::answers;
+use crate::http::lists::note;
+use crate::mail::codes::RefusalCode;
+use crate::mail::message::address;
+use crate::mail::proof::keys::recipient_hash;
+use crate::operate::dry_run::is_operation_id;
+use crate::operate::handler::{Context, Failure};
+use crate::ports::{Clock as _, World};
+
+/// The most addresses of one request.
+pub(crate) const ADDRESSES_MAX: usize = 1_000;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+struct Arguments {
+    addresses: Vec<String>,
+    reason: Reason,
+    family: Option<String>,
+    import_id: Option<String>,
+    undo: Option<bool>,
+    note: Option<String>,
+}
+
+/// Each reason stops what it would stop if Sealpost had seen the bounce, the complaint or the unsubscription itself.
+pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<ImportedSuppressions, Failure> {
+    let Context { world, config, .. } = context;
+    let arguments: Arguments = context.request.json_body()?;
+    if !(1..=ADDRESSES_MAX).contains(&arguments.addresses.len()) {
+        return Err(Failure::refused(
+            RefusalCode::RecipientRequired,
+            "Send 1 to 1000 addresses.",
+        ));
+    }
+    let (id, is_undo) = (arguments.import_id.as_deref(), arguments.undo == Some(true));
+    if id.map_or(is_undo, |id| !is_operation_id(id)) {
+        return Err(Failure::refused(
+            RefusalCode::SelectionInvalid,
+            "Send importId as 8 to 100 letters, digits, dots, hyphens or underscores. An undo needs that of its import.",
+        ));
+    }
+    let note = note(arguments.note.clone())?;
+    let by = context.operator.attribution(note.as_deref(), world.clock().now());
+    let hash = |text: &String| Some(recipient_hash(&config.recipient_secret, &address::parse(text).ok()?));
+    let hashes: Vec<Option<String>> = arguments.addresses.iter().map(hash).collect();
+    let valid: Vec<&str> = hashes.iter().filter_map(Option::as_deref).collect();
+    let positions = |is_meant: &dyn Fn(Option<&str>) -> bool| {
+        Vec::from_iter(
+            (0..)
+                .zip(&hashes)
+                .filter_map(|(at, hash)| is_meant(hash.as_deref()).then_some(at)),
+        )
+    };
+    let invalid = positions(&|hash| hash.is_none());
+    if let Some(id) = id.filter(|_| is_undo) {
+        let (undone, unchanged) = suppressions::undo_import(world.database(), &valid, id, &by).await?;
+        return Ok(ImportedSuppressions {
+            undone: Some(undone),
+            unchanged,
+            invalid,
+            ..ImportedSuppressions::default()
+        });
+    }
+    let families = families(config, &arguments)?;
+    let list = List {
+        hashes: &valid,
+        families: &families,
+        reason: arguments.reason.as_str(),
+        spares_requested: matches!(arguments.reason, Reason::Complained) && families == [ALL_FAMILIES],
+    };
+    let counts = suppressions::import(world.database(), list, id, &by).await?;
+    let lifted: Vec<&str> = counts.lifted.split(',').collect();
+    Ok(ImportedSuppressions {
+        families: families.into_iter().map(str::to_owned).collect(),
+        suppressed: counts.suppressed,
+        unchanged: counts.unchanged,
+        lifted: positions(&|hash| hash.is_some_and(|hash| lifted.contains(&hash))),
+        invalid,
+        undone: None,
+    })
+}
+
+fn families<'a>(config: &Config, arguments: &'a Arguments) -> Result<Vec<&'a str>, Failure> {
+    let families: Vec<&str> = match (arguments.reason, arguments.family.as_deref()) {
+        (Reason::Unsubscribed, None) => {
+            let with_link = config.policy.families().filter(|family| family.unsubscribe);
+            with_link.map(|family| family.name).collect()
+        }
+        (_, family) => vec![known_family(config, family)?],
+    };
+    if families.is_empty() {
+        return Err(Failure::refused(
+            RefusalCode::FamilyUnknown,
+            "No family has unsubscribe = true. Name the family that these people have left.",
+        ));
+    }
+    Ok(families)
+}
+
+answers! {
+    /// What became of a list. `lifted` and `invalid` are positions in `addresses`, from 0.
+    #[derive(Default)]
+    struct ImportedSuppressions {
+        families: Vec<String>,
+        suppressed: i64,
+        /// How many were suppressed before; after `undo`, how many still are.
+        unchanged: i64,
+        lifted: Vec<i64>,
+        invalid: Vec<i64>,
+        /// After `undo`: for how many the import was taken back.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        undone: Option<i64>,
+    }
+}

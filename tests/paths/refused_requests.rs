@@ -1,0 +1,137 @@
+//! A request that either API refuses can be found: in the overview, and under its recipients.
+
+use sealpost_testkit::{DAY, HOUR, PRODUCER, TestWorld, items, notice_to, order};
+use serde_json::{Value as Json, json};
+
+use crate::browser::Browser;
+use crate::emails::email;
+
+async fn refuse(world: &TestWorld, intents: &[Json]) {
+    assert_eq!(
+        world
+            .post("/v1/intents", PRODUCER, &json!({ "intents": intents }))
+            .await
+            .status,
+        422
+    );
+}
+
+fn incomplete(to: &str) -> Json {
+    json!({ "family": "pledge_receipt", "key": { "pledgeId": to }, "to": format!("{to}@example.com"), "data": {} })
+}
+
+/// The family, the code and the count of each refusal that a search for this person finds.
+async fn found(world: &TestWorld, name: &str) -> Json {
+    let answer = order(world, "/v1/mails/find", &json!({ "q": format!("{name}@example.com") }))
+        .await
+        .body;
+    let all = answer["refused"].as_array().unwrap().iter();
+    all.map(|one| json!([one["family"], one["code"], one["times"]]))
+        .collect()
+}
+
+#[tokio::test]
+async fn support_finds_refused_receipts_until_forget_or_the_retention() {
+    let world = TestWorld::new().await;
+    for _ in 0..10 {
+        refuse(&world, &["Ada", "bo"].map(incomplete)).await;
+    }
+    assert_eq!(items(&world, "/v1/causes").await[0]["mails"], 20);
+    let mut browser = Browser::sign_in(&world).await;
+    assert!(!browser.page.contains("Mail is going out"));
+    let page = browser.submit("Search", &[("q", "ada@example.com")]).await;
+    assert!(page.contains("lack a value that its template needs"));
+
+    let erased = order(
+        &world,
+        "/v1/recipients/forget",
+        &json!({ "address": "ada@example.com" }),
+    )
+    .await;
+    assert_eq!(erased.body["removed"]["refusedMails"], 1);
+    assert_eq!(found(&world, "ada").await, json!([]));
+    world.tick().await;
+    assert_eq!(
+        found(&world, "bo").await,
+        json!([["pledge_receipt", "template_data_incomplete", 10]])
+    );
+    world.clock.advance(8 * DAY);
+    world.tick().await;
+    assert_eq!(found(&world, "bo").await, json!([]));
+}
+
+#[tokio::test]
+async fn each_valid_recipient_of_a_refused_mail_is_noted_without_any_of_its_text() {
+    let world = TestWorld::new().await;
+    let mut wrong = email("bo");
+    wrong["cc"] = json!(["nobody", "Cy <cy@example.com>; BO@example.com"]);
+    let permissive = [("x-batch-validation", "permissive")];
+    world
+        .call(
+            "POST",
+            "/emails/batch",
+            PRODUCER,
+            &permissive,
+            &json!([email("ada"), wrong]),
+        )
+        .await;
+    assert_eq!(found(&world, "ada").await, json!([]));
+    for name in ["bo", "cy"] {
+        assert_eq!(found(&world, name).await, json!([["emails", "address_at_missing", 1]]));
+    }
+    let mut strange = notice_to("k", json!({ "email": "di@example.com" }));
+    strange["family"] = json!("very_secret");
+    refuse(&world, &[strange]).await;
+    assert_eq!(found(&world, "di").await, json!([[null, "family_unknown", 1]]));
+    let written = format!("{:?}{}", world.everything().await, world.notes.text());
+    assert!(!written.contains("very_secret") && !written.contains("di@"));
+}
+
+#[tokio::test]
+async fn the_oldest_notes_make_room() {
+    let world = TestWorld::new().await;
+    refuse(&world, &[incomplete("ada")]).await;
+    for (batch, people) in [2_000].into_iter().chain([1_000; 9]).enumerate() {
+        assert_ne!(found(&world, "ada").await, json!([]));
+        refuse(
+            &world,
+            &Vec::from_iter((0..people).map(|one| incomplete(&format!("p{batch}-{one}")))),
+        )
+        .await;
+    }
+    assert_eq!(found(&world, "ada").await, json!([]));
+    assert_eq!(
+        world.sql("SELECT 1 FROM outbox_refused_mails", vec![]).await.len(),
+        10_000
+    );
+}
+
+#[tokio::test]
+async fn wrong_addresses_are_listed_and_are_a_trouble_only_while_they_are_many() {
+    let world = TestWorld::new().await;
+    for (mails, hours, is_calm) in [(1, 0, true), (5, 0, false), (0, 2, true)] {
+        for _ in 0..mails {
+            refuse(&world, &[notice_to("k", "ada@example")]).await;
+        }
+        world.clock.advance(hours * HOUR);
+        world.tick().await;
+        let page = Browser::sign_in(&world).await.page;
+        assert!(page.contains("address_domain_without_dot"));
+        assert_eq!(page.contains("Mail is going out"), is_calm);
+        assert_eq!(page.contains("badge bad"), !is_calm);
+    }
+}
+
+#[tokio::test]
+async fn a_nul_in_html_is_dropped_and_makes_no_other_mail() {
+    let world = TestWorld::new().await;
+    for html in ["<p>5 \0€</p>", "<p>5 €</p>"] {
+        let mut intent = notice_to("k", "ada@example.com");
+        intent["content"]["html"] = json!(html);
+        world.record(&[intent]).await;
+    }
+    world.deliver().await;
+    assert_eq!(world.mailer.accepted(), 1);
+    let model = world.mailer.model.borrow();
+    assert_eq!(model.ledger().sent()[0].mail.html.as_deref(), Some("<p>5 €</p>"));
+}
