@@ -34,3 +34,12 @@ If they are this deployment's latest, ${deploy('--leave-mails')} goes on with th
 /** A Worker of 0.4.0 cannot tell whether its closed database was left by a move. */
 export const upgradeFirst = ({ deploy }: Commands): string =>
   `Nothing was changed: the Worker is of an earlier release. Run ${deploy()} first, with the database in wrangler.toml that had the mails last.`;
+
+const HOUR_MS = 3_600_000;
+
+export function backupAge(savedAt: number | null, { command }: Commands): string {
+  if (savedAt === null) return `none is recorded; ${command('backup --file mail.db')} takes one`;
+  const hours = Math.floor((Date.now() - savedAt) / HOUR_MS);
+  const age = new Intl.RelativeTimeFormat('en').format(-(hours < 48 ? hours : Math.floor(hours / 24)), hours < 48 ? 'hour' : 'day');
+  return `the last was saved ${hours < 1 ? 'less than an hour ago' : age}`;
+}

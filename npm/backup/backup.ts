@@ -47,15 +47,17 @@ export async function backup(options: Record<string, string>): Promise<void> {
     process.exit(130);
   };
   process.once('SIGHUP', stop).once('SIGINT', stop).once('SIGTERM', stop);
+  let isSaved = false;
   try {
     await copy.run(close === 'true');
     scratch.save();
+    isSaved = true;
   } catch (error) {
     if (!copy.mayHaveClosed) throw error;
     throw new Failure(`${(error as Error).message}\n${staysClosed}`);
   } finally {
     // If this fails, the relay ends the backup after an hour.
-    await worker.step('end').catch(() => {});
+    await worker.step('end', () => ({ isSaved })).catch(() => {});
   }
   sayPart('backup', `${path} has ${copy.summary}. It holds personal data: keep it safe.`);
   if (copy.lackingFiles > 0) sayPart('warning', `${counted(copy.lackingFiles, 'file')} of its mails could not be found in R2`);

@@ -3,13 +3,59 @@ import type { BackupFile } from './file.ts';
 import { type Cell, counted, type Rows, type State, type Worker } from './worker.ts';
 
 export async function losses(worker: Worker, state: State, file: BackupFile): Promise<string> {
-  const info = file.info();
-  if (info?.isFinal && info.id === state.expects) return 'The backup lacks nothing: 0 accepted mails would be dropped, and 0 would become unknown.';
+  if (lacksNothing(state, file)) return 'The backup lacks nothing: 0 accepted mails would be dropped, and 0 would become unknown.';
   // The mails of src/db/queries/backup/doubt_mails.sql.
   const [unknown] = file.column(`SELECT count(*) FROM outbox
     WHERE status = 'dead_letter' OR (relay_at IS NOT NULL AND (coalesce(not_before, 0) <= ${Date.now()} OR via_emails))`);
-  return `${await dropped(worker, state, file)}
-${counted(Number(unknown), 'mail')} of the backup would become unknown, and sending would be paused.`;
+  const doubted = `${counted(Number(unknown), 'mail')} of the backup would become unknown, and sending would be paused.`;
+  return [await dropped(worker, state, file), doubted, ...(await undone(worker, state, file))].join('\n');
+}
+
+/** Names what people have asked of the present database, and the backup does not know. */
+export async function undone(worker: Worker, state: State, file: BackupFile): Promise<string[]> {
+  if (state.isLoading || !state.holdsData || lacksNothing(state, file)) return [];
+  const { command, deploy } = worker.commands;
+  if (!state.keepsSuppressions)
+    return [`The Worker is of an earlier release, whose restore undoes all later suppressions, erasures and cancellations. After ${deploy()}, it keeps the suppressions.`];
+  const named = (what: string, names: Cell[], words: string): string[] =>
+    names.length > 0 ? [`The restore undoes ${counted(names.length, what)}. Afterwards, run ${command(words)} for each of:\n  ${names.join('\n  ')}`] : [];
+  const mails = await canceled(worker, file);
+  const ids = mails.flatMap(([id = null, cause]) => (cause === 'purged' ? [] : [id]));
+  const purged = mails.length - ids.length;
+  return [
+    ...named('erasure', await erased(worker, file), 'forget --recipient-hash HASH'),
+    ...named('cancellation', ids, 'cancel ID'),
+    ...(purged > 0 ? [`The restore brings back ${counted(purged, 'purged mail')}.`] : []),
+    'The present suppressions stay.',
+  ];
+}
+
+function lacksNothing({ expects }: State, file: BackupFile): boolean {
+  const info = file.info();
+  return info?.isFinal === true && info.id === expects;
+}
+
+/** The id and the cause of each mail that the backup could still send. */
+async function canceled(worker: Worker, file: BackupFile): Promise<Cell[][]> {
+  const open = file.column('SELECT id FROM outbox WHERE settled_at IS NULL AND resolved_at IS NULL AND called_off_at IS NULL');
+  const found: Cell[][] = [];
+  while (open.length > 0) {
+    const ids = open.splice(0, worker.rowsMax);
+    const [, ...rows]: Rows = await worker.step('canceled', () => ({ ids }));
+    found.push(...rows);
+  }
+  return found;
+}
+
+async function erased(worker: Worker, file: BackupFile): Promise<Cell[]> {
+  const known = new Set(file.all("SELECT subject, at FROM operator_log WHERE action = 'person_forgotten'").map(String));
+  const hashes = new Set<Cell>();
+  for (let after: Cell | undefined = 0; after !== undefined; ) {
+    const [, ...rows]: Rows = await worker.step('erasures', () => ({ after }));
+    for (const [, hash = null, at] of rows) if (!known.has(`${hash},${at}`)) hashes.add(hash);
+    after = rows.at(-1)?.[0];
+  }
+  return [...hashes];
 }
 
 /** A backup that has one mail of the database has all before it, so the count ends there. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Failure, Refusal, say, sayPart } from '../lib/say.mjs';
 import { type Commands, closedAdvice, upgradeFirst } from './advice.ts';
 import { BackupFile } from './file.ts';
-import { losses } from './losses.ts';
+import { losses, undone } from './losses.ts';
 import { newId, Scratch } from './scratch.ts';
 import { checkSecrets } from './secrets.ts';
 import { type Cell, counted, type State, Worker } from './worker.ts';
@@ -13,12 +13,17 @@ import { type Cell, counted, type State, Worker } from './worker.ts';
 /** Characters of the texts in one request, unless a single row has more. */
 const REQUEST_CHARS_MAX = 500_000;
 
-const afterAGap = ({ command }: Commands): string => `The database lacks whatever happened after the backup, so all sending is paused.
+const afterAGap = ({ command }: Commands): string => `The database lacks whatever happened after the backup, so sending is paused.
+New mails of urgent families go out, unless ${command('pauses')} lists their family or *.
 Mails that were accepted since are missing. Stop your apps from repeating those requests, and follow every step of "After a restore" in node_modules/sealpost/docs/backups.md. Otherwise mails are lost or sent twice.
 These commands help with some of those steps:
   ${command('unknown')} lists the mails that may have gone out since the backup.
   ${command('resolve --restored --verdict send_again --note restored --dry-run')} counts them. That verdict repeats any that went out.
   ${command("lift-pause '*'")} is the last step.`;
+
+const undoInstead = ({ command }: Commands): string => `A restore is for a lost database. These commands undo a mistake, and lose nothing:
+  ${command('retry-dead --scope purged --family FAMILY --dry-run')} for a purge; see "Undo a purge" in node_modules/sealpost/docs/runbook.md.
+  ${command('lift-suppression --file FILE --dry-run')} for an import of suppressions.`;
 
 export async function restore(options: Record<string, string>): Promise<void> {
   const { file: path = '', reopen, 'dry-run': dryRun } = options;
@@ -46,11 +51,14 @@ export async function restore(options: Record<string, string>): Promise<void> {
   if (dryRun === 'true' || mustClose) {
     sayPart('restore', `${path} has ${what}, and fits ${url}`);
     say(await losses(worker, state, file));
+    if (mustClose || (state.holdsData && state.mayReopen && state.expects !== info?.id)) say(undoInstead(commands));
     const close = `The database is in use and holds mails. Only if you mean to replace them at that cost, save them and stop all mail with ${commands.command('backup --close --file present.db')}, and then restore.`;
     if (dryRun !== 'true') throw new Refusal(`${close} ${unchanged}`);
     return say(mustClose ? `${close} ${unchanged}` : unchanged);
   }
 
+  // The lists may have grown since the dry run, and cannot be read later.
+  for (const line of await undone(worker, state, file)) say(line);
   worker.backup = info?.id ?? newId();
   await worker.step('begin-restore');
   sayPart('restore', `loading ${what} into ${url}`);

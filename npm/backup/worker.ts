@@ -17,10 +17,10 @@ const PATIENCE_ANSWERS_MAX = 8;
 const PROGRESS_MS = 2_000;
 
 /** What trying again does not change. */
-function lasting(code: string, { deploy }: Commands): string | undefined {
+function lasting(code: string, detail: string, { deploy }: Commands): string | undefined {
   const deployFirst = `Run ${deploy()} first, with the present database in wrangler.toml: after a rollback, the one of the newest version.`;
   if (code === 'no_such_door') return `The Worker is of an earlier release, which cannot do this. ${deployFirst}`;
-  if (code === 'schema_mismatch') return `The schema of the database does not fit the Worker. ${deployFirst}`;
+  if (code === 'schema_mismatch') return detail.includes('is closed') ? detail : `The schema of the database does not fit the Worker. ${deployFirst}`;
   return code === 'token_required' ? 'The Worker refuses the operator token.' : undefined;
 }
 
@@ -35,7 +35,7 @@ export interface Proofs {
   recipientSecret: string;
 }
 
-/** A Worker of 0.4.0 lacks the optional members. */
+/** A Worker of an earlier release may lack the optional members. */
 export interface State extends Proofs {
   holdsData: boolean;
   /** Whether the Worker takes no mail. */
@@ -44,6 +44,10 @@ export interface State extends Proofs {
   isInUse?: boolean;
   isLoading?: boolean;
   mayReopen?: boolean;
+  /** Whether a restore leaves the present suppressions, and can be told what else it undoes. */
+  keepsSuppressions?: true;
+  /** When the last backup was saved, in Unix ms. */
+  lastBackupAt?: number | null;
   /** Where the mails have gone since this version of the Worker. */
   move?: { to: string } | null;
   /** The backup that a move has yet to bring. */
@@ -130,7 +134,7 @@ export class Worker {
       }
       const { code = String(answer.status), detail = '' } = problemOf(answer.text);
       const mayPass = answer.status === 0 || answer.status === 429 || answer.status >= 500;
-      const reason = lasting(code, this.commands);
+      const reason = lasting(code, detail, this.commands);
       // Before its first answer, the address is more likely wrong than the Worker busy.
       if (reason || !mayPass || tries === TRIES_MAX || (answer.status === 0 && !this.#hasAnswered))
         throw new (mayPass || answer.status < 400 ? Failure : Refusal)(

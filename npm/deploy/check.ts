@@ -1,7 +1,7 @@
 // `sealpost check`: sends one mail through a deployment and follows it until it is delivered, with a line for each step.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { closedAdvice, commandsFor } from '../backup/advice.ts';
+import { backupAge, closedAdvice, commandsFor } from '../backup/advice.ts';
 import type { State } from '../backup/worker.ts';
 import { compileProject } from '../lib/project.mjs';
 import { Failure, sayPart, seconds } from '../lib/say.mjs';
@@ -95,10 +95,9 @@ function chooseFamily(wanted: string | undefined): string {
 async function checkWorker(environment: Environment, url: string, tokens: string[]): Promise<Pick<Deployment, 'troubles' | 'operatorToken'>> {
   const [operatorToken = '', ...others] = tokens;
   const health = await ask<Health>(`${url}/health`, operatorToken);
-  if (health.body.troubles?.includes('database_closed')) {
-    const { body } = await askAsAdmin<State>(`${url}/v1/backup/state`, tokens, {});
-    throw stop(environment, 'database', closedAdvice(body, commandsFor({ env: environment.title })));
-  }
+  const state = async (): Promise<Partial<State>> => (await askAsAdmin<State>(`${url}/v1/backup/state`, tokens, {})).body;
+  const commands = commandsFor({ env: environment.title });
+  if (health.body.troubles?.includes('database_closed')) throw stop(environment, 'database', closedAdvice(await state(), commands));
   const fault = faultOf(url, health);
   if (fault) throw stop(environment, 'worker', `${fault}. Mend that, and run \`${environment.command('deploy')}\`.`);
   if (health.body.schemaVersion === undefined && others.length > 0) return checkWorker(environment, url, others);
@@ -108,6 +107,8 @@ async function checkWorker(environment: Environment, url: string, tokens: string
   if (health.body.schemaVersion === undefined) throw stop(environment, 'worker', tokenRefused(environment, url, 'operator'));
   sayPart('worker', `${url} answers, and takes its settings`);
   sayPart('database', `the Worker reaches it; schema ${health.body.schemaVersion}`);
+  const { lastBackupAt } = await state();
+  if (lastBackupAt !== undefined) sayPart('backup', backupAge(lastBackupAt, commands));
   return { troubles: health.body.troubles ?? [], operatorToken };
 }
 

@@ -108,7 +108,8 @@ ${leave}`;
   if (isAlias)
     return `${environment.database} is ${database} under another address, or a copy of it. Nothing was uploaded.
 If it is the same database, run \`${deploy} --leave-mails\`; no mail is left behind then.
-A copy lacks the latest mails, and would send its waiting ones a second time. Name a new, empty database, and run \`${deploy}\` for the steps of a move.`;
+A copy lacks the latest mails, and would send its waiting ones a second time. Name a new, empty database, and run \`${deploy}\` for the steps of a move.
+If only the copy is left, save it with \`turso db export\`, and give that file to \`restore\`: see "A lost database" in docs/backups.md.`;
   const what = state ? 'has mails' : 'may have mails';
   const change = `wrangler.toml changes the database from ${database} to ${environment.database}, and the first ${what}. Nothing was uploaded.
 If you did not mean to move, your wrangler.toml may be older than the deployment.`;

@@ -82,7 +82,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
     }
     // The mails are still on their way here, so even a read would tell something wrong.
     if config.awaited_backup.is_some() && !matches!(endpoint, Endpoint::Backup(_) | Endpoint::Health) {
-        return Err(DatabaseError::SchemaMismatch.into());
+        return Err(DatabaseError::Closed.into());
     }
     // What an app asks for is done under its name and its rules.
     let app = auth::app(&config.producers, request).ok();

@@ -1,6 +1,7 @@
 //! The schema guard: the first statement of every writing path. It aborts the transaction if program and schema do not fit.
 
-use crate::ports::database::{DatabaseError, Guard, Statement};
+use super::backup::CLOSED;
+use crate::ports::database::{Database, DatabaseError, Guard, Statement, Transaction};
 
 /// The oldest schema that this program works with. A newer one is fine as long as its `serves_from` includes this version.
 pub const SCHEMA_VERSION: i64 = 23;
@@ -14,11 +15,18 @@ pub(super) fn schema_guard() -> Statement {
     query!("schema_guard", version = SCHEMA_VERSION).named(SCHEMA)
 }
 
-/// Turns any failure of the statement named [`SCHEMA`] into `SchemaMismatch`.
-pub(super) fn guarded(error: DatabaseError) -> DatabaseError {
+/// Turns any failure of the statement named [`SCHEMA`] into `SchemaMismatch` or `Closed`. The guard does not tell which, so its
+/// refusal costs a second round trip.
+pub(super) async fn guarded(database: &impl Database, error: DatabaseError) -> DatabaseError {
     let guard = Some(SCHEMA);
-    if error == (DatabaseError::Constraint { guard }) || error == (DatabaseError::Failed { guard }) {
-        return DatabaseError::SchemaMismatch;
+    if error == (DatabaseError::Constraint { guard }) {
+        let question = Transaction::read(vec![query!("backup/is_closed", closed = CLOSED)]);
+        let answer = database.run(question).await.unwrap_or_default();
+        if answer.iter().any(|found| !found.rows.is_empty()) {
+            return DatabaseError::Closed;
+        }
+    } else if error != (DatabaseError::Failed { guard }) {
+        return error;
     }
-    error
+    DatabaseError::SchemaMismatch
 }

@@ -123,6 +123,7 @@ const fn may_be_one_callers(error: &DatabaseError) -> bool {
         DatabaseError::Busy
         | DatabaseError::Refused { .. }
         | DatabaseError::SchemaMismatch
+        | DatabaseError::Closed
         | DatabaseError::Ambiguous => false,
     }
 }

@@ -95,7 +95,10 @@ impl TransactionBuilder {
 
     /// Sends the transaction, in one round trip.
     pub(in crate::db) async fn run(self, database: &impl Database) -> Result<Results, DatabaseError> {
-        database.run(self.transaction).await.map(Results).map_err(guarded)
+        match database.run(self.transaction).await {
+            Ok(rows) => Ok(Results(rows)),
+            Err(error) => Err(Box::pin(guarded(database, error)).await),
+        }
     }
 
     /// Makes it a dry run.

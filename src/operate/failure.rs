@@ -29,6 +29,11 @@ pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Res
             "Nothing was written. The service cannot use its database; its operators have to act.",
         )
         .with_header("retry-after", "60"),
+        DatabaseError::Closed => Response::problem(
+            code,
+            "Nothing was written. The database is closed for a move or a restore. Repeat the request later; sealpost check tells an admin how to open it.",
+        )
+        .with_header("retry-after", "60"),
         DatabaseError::Full => Response::problem(
             code,
             "Nothing was written. The database is full, and keeps its last room for the mails that it has accepted. Repeat the request later.",
@@ -70,6 +75,7 @@ pub(crate) fn operation_failed<W: World>(
         | DatabaseError::Refused { .. }
         | DatabaseError::Full
         | DatabaseError::SchemaMismatch
+        | DatabaseError::Closed
         | DatabaseError::Constraint { .. }
         | DatabaseError::Failed { .. }
         | DatabaseError::Shape => return database_failed(world, error),

@@ -41,7 +41,7 @@ fn stops_sending(pause: &Pause, all: &[Pause], config: &Config, now: Millis) -> 
         config.providers.fallback.is_some()
             && families.any(|family| ways(family.name).any(|way| way == paused) && ways(family.name).all(is_paused))
     } else {
-        pause.scope == "*" || pause.set_by == "system"
+        pause.scope == "*" || pause.set_by == "system" || Cause::Restored == pause.reason.as_str()
     };
     let is_grave = !ends_by_itself(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX;
     // A provider's pause holds until a probe has succeeded.
@@ -55,6 +55,7 @@ const fn trouble_of(error: &DatabaseError) -> Trouble {
         DatabaseError::Busy => Trouble::DatabaseBusy,
         DatabaseError::Refused { .. } => Trouble::DatabaseRefused,
         DatabaseError::Full => Trouble::DatabaseFull,
+        DatabaseError::Closed => Trouble::DatabaseClosed,
         DatabaseError::SchemaMismatch => Trouble::SchemaMismatch,
         DatabaseError::Constraint { .. } => Trouble::DatabaseConstraint,
         DatabaseError::Failed { .. } => Trouble::DatabaseStatementFailed,

@@ -167,6 +167,9 @@ pub enum DatabaseError {
     /// Program and schema do not fit, and nothing was written. The operator has to run the migrations, or deploy.
     #[error("schema_mismatch")]
     SchemaMismatch,
+    /// The database is closed for a move or a restore, and nothing was written.
+    #[error("database_closed")]
+    Closed,
     /// A constraint refused a statement; everything was rolled back.
     #[error("database_constraint")]
     Constraint {
@@ -203,7 +206,8 @@ impl DatabaseError {
             Self::Busy => RefusalCode::DatabaseBusy,
             Self::Refused { .. } => RefusalCode::DatabaseRefused,
             Self::Full => RefusalCode::DatabaseFull,
-            Self::SchemaMismatch => RefusalCode::SchemaMismatch,
+            // Released clients know of this code that nothing was written.
+            Self::SchemaMismatch | Self::Closed => RefusalCode::SchemaMismatch,
             Self::Constraint { .. } => RefusalCode::DatabaseConstraint,
             Self::Failed { .. } => RefusalCode::DatabaseStatementFailed,
             Self::Ambiguous => RefusalCode::DatabaseAmbiguous,
@@ -211,9 +215,13 @@ impl DatabaseError {
         }
     }
 
-    /// The same code as a text, for the log.
+    /// The code for the log.
     pub const fn code(&self) -> &'static str {
-        self.refusal().as_str()
+        if matches!(self, Self::Closed) {
+            "database_closed"
+        } else {
+            self.refusal().as_str()
+        }
     }
 }
 

@@ -285,7 +285,7 @@ describe('unsubscribe links', () => {
     assert.deepEqual([page.status, page.headers.get('content-type')], [200, 'text/html; charset=utf-8']);
     assert.match(page.body, /<form method="post"><button/);
     assert.equal((await stack.intent(waiting)).status, 'pending', 'mail programs open links by themselves');
-    assert.equal((await request(`${link}x`, { method: 'POST' })).status, 404);
+    assert.equal((await request(link.replace('?', 'x?'), { method: 'POST' })).status, 404);
 
     const oneClick = { method: 'POST', headers: { 'content-type': 'application/x-www-form-urlencoded' }, body: 'List-Unsubscribe=One-Click' };
     // A second click does no harm.

@@ -121,22 +121,34 @@ test('a dry run counts what the restore then does, and its unknown mails are dec
   await operator('/v1/pauses', { scope: '*', until: new Date(Date.now() + 86_400_000).toISOString(), reason: 'manual' });
   const ids = await record(stack, notices('waiting', 3));
   await record(stack, notices('report', 100, { family: 'report' }));
-  await record(stack, notices('scheduled', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }));
+  const [scheduled] = await record(stack, notices('scheduled', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }));
+  await sealpost(0, 'forget --address earlier@example.org --yes');
   await sealpost(0, 'backup --file mail.db');
+  await sealpost(0, `cancel ${ids[0]} --yes`);
+  await sealpost(0, 'forget --address scheduled-0@example.org --cancel-waiting --yes');
+  await sealpost(0, 'purge --family report --note wrong --yes');
+  await sealpost(0, 'suppress --address left@example.org --yes');
   await record(stack, notices('later', 2));
   const plan = await sealpost(0, 'restore --file mail.db --dry-run');
   assert.match(plan, /\n2 accepted mails would be dropped: 2 of them still waiting.*\n103 mails of the backup would become unknown/);
+  assert.match(plan, /undoes 1 erasure\..*undoes 2 cancellations.*brings back 100 purged mails.*retry-dead --scope purged/s);
   await record(stack, notices('still-open', 1));
 
   await sealpost(0, advised(plan, '--close'));
   assert.match(await sealpost(0, 'restore --file present.db --dry-run'), /0 accepted mails would be dropped, and 0 would/);
   const said = await sealpost(0, 'restore --file mail.db');
   assert.match(await sealpost(0, advised(said, 'resolve')), /mails\s+103/i);
+  const [hash, ...canceled] = said.match(/(?<=^ {2})\w+$/gm);
+  assert.deepEqual(canceled.toSorted(), [ids[0], scheduled].toSorted());
+  for (const id of canceled) await sealpost(0, `${advised(said, 'cancel').replace('ID', id)} --yes`);
+  await sealpost(0, `${advised(said, 'forget').replace('HASH', hash)} --yes`);
+  assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduled]), []);
+  assert.equal((await stack.sql('SELECT 1 FROM suppressions')).length, 1);
   await sealpost(4, 'resolve --restored --verdict send_again --note asked');
   const resolved = async (words) => /"resolved": ?(\d+)/.exec(await sealpost(0, `resolve --restored --note decided --yes --json --verdict ${words}`))[1];
-  assert.deepEqual([await resolved('not_sent --family report'), await resolved('send_again'), await resolved('send_again')], ['100', '3', '0']);
+  assert.deepEqual([await resolved('not_sent --family report'), await resolved('send_again'), await resolved('not_sent'), await resolved('send_again')], ['100', '2', '1', '0']);
   await sealpost(0, `${advised(said, 'lift-pause')} --yes`);
-  await until(async () => (await stack.accepted()).length === ids.length);
+  await until(async () => (await stack.accepted()).length === ids.length - 1);
 });
 
 test('a refused restore never advises other secrets for a database with mails, and says how to open it again', async () => {
@@ -163,7 +175,7 @@ test('in place of a lost database, the Worker waits for any backup with its secr
   await stack.configure(settings);
   assert.equal((await stack.intents(notices('later', 1))).status, 503);
   const restore = advised(await sealpost(3, 'restore --reopen'), 'restore');
-  assert.match(await sealpost(0, restore.replace('FILE', 'present.db')), /all sending is paused/);
+  assert.match(await sealpost(0, restore.replace('FILE', 'present.db')), /so sending is paused/);
   assert.equal((await stack.intents(notices('later', 1))).body.intents[0].duplicate, true);
 });
 

@@ -210,7 +210,7 @@ test('a backup that lacks what happened since sends nothing a second time, and n
   // The same file again, although it closed its database and the Worker was told to wait for it.
   await deploy('', 'once.db');
   await sealpost(0, 'backup --close --file present.db');
-  assert.match(await sealpost(0, 'restore --file once.db'), /all sending is paused/);
+  assert.match(await sealpost(0, 'restore --file once.db'), /so sending is paused/);
   const [fresh] = await record(stack, notices('fresh', 1));
   await until(async () => (await stack.intent(fresh)).cause === 'paused');
   await stack.tick();
@@ -227,7 +227,7 @@ test('a database that was closed before mails were left behind may lack what ano
   await sealpost(0, 'backup --close --file former.db');
   await stack.configure({ AWAITED_BACKUP: 'none_first' });
   assert.match(await sealpost(3, 'restore --reopen'), /another may have sent them/);
-  assert.match(await sealpost(0, 'restore --file former.db'), /all sending is paused/);
+  assert.match(await sealpost(0, 'restore --file former.db'), /so sending is paused/);
   await lift();
   // One that was open then is complete when it is closed later.
   await stack.configure({ AWAITED_BACKUP: 'none_second' });
@@ -250,7 +250,7 @@ test('a file that does not fit is refused before anything is changed, and one of
     file.exec(readFileSync(join(root, 'tests', 'stored', `schema-${version}.sql`), 'utf8'));
     if (version === 7) file.exec('PRAGMA journal_mode = WAL; UPDATE outbox SET claim_count = 77');
     else file.close();
-    assert.match(await sealpost(0, `restore --file ${version}.db`), /was not written by sealpost backup.*all sending is paused/s);
+    assert.match(await sealpost(0, `restore --file ${version}.db`), /was not written by sealpost backup.*so sending is paused/s);
     assert.deepEqual(
       (await stack.sql('SELECT id, claim_count FROM outbox ORDER BY seq')).map(Object.values),
       inFile(`${version}.db`, 'SELECT id, claim_count FROM outbox ORDER BY seq'),

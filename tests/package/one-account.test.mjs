@@ -195,7 +195,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       assert.deepEqual([again.id, again.duplicate], [id, true]);
     };
     await move('there.db');
-    await says('npx sealpost check', 0);
+    await says('npx sealpost check', 0, /^backup +the last was saved less than an hour ago/m);
     restoreConfig();
     await says('npx sealpost deploy', 1, /the first has mails/);
     await move('back.db');

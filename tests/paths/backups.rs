@@ -1,12 +1,13 @@
-//! What a backup needs of the schema and of the relay. `tests/object/backup.test.mjs` takes and restores whole ones.
+//! What a backup needs of the schema and of the relay, and what holds after a restore.
+//! `tests/object/backup.test.mjs` takes and restores whole ones.
 
 use std::time::Duration;
 
 use sealpost::db::backup::TABLES;
 use sealpost_testkit::{
-    TestWorld,
+    Config, DAY, MINUTE, PRODUCER, Request, TestWorld, config_with, hear,
     inside::{Database as _, Statement, Transaction},
-    order, text,
+    integer, items, look, message_ids, notice_to, ok, order, policy_with, refusal, text,
 };
 use serde_json::{Value, json};
 
@@ -65,7 +66,7 @@ async fn a_backup_ends_when_another_begins_or_nobody_reads_it() {
 }
 
 #[tokio::test]
-async fn a_closed_database_refuses_the_letters_of_an_app() {
+async fn a_closed_database_says_so_and_refuses_the_letters_of_an_app() {
     let world = TestWorld::new().await;
     let write = async |id: &str| {
         let letter = Statement::new(
@@ -78,6 +79,11 @@ async fn a_closed_database_refuses_the_letters_of_an_app() {
         step(&world, name, "bkp_closing").await;
     }
     assert!(!write("while-closed").await);
+    let intents = json!({ "intents": [mail("notice", "ada")] });
+    let refused = world.post("/v1/intents", PRODUCER, &intents).await;
+    assert_eq!(refusal(&refused), (503, "schema_mismatch"));
+    assert!(refused.body["detail"].to_string().contains("is closed"));
+    assert_eq!(world.tick().await.stopped_by, Some("database_closed"));
     step(&world, "reopen", "").await;
     assert!(write("once-reopened").await);
 }
@@ -94,4 +100,178 @@ async fn a_letter_that_is_no_utf8_is_read_with_all_its_columns() {
     let columns = "SELECT json_group_array(name) FROM pragma_table_info('letterbox')";
     assert_eq!(page[0].to_string(), text(&world.sql(columns, vec![]).await[0][0]));
     assert_eq!(page[1][2], "{\u{fffd}}");
+}
+
+#[tokio::test]
+async fn only_a_saved_backup_counts_as_the_last() {
+    let world = TestWorld::new().await;
+    for is_saved in [false, true] {
+        step(&world, "begin", "bkp_nightly").await;
+        ok(order(
+            &world,
+            "/v1/backup/end",
+            &json!({ "backup": "bkp_nightly", "isSaved": is_saved }),
+        )
+        .await);
+        let at = is_saved.then(|| world.clock.now().get());
+        assert_eq!(step(&world, "state", "").await["lastBackupAt"], json!(at));
+    }
+}
+
+fn mail(family: &str, name: &str) -> Value {
+    let mut intent = notice_to(name, format!("{name}@example.com"));
+    intent["family"] = json!(family);
+    intent
+}
+
+async fn state_of(world: &TestWorld, intent: Value) -> String {
+    let id = world.record(&[intent]).await.remove(0);
+    world.run_for(MINUTE, MINUTE).await;
+    world.status(&id).await
+}
+
+/// Each table's columns and rows.
+async fn snapshot(world: &TestWorld) -> Vec<Value> {
+    step(world, "begin", "bkp_nightly").await;
+    let mut tables = Vec::new();
+    for table in TABLES {
+        let mut given = json!({ "backup": "bkp_nightly", "table": table.name, "limit": 100 });
+        let page = ok(order(world, "/v1/backup/page", &given).await);
+        (given["columns"], given["rows"]) = (page[0].clone(), page.as_array().unwrap()[1..].into());
+        tables.push(given);
+    }
+    step(world, "end", "bkp_nightly").await;
+    tables
+}
+
+async fn restore(world: &TestWorld, tables: &[Value]) {
+    for name in ["begin", "close"] {
+        step(world, name, "bkp_present").await;
+    }
+    step(world, "begin-restore", "bkp_nightly").await;
+    let mut last = json!({ "backup": "bkp_nightly", "counts": {}, "sequences": {} });
+    for table in tables.iter().rev() {
+        ok(order(world, "/v1/backup/clear", table).await);
+        last["counts"][table["table"].as_str().unwrap()] = table["rows"].as_array().unwrap().len().into();
+    }
+    for table in tables.iter().filter(|table| table["rows"] != json!([])) {
+        ok(order(world, "/v1/backup/insert", table).await);
+    }
+    while ok(order(world, "/v1/backup/finish", &last).await)["isOpen"].is_null() {}
+}
+
+async fn pause(world: &TestWorld, scope: &str) {
+    let until = world.clock.now().plus(DAY).to_string();
+    ok(order(
+        world,
+        "/v1/pauses",
+        &json!({ "scope": scope, "until": until, "reason": "manual" }),
+    )
+    .await);
+}
+
+async fn lift(world: &TestWorld) {
+    ok(order(world, "/v1/pauses/*/lift", &json!({})).await);
+    world.run_for(2 * MINUTE, MINUTE).await;
+}
+
+#[tokio::test]
+async fn of_the_present_suppression_and_the_backups_the_newer_holds() {
+    let (world, former) = (TestWorld::new().await, TestWorld::new().await);
+    let lifted = json!({ "address": "back@example.com" });
+    former.suppress("back@example.com").await;
+    ok(order(&former, "/v1/suppressions/lift", &lifted).await);
+    world.clock.advance(DAY);
+    world.suppress("back@example.com").await;
+    let backup = snapshot(&world).await;
+    world.suppress("since@example.com").await;
+    ok(order(&world, "/v1/suppressions/lift", &lifted).await);
+    for (world, back, since) in [(&world, "sent", "suppressed"), (&former, "suppressed", "sent")] {
+        restore(world, &backup).await;
+        lift(world).await;
+        assert_eq!(state_of(world, mail("notice", "back")).await, back);
+        assert_eq!(state_of(world, mail("notice", "since")).await, since);
+    }
+    assert_eq!(
+        integer(&world.sql("SELECT count(*) FROM suppression_history", vec![]).await[0][0]),
+        3
+    );
+}
+
+#[tokio::test]
+async fn the_link_and_the_complaint_of_a_mail_that_the_backup_lacks_count() {
+    let world = TestWorld::new().await;
+    let backup = snapshot(&world).await;
+    let mails = [mail("announcement", "leaves"), mail("notice", "complains")];
+    for intent in &mails {
+        assert_eq!(state_of(&world, intent.clone()).await, "sent");
+    }
+    restore(&world, &backup).await;
+    lift(&world).await;
+    let header = world.mailer.messages()[0]["headers"]["List-Unsubscribe"].clone();
+    let link = header.as_str().unwrap().trim_matches(['<', '>']);
+    let (path, query) = link
+        .trim_start_matches("https://mail.example.com")
+        .split_once('?')
+        .unwrap();
+    let click = Request {
+        method: "POST",
+        path,
+        query: Some(query),
+        ..Request::default()
+    };
+    assert_eq!(world.ask(&click).await.status, 200);
+    hear(&world, "late", &message_ids(&world)[1], "email.complained", json!({})).await;
+    for intent in mails {
+        assert_eq!(state_of(&world, intent).await, "suppressed");
+    }
+    assert_eq!(state_of(&world, mail("notice", "leaves")).await, "sent");
+}
+
+async fn with_urgent_notices() -> TestWorld {
+    let policy = policy_with(|family| family.urgent = family.name == "notice");
+    TestWorld::with(Config {
+        policy,
+        ..config_with(&[])
+    })
+    .await
+}
+
+#[tokio::test]
+async fn new_urgent_mail_flows_after_a_restore_and_every_other_pause_still_works() {
+    let world = with_urgent_notices().await;
+    pause(&world, "report").await;
+    restore(&world, &snapshot(&world).await).await;
+    let held = world.record(&[mail("announcement", "held")]).await.remove(0);
+    assert_eq!(state_of(&world, mail("notice", "code")).await, "sent");
+    assert!(
+        look(&world, "/health").await.body["troubles"]
+            .to_string()
+            .contains("sending_paused")
+    );
+
+    pause(&world, "*").await;
+    assert_eq!(state_of(&world, mail("notice", "stopped")).await, "retry");
+    lift(&world).await;
+    assert_eq!(world.mailer.accepted(), 2, "that lift was for the later pause");
+    lift(&world).await;
+    assert_eq!(world.status(&held).await, "sent");
+    let left = items(&world, "/v1/pauses").await;
+    assert_eq!(
+        json!([left.len(), left[0]["scope"], left[0]["reason"]]),
+        json!([1, "report", "manual"])
+    );
+}
+
+#[tokio::test]
+async fn a_scheduled_urgent_mail_of_the_backup_waits_for_the_lift() {
+    let world = with_urgent_notices().await;
+    let mut reminder = mail("notice", "reminded");
+    reminder["notBefore"] = world.clock.now().plus(10 * MINUTE).to_string().into();
+    world.record(&[reminder]).await;
+    restore(&world, &snapshot(&world).await).await;
+    world.run_for(12 * MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted(), 0);
+    lift(&world).await;
+    assert_eq!(world.mailer.accepted(), 1);
 }

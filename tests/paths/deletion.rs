@@ -144,8 +144,8 @@ async fn a_lost_row_is_still_told_from_a_deleted_one() {
 
 #[tokio::test]
 async fn a_link_works_after_the_deletion_whenever_it_was_sent() {
-    for (settings, kept) in [(SETTINGS, 0), (&[], 1)] {
-        let mut world = TestWorld::with(config_with(settings)).await;
+    for (has_subject, kept) in [(true, 0), (false, 1)] {
+        let mut world = TestWorld::new().await;
         let news = |key| announcement(key, "ada@example.com");
         send(&world, news("first")).await;
         let header = world.mailer.messages()[0]["headers"]["List-Unsubscribe"].clone();
@@ -154,6 +154,10 @@ async fn a_link_works_after_the_deletion_whenever_it_was_sent() {
             .trim_start_matches("https://mail.example.com")
             .split_once('?')
             .unwrap();
+        if !has_subject {
+            // As an earlier release has sent it.
+            world.sql("UPDATE outbox SET standalone_request = NULL", vec![]).await;
+        }
         world.config = config_with(SETTINGS);
         after_days(&world, 400).await;
         assert_eq!(
@@ -168,7 +172,7 @@ async fn a_link_works_after_the_deletion_whenever_it_was_sent() {
             let request = Request {
                 method: "POST",
                 path,
-                query: Some(query),
+                query: has_subject.then_some(query),
                 body: Some(body.as_bytes()),
                 ..Request::default()
             };

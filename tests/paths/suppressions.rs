@@ -23,7 +23,7 @@ fn link(world: &TestWorld) -> String {
     let model = world.mailer.model.borrow();
     let headers = &model.ledger().sent().back().expect("a mail went out").mail.headers;
     let link = headers["List-Unsubscribe"].strip_prefix("<https://mail.example.com");
-    link.and_then(|path| path.strip_suffix('>'))
+    link.and_then(|path| Some(path.split_once('?')?.0))
         .expect("one address of ours")
         .to_owned()
 }

@@ -43,6 +43,9 @@ struct Arguments {
     limit: usize,
     columns: Vec<String>,
     rows: Vec<Vec<Json>>,
+    ids: Vec<String>,
+    /// Whether the backup has been written to its file.
+    is_saved: bool,
     /// Whether the backup closed its database and was then read to its end.
     is_final: bool,
     /// The backup's number of rows in each table, and the last number that each has given out.
@@ -165,7 +168,12 @@ pub(super) async fn answer<W: World>(
     name: &str,
 ) -> Result<Response, Failure> {
     let arguments: Arguments = serde_json::from_slice(request.body.unwrap_or_default()).map_err(|_| invalid())?;
-    if !is_outbox_id(&arguments.backup) && !matches!(name, "state" | "mails" | "reopen" | "retire" | "unretire") {
+    if !is_outbox_id(&arguments.backup)
+        && !matches!(
+            name,
+            "state" | "mails" | "canceled" | "erasures" | "reopen" | "retire" | "unretire"
+        )
+    {
         return Err(invalid());
     }
     let by = operator.attribution(None, world.clock().now());
@@ -181,6 +189,8 @@ pub(super) async fn answer<W: World>(
     let answer = match name {
         "state" => describe(&step).await,
         "mails" => take::mails(&step).await,
+        "canceled" => take::canceled(&step).await,
+        "erasures" => take::erasures(&step).await,
         "begin" => take::begin(&step).await,
         "page" => take::page(&step).await,
         "changes" => take::changes(&step).await,
@@ -257,6 +267,8 @@ async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
         "move": step.moved(&state),
         "deployment": config.deployment,
         "createdAt": state.created_at.to_string(),
+        "lastBackupAt": backup::read::last_saved_at(step.world.database()).await?,
+        "keepsSuppressions": true,
         "appWebhookSha256": config.app_webhook_sha256,
         "hasFileStore": step.world.file_store().is_some(),
         "keySecrets": Vec::from_iter(config.keys.accepted().map(secret_proof)),

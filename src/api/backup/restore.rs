@@ -23,8 +23,18 @@ pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
     Ok(json!({}))
 }
 
+/// Whether nothing can have happened since the step's backup.
+fn is_expected<W: World>(step: &Step<'_, W>, state: &State) -> bool {
+    let id = &step.arguments.backup;
+    step.expected(state) == Some(id) && !state.restored.contains(id)
+}
+
 pub(super) async fn clear<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    let deleted = load::clear(step.world.database(), &step.arguments.backup, step.table()?).await?;
+    let table = step.table()?;
+    if table.outlasts_restore() && !is_expected(step, &step.state().await?) {
+        return Ok(json!({ "deleted": 0 }));
+    }
+    let deleted = load::clear(step.world.database(), &step.arguments.backup, table).await?;
     Ok(json!({ "deleted": deleted }))
 }
 
@@ -56,12 +66,20 @@ pub(super) async fn finish<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
         return Err(DatabaseError::Constraint { guard: Some(REPLACED) }.into());
     }
     load::complete(database, &state, id, &given.counts, &given.sequences).await?;
-    let is_complete = given.is_final && step.expected(&state) == Some(id) && !state.restored.contains(id);
+    let is_complete = given.is_final && is_expected(step, &state);
     if !is_complete {
         let unknown = load::doubt(database, id, step.by.now, step.config.timing.skew).await?;
         if unknown > 0 {
             return Ok(json!({ "unknown": unknown }));
         }
+        let held = step.config.policy.families().filter(|family| !family.urgent);
+        load::pause(
+            database,
+            id,
+            &Vec::from_iter(held.map(|family| family.name)),
+            step.by.now,
+        )
+        .await?;
     }
     open(step, &state, id, if is_complete { "complete" } else { PAUSED }).await
 }

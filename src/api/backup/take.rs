@@ -57,6 +57,19 @@ pub(super) async fn mails<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
     ))
 }
 
+/// The cancellations that a restore with these waiting mails would undo.
+pub(super) async fn canceled<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    Ok(shown(read::canceled(step.world.database(), &step.arguments.ids).await?))
+}
+
+/// The erasures, of which a restore would undo those that its backup lacks.
+pub(super) async fn erasures<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    let after = step.arguments.after.as_i64().unwrap_or_default();
+    Ok(shown(
+        read::erasures(step.world.database(), after, reading(step).rows_max).await?,
+    ))
+}
+
 pub(super) async fn changes<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let after = step.arguments.after.as_i64().unwrap_or_default();
     let changes = read::changes(step.world.database(), reading(step), after, step.config.timing.skew).await?;
@@ -94,7 +107,8 @@ pub(super) async fn close<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
 }
 
 pub(super) async fn end<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    read::end(step.world.database(), &step.arguments.backup).await?;
+    let saved_by = step.arguments.is_saved.then_some(&step.by);
+    read::end(step.world.database(), &step.arguments.backup, saved_by).await?;
     Ok(json!({}))
 }
 

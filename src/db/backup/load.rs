@@ -65,7 +65,7 @@ pub async fn clear(database: &impl Database, backup: &str, table: &Table) -> Res
     transaction.run(database).await?.affected(&deleted)
 }
 
-/// Inserts rows. `columns` must be plain names. Repeatable: a row that is there stays as it is.
+/// Inserts rows. `columns` must be plain names. Repeatable: a row that is there stays, unless it is an older suppression.
 ///
 /// If the Worker `deletes` old mails, the index for that grows with the rows: a large table could not get it in one transaction.
 pub async fn insert(
@@ -90,11 +90,23 @@ pub async fn insert(
         Some(body) if body == at => "coalesce(value ->> 'text', :long_text)".to_owned(),
         _ => format!("value ->> '$.row[{at}]'"),
     };
+    let names = columns.join(", ");
+    // A former database can be older than the backup.
+    let on_conflict = if table.name == "suppressions" {
+        let changed_at =
+            |row| format!("max({row}.created_at, coalesce({row}.lifted_at, 0), coalesce({row}.news_at, 0))");
+        let (given, present) = (changed_at("excluded"), changed_at(table.name));
+        format!(
+            "UPDATE SET ({names}) = (excluded.{}) WHERE {given} > {present}",
+            columns.join(", excluded.")
+        )
+    } else {
+        "NOTHING".to_owned()
+    };
     let sql = format!(
         "WITH item AS MATERIALIZED (SELECT value FROM json_each(:items)) \
-         INSERT INTO {} ({}) SELECT {} FROM item WHERE true ON CONFLICT DO NOTHING",
+         INSERT INTO {} ({names}) SELECT {} FROM item WHERE true ON CONFLICT DO {on_conflict}",
         table.name,
-        columns.join(", "),
         Vec::from_iter((0..columns.len()).map(value)).join(", ")
     );
     let mut transaction = step_of(backup, true);
@@ -127,8 +139,9 @@ pub async fn complete(
         return Ok(());
     }
     let mut transaction = step_of(backup, true);
-    for Table { name, .. } in TABLES {
-        let sql = format!("INSERT INTO guards (broken) SELECT 'rows' WHERE (SELECT count(*) FROM {name}) <> ?");
+    for table @ Table { name, .. } in TABLES {
+        let differs = if table.outlasts_restore() { "<" } else { "<>" };
+        let sql = format!("INSERT INTO guards (broken) SELECT 'rows' WHERE (SELECT count(*) FROM {name}) {differs} ?");
         let count = counts.get(name).and_then(Json::as_i64).unwrap_or(-1);
         transaction.guard(INCOMPLETE, Statement::new(sql, vec![Value::Integer(count)]));
     }
@@ -145,11 +158,10 @@ pub async fn complete(
     transaction.run(database).await.map(drop)
 }
 
-/// Pauses everything, and makes the next mails unknown that may have gone out since the backup. Returns how many. Repeatable: a
-/// second run takes the next ones.
+/// Makes the next mails unknown that may have gone out since the backup. Returns how many. Repeatable: a second run
+/// takes the next ones.
 pub async fn doubt(database: &impl Database, backup: &str, now: Millis, skew: Duration) -> Result<u64, DatabaseError> {
     let mut transaction = step_of(backup, true);
-    transaction.add(query!("backup/pause", now = now, until = now.plus(UNTIL_LIFTED)));
     transaction.add(query!("backup/doubt_letters", now = now));
     let mails = query!(
         "backup/doubt_mails",
@@ -159,6 +171,36 @@ pub async fn doubt(database: &impl Database, backup: &str, now: Millis, skew: Du
     );
     let mails = transaction.fetch(mails);
     transaction.run(database).await?.affected(&mails)
+}
+
+/// Pauses these families, and those with a mail that [`doubt`] has left waiting. Repeatable: a second run renews the pauses.
+pub async fn pause(
+    database: &impl Database,
+    backup: &str,
+    families: &[&str],
+    now: Millis,
+) -> Result<(), DatabaseError> {
+    let mut transaction = step_of(backup, true);
+    transaction.add(query!("backup/forget_fault"));
+    transaction.add(query!("backup/keep_pauses", now = now));
+    transaction.add(query!(
+        "backup/pause",
+        families = json(&families),
+        now = now,
+        until = now.plus(UNTIL_LIFTED)
+    ));
+    transaction.add(query!("watch/drop_pause_copies"));
+    transaction.run(database).await.map(drop)
+}
+
+/// The statements that turn the pauses of a restore into one of everything, for the lift that follows them.
+pub(in crate::db) fn gather_pauses(now: Millis) -> Vec<Statement> {
+    vec![
+        query!("backup/pause_as_one"),
+        query!("backup/next_pauses", now = now),
+        query!("backup/end_pauses"),
+        query!("watch/drop_pause_copies"),
+    ]
 }
 
 /// Opens the database, and logs that with this backup and result. `restored` takes the place of [`State::restored`].

@@ -9,8 +9,9 @@ use libsql::Value;
 
 use super::{CLOSED, REPLACED, State, TABLES, Table, pass, step_from, step_of};
 use crate::db::operate::operator_log::{Attribution, line};
+use crate::db::query::json;
 use crate::db::row::{derive_with, row};
-use crate::db::transaction::TransactionBuilder;
+use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Rows, Statement};
 
@@ -124,9 +125,32 @@ pub async fn page(
 
 /// Reads which mails come before this `seq`. It needs no backup, and disturbs none.
 pub async fn newest_mails(database: &impl Database, before: i64, rows_max: usize) -> Result<Rows, DatabaseError> {
+    rows_of(
+        database,
+        query!("backup/newest_mails", before = before, rows_max = rows_max),
+    )
+    .await
+}
+
+/// Reads which of these mails have been canceled.
+pub async fn canceled(database: &impl Database, ids: &[String]) -> Result<Rows, DatabaseError> {
+    rows_of(database, query!("backup/canceled", ids = json(&ids))).await
+}
+
+/// Reads the erasures after this line of the operator log.
+pub async fn erasures(database: &impl Database, after: i64, rows_max: usize) -> Result<Rows, DatabaseError> {
+    rows_of(database, query!("backup/erasures", after = after, rows_max = rows_max)).await
+}
+
+async fn rows_of(database: &impl Database, statement: Statement) -> Result<Rows, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let rows = transaction.fetch(query!("backup/newest_mails", before = before, rows_max = rows_max));
+    let rows = transaction.fetch(statement);
     transaction.run(database).await?.take(&rows)
+}
+
+/// When the last backup was written to its file (Unix ms).
+pub async fn last_saved_at(database: &impl Database) -> Result<Option<i64>, DatabaseError> {
+    read_first(database, query!("backup/last_saved")).await
 }
 
 /// How far a reader has come with the changes.
@@ -209,9 +233,16 @@ pub async fn close(
     transaction.run(database).await.map(drop)
 }
 
-/// Ends a backup. Repeatable: a second run finds it ended.
-pub async fn end(database: &impl Database, backup: &str) -> Result<(), DatabaseError> {
+/// Ends a backup, and logs who has saved it, if anybody has. Repeatable: a second run finds it ended.
+pub async fn end(
+    database: &impl Database,
+    backup: &str,
+    saved_by: Option<&Attribution<'_>>,
+) -> Result<(), DatabaseError> {
     let mut transaction = step_of(backup, false);
+    transaction.add_all(Vec::from_iter(
+        saved_by.map(|by| line(by, "backed_up", backup, "saved")),
+    ));
     stop_noting(&mut transaction);
     transaction.add(query!("backup/begin_reading", backup = Value::Null, now = Value::Null));
     match transaction.run(database).await {

@@ -86,6 +86,11 @@ impl Table {
         TABLES.iter().find(|table| table.name == name)
     }
 
+    /// Whether its present rows stay when a backup is restored that may lack some. Who has refused mail must not get it again.
+    pub fn outlasts_restore(&self) -> bool {
+        matches!(self.name, "suppressions" | "suppression_history")
+    }
+
     /// Whether its column `body` can be longer than a Durable Object allows for one value.
     pub(super) fn has_long_bodies(&self) -> bool {
         [OF_MAIL, OF_REQUEST].contains(&self.bytes)

@@ -11,6 +11,7 @@ use core::time::Duration;
 use libsql::Value;
 
 use super::operator_log::Attribution;
+use crate::db::backup::load::gather_pauses;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
@@ -140,6 +141,9 @@ pub struct Lifted {
 pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -> Result<Lifted, DatabaseError> {
     let now = by.now;
     let mut transaction = TransactionBuilder::write();
+    if scope == "*" {
+        transaction.add_all(gather_pauses(now));
+    }
     transaction.add(query!("operate/end_pause", scope = scope, now = now));
     transaction.add(query!(
         "operate/lift_line",

@@ -145,10 +145,11 @@ codes! {
         503 => DatabaseAmbiguous = "database_ambiguous";
         /// Nothing was written. The database [has no room](runbook.md#a-full-database) for these mails. Repeat the request later.
         503 => DatabaseFull = "database_full";
+        /// Nothing was written. The database is [closed](backups.md#a-closed-database) if `detail` says so; otherwise its schema does not fit the Worker. Repeat the request later.
+        503 => SchemaMismatch = "schema_mismatch";
         /// Nothing was written. Operators find the reason in [`/health`](monitoring.md#troubles-of-health).
         503 =>
             DatabaseRefused = "database_refused",
-            SchemaMismatch = "schema_mismatch",
             SettingMissing = "setting_missing",
             SettingInvalid = "setting_invalid",
             SettingOutOfBounds = "setting_out_of_bounds",

@@ -2,8 +2,8 @@
 //!
 //! The proof is an HMAC under the secret of the recipient hash, which is never rotated, because the link must still work years
 //! after the mail was sent. The token does not expire and holds no personal data. The outbox row has the recipient's hash and the
-//! family. Where rows are deleted, the link also has both as its *subject*, `{family}.{recipient hash}.{proof}`. That is in the
-//! query, which earlier releases ignore.
+//! family. The row may be deleted or lost, so the link's query has both too, as its *subject*:
+//! `{family}.{recipient hash}.{proof}`. Links of earlier releases may lack that.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

@@ -46,8 +46,7 @@ pub(super) fn route_and_render(
         let claimed = request.mails.first_mut().ok_or(Cause::LetterMissing)?;
         let template = claimed.mail.template.as_deref();
         claimed.template_version = template.and_then(|name| config.policy.version_of(name));
-        claimed.link_needs_row =
-            config.timing.delete_after.is_none() && claimed.family.is_some_and(|family| family.unsubscribe);
+        claimed.link_needs_row = false;
         let mut suppressed = surroundings.suppressed_positions(&claimed.mail, now);
         suppressed.extend(&claimed.left_out);
         let (body, left_out) = render(claimed, letter, &suppressed, provider, config, now)?;
@@ -180,13 +179,7 @@ fn unsubscribe_link(claimed: &ClaimedMail, letter: &Letter, config: &Config) -> 
     let token = unsubscribe::token(secret, &mail.id);
     // The page is shown without the letter, which is gone by then.
     let mut query = Vec::from_iter(letter.locale.iter().map(|locale| format!("lang={locale}")));
-    if !claimed.link_needs_row {
-        let subject = unsubscribe::subject(secret, &mail.id, &mail.family, &mail.recipient_hash);
-        query.push(format!("{}={subject}", unsubscribe::SUBJECT_PARAMETER));
-    }
-    let mark = if query.is_empty() { "" } else { "?" };
-    Ok(Some(format!(
-        "{public_url}/v1/unsubscribe/{token}{mark}{}",
-        query.join("&")
-    )))
+    let subject = unsubscribe::subject(secret, &mail.id, &mail.family, &mail.recipient_hash);
+    query.push(format!("{}={subject}", unsubscribe::SUBJECT_PARAMETER));
+    Ok(Some(format!("{public_url}/v1/unsubscribe/{token}?{}", query.join("&"))))
 }

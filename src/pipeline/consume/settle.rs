@@ -152,6 +152,7 @@ fn may_be_one_row(error: &DatabaseError) -> bool {
         | DatabaseError::Refused { .. }
         | DatabaseError::Full
         | DatabaseError::SchemaMismatch
+        | DatabaseError::Closed
         | DatabaseError::Ambiguous
         | DatabaseError::Shape => false,
     }

@@ -196,6 +196,7 @@ async fn record<W: World>(
             | DatabaseError::Refused { .. }
             | DatabaseError::Full
             | DatabaseError::SchemaMismatch
+            | DatabaseError::Closed
             | DatabaseError::Ambiguous),
         ) => Err(error),
     }

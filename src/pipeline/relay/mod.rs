@@ -279,7 +279,7 @@ async fn finish_tick<W: World>(
     alarms::post(world, config, subrequests, &seen.alarms).await;
     if let Some(id) = &seen.abandoned_backup
         && subrequests.try_take(REQUEST)
-        && let Err(error) = backup::read::end(world.database(), id).await
+        && let Err(error) = backup::read::end(world.database(), id, None).await
     {
         world.log().warn(LogCode::DatabaseFailed, error.code());
     }

@@ -3,5 +3,6 @@ SELECT closed_by, loading, restored, triggers, moves, (SELECT max(version) FROM 
   (SELECT applied_at FROM schema_migrations WHERE version = 1) AS created_at,
   (SELECT serves_from FROM schema_migrations WHERE version = 1) = :closed AS is_closed, {holds_data} AS holds_data,
   EXISTS (SELECT 1 FROM attachments WHERE object IS NOT NULL) AS holds_files,
-  EXISTS (SELECT 1 FROM pauses WHERE scope = '*' AND reason = 'restored' AND strikes > 0) AS is_paused
+  EXISTS (SELECT 1 FROM pauses WHERE reason = 'restored' AND strikes > 0)
+    OR (SELECT action = 'restored' AND result = 'paused' FROM operator_log ORDER BY seq DESC LIMIT 1) IS 1 AS is_paused
 FROM outbox_backup WHERE id = 1

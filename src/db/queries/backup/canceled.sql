@@ -1,0 +1,4 @@
+-- Those of these mails that have been canceled or replaced.
+SELECT o.id, o.cause FROM json_each(:ids) j CROSS JOIN outbox o ON o.id = j.value
+WHERE o.status = 'canceled' OR o.called_off_at IS NOT NULL
+  OR o.cause IN ('canceled_by_producer', 'canceled_by_operator')

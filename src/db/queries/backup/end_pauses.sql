@@ -1,0 +1,2 @@
+-- Removes the pauses of a restore.
+DELETE FROM pauses WHERE scope IN {restore_pauses}
