@@ -16,15 +16,21 @@ export async function undone(worker: Worker, state: State, file: BackupFile): Pr
   if (state.isLoading || !state.holdsData || lacksNothing(state, file)) return [];
   const { command, deploy } = worker.commands;
   if (!state.keepsSuppressions)
-    return [`The Worker is of an earlier release, whose restore undoes all later suppressions, erasures and cancellations. After ${deploy()}, it keeps the suppressions.`];
+    return [
+      `The Worker is of an earlier release, whose restore undoes all later suppressions, erasures and cancellations. After ${deploy()}, it keeps the suppressions.`,
+    ];
   const named = (what: string, names: Cell[], words: string): string[] =>
-    names.length > 0 ? [`The restore undoes ${counted(names.length, what)}. Afterwards, run ${command(words)} for each of:\n  ${names.join('\n  ')}`] : [];
+    names.length > 0
+      ? [
+          `The restore undoes ${counted(names.length, what)}. After your verdicts on its unknown mails, run ${command(words)} for each of:\n  ${names.join('\n  ')}`,
+        ]
+      : [];
   const mails = await canceled(worker, file);
-  const ids = mails.flatMap(([id = null, cause]) => (cause === 'purged' ? [] : [id]));
+  const ids = mails.flatMap(([id = null, isPurged]) => (isPurged ? [] : [id]));
   const purged = mails.length - ids.length;
   return [
-    ...named('erasure', await erased(worker, file), 'forget --recipient-hash HASH'),
     ...named('cancellation', ids, 'cancel ID'),
+    ...named('erasure', await erased(worker, file), 'forget --recipient-hash HASH'),
     ...(purged > 0 ? [`The restore brings back ${counted(purged, 'purged mail')}.`] : []),
     'The present suppressions stay.',
   ];
@@ -35,7 +41,7 @@ function lacksNothing({ expects }: State, file: BackupFile): boolean {
   return info?.isFinal === true && info.id === expects;
 }
 
-/** The id and the cause of each mail that the backup could still send. */
+/** The canceled mails that the backup could still send, each with whether a purge did that. */
 async function canceled(worker: Worker, file: BackupFile): Promise<Cell[][]> {
   const open = file.column('SELECT id FROM outbox WHERE settled_at IS NULL AND resolved_at IS NULL AND called_off_at IS NULL');
   const found: Cell[][] = [];

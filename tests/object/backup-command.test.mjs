@@ -131,22 +131,22 @@ test('a dry run counts what the restore then does, and its unknown mails are dec
   await record(stack, notices('later', 2));
   const plan = await sealpost(0, 'restore --file mail.db --dry-run');
   assert.match(plan, /\n2 accepted mails would be dropped: 2 of them still waiting.*\n103 mails of the backup would become unknown/);
-  assert.match(plan, /undoes 1 erasure\..*undoes 2 cancellations.*brings back 100 purged mails.*retry-dead --scope purged/s);
+  assert.match(plan, /undoes 2 cancellations.*undoes 1 erasure\..*brings back 100 purged mails.*retry-dead --scope purged/s);
   await record(stack, notices('still-open', 1));
 
   await sealpost(0, advised(plan, '--close'));
   assert.match(await sealpost(0, 'restore --file present.db --dry-run'), /0 accepted mails would be dropped, and 0 would/);
   const said = await sealpost(0, 'restore --file mail.db');
   assert.match(await sealpost(0, advised(said, 'resolve')), /mails\s+103/i);
-  const [hash, ...canceled] = said.match(/(?<=^ {2})\w+$/gm);
+  await sealpost(4, 'resolve --restored --verdict send_again --note asked');
+  const resolved = async (words) => /"resolved": ?(\d+)/.exec(await sealpost(0, `resolve --restored --note decided --yes --json --verdict ${words}`))[1];
+  assert.deepEqual([await resolved('not_sent --family report'), await resolved('send_again'), await resolved('send_again')], ['100', '3', '0']);
+  const [hash, ...canceled] = said.match(/(?<=^ {2})\w+$/gm).toReversed();
   assert.deepEqual(canceled.toSorted(), [ids[0], scheduled].toSorted());
   for (const id of canceled) await sealpost(0, `${advised(said, 'cancel').replace('ID', id)} --yes`);
   await sealpost(0, `${advised(said, 'forget').replace('HASH', hash)} --yes`);
   assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduled]), []);
   assert.equal((await stack.sql('SELECT 1 FROM suppressions')).length, 1);
-  await sealpost(4, 'resolve --restored --verdict send_again --note asked');
-  const resolved = async (words) => /"resolved": ?(\d+)/.exec(await sealpost(0, `resolve --restored --note decided --yes --json --verdict ${words}`))[1];
-  assert.deepEqual([await resolved('not_sent --family report'), await resolved('send_again'), await resolved('not_sent'), await resolved('send_again')], ['100', '2', '1', '0']);
   await sealpost(0, `${advised(said, 'lift-pause')} --yes`);
   await until(async () => (await stack.accepted()).length === ids.length - 1);
 });

@@ -1,4 +1,5 @@
 -- Those of these mails that have been canceled or replaced.
-SELECT o.id, o.cause FROM json_each(:ids) j CROSS JOIN outbox o ON o.id = j.value
+SELECT o.id, o.cause = 'purged' AND o.called_off_at IS NULL AS is_purged
+FROM json_each(:ids) j CROSS JOIN outbox o ON o.id = j.value
 WHERE o.status = 'canceled' OR o.called_off_at IS NOT NULL
   OR o.cause IN ('canceled_by_producer', 'canceled_by_operator')
