@@ -143,7 +143,9 @@ test('a dry run counts what the restore then does, and its unknown mails are dec
   assert.deepEqual([await resolved('not_sent --family report'), await resolved('send_again'), await resolved('send_again')], ['100', '3', '0']);
   const [hash, ...canceled] = said.match(/(?<=^ {2})\w+$/gm).toReversed();
   assert.deepEqual(canceled.toSorted(), [ids[0], scheduled].toSorted());
-  for (const id of canceled) await sealpost(0, `${advised(said, 'cancel').replace('ID', id)} --yes`);
+  // An unknown mail stays so, and the one in its place stops.
+  for (const id of canceled) await sealpost(id === scheduled ? 0 : 6, `${advised(said, 'cancel').replace('ID', id)} --yes`);
+  assert.deepEqual(await stack.sql('SELECT status FROM outbox WHERE resend_of = ?', [ids[0]]), [{ status: 'canceled' }]);
   await sealpost(0, `${advised(said, 'forget').replace('HASH', hash)} --yes`);
   assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduled]), []);
   assert.equal((await stack.sql('SELECT 1 FROM suppressions')).length, 1);

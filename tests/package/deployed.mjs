@@ -10,7 +10,7 @@ export const BROUGHT = 'DATABASE_TOKEN=database-token RESEND_API_KEY=re_key';
 export const MAIL_FROM = 'Acme <mail@acme.example>';
 export const STAGING = 'env.staging.vars';
 export const FILE = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(50_000)]);
-export const FOLLOWED = /^worker .*\ndatabase .*\n(recipients .*\n)?recorded .*\nqueued .*\nconsumed .*\nsent .*\ndelivered .*\nrelay .*\n$/;
+export const FOLLOWED = /^worker .*\ndatabase .*\nbackup .*\n(recipients .*\n)?recorded .*\nqueued .*\nconsumed .*\nsent .*\ndelivered .*\nrelay .*\n$/;
 
 export const addReports = ({ home }) =>
   appendFileSync(join(home, 'families.toml'), '\n[family.report]\nprefix = "rpt"\nkey = ["id"]\nretry_limit = 3\npriority = 5\nattachments = true\n');
