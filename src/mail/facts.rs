@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::attempt::{RATE_LIMITS_PER_REFUSAL, Refusal, Refusals};
+use super::attempt::{Refusal, Refusals};
 use super::codes::Cause;
 use super::codes::provider::ProviderCode;
 use super::delivery::EventKind;
@@ -230,11 +230,8 @@ impl Mail {
             own.deferrals = (refusal == Refusal::Deferral).then_some((deferrals.saturating_add(1), since));
             (own.last_at, own.for_good) = (Some(now.get()), refusal == Refusal::ForGood);
         }
-        let keeps_turn = refusal == Refusal::RateLimit && !own.rate_limits.is_multiple_of(RATE_LIMITS_PER_REFUSAL);
-        let mut all = self.refusals.clone();
-        all.retain(|other| other.provider != provider);
-        all.insert(if keeps_turn { 0 } else { all.len() }, own);
-        all
+        let others = self.refusals.iter().filter(|other| other.provider != provider);
+        others.cloned().chain([own]).collect()
     }
 
     /// The hashes of its recipients' domains, each once.

@@ -3,8 +3,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::codes::Cause;
-use super::codes::provider::ends_by_itself;
+use super::codes::provider::alarms_at_once;
 
 /// The findings of one round of calls.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,7 +38,7 @@ pub struct NewPause {
 impl NewPause {
     /// Whether it is an alarm at once.
     pub fn needs_a_person(&self) -> bool {
-        !ends_by_itself(self.reason) && Cause::ProviderRefuses != self.reason
+        alarms_at_once(self.reason)
     }
 }
 

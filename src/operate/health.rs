@@ -11,8 +11,8 @@ use crate::http::answers::{Time, answers};
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
 use crate::mail::alarm::LATE_MAX;
-use crate::mail::codes::provider::ends_by_itself;
-use crate::mail::codes::{Cause, Trouble};
+use crate::mail::codes::Trouble;
+use crate::mail::codes::provider::alarms_at_once;
 use crate::mail::providers::{PAUSE_PREFIX, pause_scope};
 use crate::mail::time::Millis;
 use crate::operate::pauses::{ShownPause, listed};
@@ -23,6 +23,8 @@ use crate::provider::webhook_secrets::WebhookSecrets;
 
 /// Ticks that may be missed before the relay counts as stopped.
 const TICKS_MISSED_MAX: u32 = 5;
+/// Ticks within which a pause that has run out gets its probe, if a mail waits.
+const PROBE_TICKS: u32 = 3;
 /// How long a request or a mail may wait for memory before that is a trouble.
 const MEMORY_WAIT_MAX: Duration = Duration::from_secs(10);
 /// How long it stays a trouble that a request got no memory.
@@ -43,11 +45,15 @@ fn stops_sending(pause: &Pause, all: &[Pause], config: &Config, now: Millis) -> 
     } else {
         pause.scope == "*" || pause.set_by == "system" || Cause::Restored == pause.reason.as_str()
     };
-    let is_grave = !ends_by_itself(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX;
-    // A provider's pause holds until a probe has succeeded.
-    let holds = pause.until > now.get() || pause.scope.starts_with(PAUSE_PREFIX);
-    // Retries alone may be those of junk addresses.
-    is_wide && is_grave && Cause::ProviderRefuses != pause.reason.as_str() && pause.strikes > 0 && holds
+    let is_grave = alarms_at_once(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX;
+    // A provider's pause holds until a probe has succeeded. The system's other pauses are given the time for their next probe.
+    let probe_time = if pause.set_by == "system" {
+        config.timing.tick.saturating_mul(PROBE_TICKS)
+    } else {
+        Duration::ZERO
+    };
+    let holds = Millis::new(pause.until).plus(probe_time) > now || pause.scope.starts_with(PAUSE_PREFIX);
+    is_wide && is_grave && pause.strikes > 0 && holds
 }
 
 const fn trouble_of(error: &DatabaseError) -> Trouble {

@@ -15,7 +15,7 @@ use crate::db::backup::load::gather_pauses;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
-use crate::mail::codes::provider::{ProviderCode, ends_by_itself};
+use crate::mail::codes::provider::{ProviderCode, alarms_at_once};
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::time::Millis;
 use crate::mail::wait::{Ends, Wait};
@@ -63,8 +63,8 @@ pub async fn list(database: &impl Database) -> Result<Vec<Pause>, DatabaseError>
 /// The argument `:passing`: the reasons of pauses for transient faults, which end without an operator.
 pub(in crate::db) fn passing() -> Value {
     let codes = ProviderCode::ALL.iter().map(|code| code.as_str());
-    let reasons = codes.chain(["provider_rate_limited"]);
-    json(&reasons.filter(|reason| ends_by_itself(reason)).collect::<Vec<_>>())
+    let reasons = codes.chain(["provider_rate_limited", "provider_refuses"]);
+    json(&reasons.filter(|reason| !alarms_at_once(reason)).collect::<Vec<_>>())
 }
 
 /// The statement of [`list`].

@@ -173,6 +173,12 @@ pub fn ends_by_itself(reason: &str) -> bool {
     Cause::ProviderRateLimited == reason || OUTAGE_CODES.contains(&reason) || left_open.contains(&reason)
 }
 
+/// Whether a pause for this reason raises its alarm at once. Any other does when it has lasted. Refused retries alone may be those of
+/// junk addresses.
+pub fn alarms_at_once(reason: &str) -> bool {
+    !ends_by_itself(reason) && Cause::ProviderRefuses != reason
+}
+
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeSet;

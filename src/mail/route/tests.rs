@@ -89,11 +89,7 @@ fn a_mail_takes_the_provider_that_is_not_paused_and_whose_turn_it_is() {
         ("resend:slow resend:slow resend:slow", "smtp"),
         ("resend:refused smtp:refused", "resend"),
         ("resend:refused resend:refused resend:refused smtp:refused", "resend"),
-        ("resend:refused smtp:refused resend:slow resend:slow", "resend"),
-        (
-            "resend:refused smtp:refused resend:slow resend:slow resend:slow",
-            "smtp",
-        ),
+        ("resend:refused smtp:refused resend:slow", "smtp"),
         (
             "resend:refused resend:slow resend:slow resend:slow smtp:refused",
             "resend",

@@ -232,11 +232,17 @@ impl State {
                 continue;
             };
             self.report.checked(Invariant::I1);
+            // A delivery whose event was stored but not acknowledged voids an out-of-office reply, and a later event outweighs both.
+            let arrivals = self
+                .happened
+                .iter()
+                .filter(|told| last.may_be_absence && told.message_id == *message_id && is_delivery(told));
+            let least = arrivals.map(weight).fold(weight(last), Ord::min);
             let possible = self
                 .happened
                 .iter()
                 .filter(|told| told.message_id == *message_id && counts(told))
-                .filter(|told| weight(told) >= weight(last) || (last.may_be_absence && is_delivery(told)));
+                .filter(|told| weight(told) >= least);
             // Of a mail with two copies, the one that arrives makes up for one that was dropped.
             let is_dropped = |told: &Told| ["failed", "suppressed"].contains(&told.news);
             let of_the_other = self

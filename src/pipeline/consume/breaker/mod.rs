@@ -274,7 +274,10 @@ impl<'a> Breaker<'a> {
             .is_some_and(|family| family.from.is_some());
         let (scopes, wait) = if self.config.providers.fallback.is_some() {
             (vec![pause_scope(provider)], Wait::ProviderDown)
-        } else if is_partial || (has_own_sender && Code::DomainNotVerified == failure.reason) {
+        } else if is_partial
+            || Code::UnclearDelivery == failure.reason
+            || (has_own_sender && Code::DomainNotVerified == failure.reason)
+        {
             // The fault may be in what one family sends. Each other family is paused by its own first refusal.
             (vec![mail.family.clone()], Wait::Paused)
         } else {

@@ -241,9 +241,8 @@ fn kept(code: Code, is_the_mails: bool, case: &Case, timing: &Timing) -> Decisio
     let counts_as_try = is_the_mails && !code.is_of_the_set_up() && case.role != Role::Fallback;
     let wait = |base, earlier: u32| backoff(base, earlier.saturating_add(1), history.random);
     let wait = match (code.is_of_the_set_up(), counts_as_try) {
-        // Its other provider may be back long before this one is set up.
-        (true, _) if case.role.has_fallback() => wait(timing.pause, history.idle_claims).min(OUTAGE_WAIT_MAX),
-        (true, _) => wait(timing.pause, history.idle_claims).min(PAUSE_MAX),
+        // Where there is another provider, that may be back long before this one is set up.
+        (true, _) if !case.role.has_fallback() => wait(timing.pause, history.idle_claims).min(PAUSE_MAX),
         (_, true) => wait(timing.backoff_base, history.attempt_count),
         _ => wait(timing.backoff_base, history.idle_claims).min(OUTAGE_WAIT_MAX),
     };

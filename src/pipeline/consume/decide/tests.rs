@@ -146,7 +146,7 @@ fn each_answer_has_one_decision() {
             ("former_sender doubt", "refused: Waits(5s) domain_not_verified try; Nothing"),
             ("foreign_sender", "refused: Ends(Failed) domain_not_verified try; Works"),
             ("foreign_sender own other_free", "refused: Waits(1s) domain_not_verified Outdated ForNow; Nothing"),
-            ("foreign_sender own", "refused: Waits(30s) domain_not_verified Outdated ForNow; Nothing"),
+            ("foreign_sender own", "refused: Waits(5s) domain_not_verified Outdated ForNow; Nothing"),
             ("own_sender last_try", "refused: Waits(30s) domain_not_verified Outdated ForNow; Nothing"),
             ("own_sender own other_free", "refused: Waits(1s) domain_not_verified Outdated ForNow; Nothing"),
         ]),
