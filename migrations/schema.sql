@@ -108,7 +108,9 @@ CREATE TABLE outbox (
   search_text TEXT,
   published_at INTEGER,
   refusals TEXT,
-  first_copy_provider TEXT, standalone_request TEXT,
+  first_copy_provider TEXT,
+  standalone_request TEXT,
+  first_id TEXT, id_status TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
@@ -163,6 +165,23 @@ CREATE INDEX outbox_failing ON outbox (last_error)
 
 CREATE INDEX outbox_held ON outbox (family, seq) WHERE status = 'retry' AND cause = 'held';
 
+CREATE TRIGGER outbox_id_of_copy AFTER UPDATE OF copy_of ON outbox BEGIN
+  -- The copy of what has gone out is meant as a second mail, and keeps its own id. That of a dead letter never is.
+  UPDATE outbox SET first_id = (SELECT coalesce(original.first_id, original.id)
+    FROM outbox original LEFT JOIN outbox head ON head.id = original.first_id
+    WHERE original.id = NEW.copy_of AND (original.status = 'dead_letter' OR original.cause = 'replaced_by_copy'
+      OR coalesce(head.id_status, original.status) NOT IN ('sent', 'external', 'shadowed')))
+  WHERE seq = NEW.seq;
+END;
+
+CREATE TRIGGER outbox_id_of_resend AFTER UPDATE OF resolved_at ON outbox BEGIN
+  UPDATE outbox SET first_id = coalesce(NEW.first_id, NEW.id) WHERE resend_of = NEW.id;
+END;
+
+CREATE TRIGGER outbox_id_shared AFTER UPDATE OF first_id ON outbox WHEN NEW.first_id <> NEW.id BEGIN
+  UPDATE outbox SET first_id = id, id_status = status WHERE id = NEW.first_id AND first_id IS NULL;
+END;
+
 CREATE TRIGGER outbox_kept_back AFTER UPDATE OF status ON outbox
 WHEN NEW.status IN ('expired', 'suppressed') AND OLD.status <> NEW.status
 BEGIN
@@ -180,8 +199,8 @@ WHEN (OLD.status <> NEW.status AND OLD.published_at IS NEW.published_at)
   OR OLD.claim_token IS NOT NEW.claim_token
   OR OLD.next_attempt_at IS NOT NEW.next_attempt_at
 BEGIN
-  INSERT INTO events (outbox_id, from_status, to_status, cause, at)
-  VALUES (NEW.id, OLD.status, NEW.status, NEW.cause, NEW.updated_at);
+  INSERT INTO events (outbox_id, from_status, to_status, cause, at, id_status)
+  VALUES (NEW.id, OLD.status, NEW.status, NEW.cause, NEW.updated_at, iif(NEW.first_id IS NULL, NULL, ''));
 END;
 
 CREATE TRIGGER outbox_news AFTER UPDATE OF delivery ON outbox
@@ -199,6 +218,8 @@ BEGIN
   ON CONFLICT (hash) DO UPDATE SET reason = excluded.reason, times = times + 1,
     last_seen_at = excluded.last_seen_at, state = 'parked', closed_at = NULL;
 END;
+
+CREATE INDEX outbox_of_id ON outbox (first_id) WHERE first_id IS NOT NULL;
 
 CREATE INDEX outbox_other_account ON outbox (provider, provider_scope, seq)
   WHERE status = 'retry' AND cause = 'provider_scope_changed';
@@ -278,6 +299,8 @@ BEGIN
   UPDATE parking SET state = 'replayed', closed_at = NEW.updated_at
   WHERE hash = 'row-' || NEW.id AND state = 'parked';
 END;
+
+CREATE INDEX outbox_undoable ON outbox (seq) WHERE (status = 'failed' OR cause = 'purged') AND pruned_at IS NULL;
 
 CREATE INDEX outbox_unknown ON outbox (seq) WHERE status = 'unknown' AND resolved_at IS NULL;
 
@@ -390,11 +413,21 @@ CREATE TABLE events (
   at INTEGER NOT NULL
 ,
   replay_batch TEXT,
-  news TEXT, receipt_id TEXT) STRICT;
+  news TEXT,
+  receipt_id TEXT, id_status TEXT) STRICT;
 
 CREATE INDEX events_of_row ON events (outbox_id, seq);
 
 CREATE INDEX events_settled ON events (seq) WHERE from_status = 'processing' AND to_status IN ('sent', 'failed');
+
+CREATE TRIGGER outbox_id_moved AFTER INSERT ON events WHEN NEW.id_status = '' BEGIN
+  UPDATE events SET id_status = (SELECT iif(w.status = head.id_status, '', w.status)
+    FROM outbox moved CROSS JOIN outbox head ON head.id = moved.first_id CROSS JOIN outbox_weights w ON w.first_id = head.id
+    WHERE moved.id = NEW.outbox_id ORDER BY w.weight DESC LIMIT 1)
+  WHERE seq = NEW.seq;
+  UPDATE outbox SET id_status = coalesce((SELECT nullif(id_status, '') FROM events WHERE seq = NEW.seq), id_status)
+  WHERE id = (SELECT first_id FROM outbox WHERE id = NEW.outbox_id);
+END;
 
 CREATE TABLE suppressions (
   recipient_hash TEXT NOT NULL,
@@ -1085,3 +1118,18 @@ CREATE TABLE outbox_refused_mails (
 ) STRICT;
 
 CREATE INDEX outbox_refused_mails_by_age ON outbox_refused_mails (last_at);
+
+CREATE VIEW outbox_weights AS
+  -- An id has the state of its mail with the highest weight: one that was accepted, or else may have been, or else still may
+  -- be, or else the last that ended. The lower 48 bits decide among equals.
+  SELECT first_id, seq, status, (CASE
+      WHEN delivery IN ('delivered', 'complained') THEN 7
+      WHEN delivery IN ('failed', 'suppressed', 'bounced') THEN 5
+      WHEN status IN ('sent', 'external') THEN 6
+      WHEN status = 'unknown' THEN 4
+      WHEN status = 'dead_letter' THEN 3
+      WHEN settled_at IS NULL THEN 2
+      ELSE cause <> 'replaced_by_copy' END << 48)
+    + iif(settled_at IS NULL OR status = 'sent', seq,
+      coalesce((SELECT max(e.seq) FROM events e WHERE e.outbox_id = outbox.id AND e.news IS NULL), 0)) AS weight
+  FROM outbox;

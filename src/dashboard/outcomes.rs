@@ -9,7 +9,7 @@ use super::words::{counted, grouped, moment, or_empty, phrase};
 use crate::db::operate::forget::Removed;
 use crate::http::answers::{OrNull, Time};
 use crate::operate::catalogue::Answer;
-use crate::operate::queues::RetriedMails;
+use crate::operate::retry_dead::RetriedMails;
 use crate::operate::unknown::Resolved;
 
 /// Whether a sentence is about a dry run, or about what was done.

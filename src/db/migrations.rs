@@ -171,6 +171,12 @@ pub static MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0023_refusals_and_imports.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 24,
+        name: "0024_one_state",
+        script: include_str!("../../migrations/0024_one_state.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

@@ -235,8 +235,8 @@ pub const ALL: &[StateChange] = &[
         Causes::Of(&[Cause::ReadableAgain]),
     ),
     change(
-        "An operator retries it",
-        &[DeadLetter],
+        "An operator retries a dead letter, or a mail that was purged or has failed",
+        &[DeadLetter, Failed, Canceled],
         Retry,
         Causes::Of(&[Cause::RetriedByOperator]),
     ),

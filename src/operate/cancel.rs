@@ -45,13 +45,11 @@ pub(crate) async fn cancel<W: World>(
     // A mail with an ambiguous attempt is not repeated after a cancel either. The status says whether it, or the mail that it
     // resends, may have gone out.
     if newest.status == Status::Canceled || (newest.status == Status::Unknown && is_called_off(&newest.cause)) {
-        let may_be_there = [Status::Sent, Status::Unknown]
-            .into_iter()
-            .find(|status| rows.iter().any(|row| row.status == *status));
         return Ok(Canceled {
             id: id.to_owned(),
-            canceled: may_be_there.is_none(),
-            status: may_be_there.unwrap_or(Status::Canceled),
+            canceled: newest.id_status.standing() == Standing::Settled
+                && !matches!(newest.id_status, Status::Sent | Status::External),
+            status: newest.id_status,
         });
     }
     let problem = match newest.status.standing() {
@@ -64,14 +62,14 @@ pub(crate) async fn cancel<W: World>(
             "The mail has come to its end, or is frozen in one request with others; see its status.",
         ),
     };
-    Err(problem.of_mail(newest.status, &newest.cause).into())
+    Err(problem.of_mail(newest.id_status, &newest.id_cause).into())
 }
 
 answers! {
     /// A mail that is not tried again.
     struct Canceled {
         id: String,
-        /// False where it may have gone out already.
+        /// False where it may have gone out already, or an operator has named a dead letter whose copy goes on.
         canceled: bool,
         status: Status,
     }

@@ -24,8 +24,9 @@ use crate::ports::{Clock as _, World};
 pub(crate) const CONFIRM: &str = "confirm";
 
 /// Members of an answer that change by themselves while mail goes out. Nobody bases a decision on them.
-const VOLATILE: [&str; 8] = [
+const VOLATILE: [&str; 9] = [
     "remaining",
+    "scheduled",
     "passedOver",
     "warning",
     "woken",

@@ -1,4 +1,4 @@
-//! Retries dead letters for an operator.
+//! Retries dead letters, and purged or failed mails, for an operator.
 
 use crate::config::Config;
 use crate::db::facts;
@@ -16,13 +16,14 @@ use crate::ports::database::DatabaseError;
 /// How often the mails are read again because a concurrent retry changed them.
 const ROUNDS_MAX: u32 = 3;
 
-/// Retries these mails by the rules of this version, as if each had just been dequeued. A mail that must not be sent any more is
+/// Retries those of these mails that are in the state `was`, by the rules of this version, as if each had just been dequeued.
+/// A mail that must not be sent any more is
 /// stopped, one that this version cannot render stays dead, and the rest go back to `retry`. Unknown ids are left out of the
 /// result. `unsendable` has the `seq` of further mails that are known to fail again.
 pub(crate) async fn retry<W: World>(
     world: &W,
     config: &Config,
-    ids: &[&str],
+    (ids, was): (&[&str], Status),
     unsendable: &[i64],
     attribution: &Attribution<'_>,
 ) -> Result<Vec<Retried>, DatabaseError> {
@@ -32,7 +33,7 @@ pub(crate) async fn retry<W: World>(
         let (mails, around) = facts::about(world.database(), &ids, config.program()).await?;
         let decisions: Vec<Retried> = mails
             .iter()
-            .map(|mail| decide(mail, unsendable, around.clone(), attribution.now))
+            .map(|mail| decide(mail, was, unsendable, around.clone(), attribution.now))
             .collect();
         if decisions.iter().all(|one| one.result == "not_dead") {
             retried.extend(decisions);
@@ -52,9 +53,9 @@ pub(crate) async fn retry<W: World>(
     Ok(retried)
 }
 
-/// Works out a dead letter's new state from the step that it would take if it were dequeued now.
-fn decide(mail: &Mail, unsendable: &[i64], mut around: Surroundings<'_>, now: Millis) -> Retried {
-    let (result, why, status) = if mail.status == Status::DeadLetter {
+/// Works out a mail's new state from the step that it would take if it were dequeued now.
+fn decide(mail: &Mail, was: Status, unsendable: &[i64], mut around: Surroundings<'_>, now: Millis) -> Retried {
+    let (result, why, status) = if mail.status == was {
         around.is_dequeued = true;
         // Its count of crashes in isolation is reset, as its tries are.
         let anew = Mail {
@@ -63,6 +64,7 @@ fn decide(mail: &Mail, unsendable: &[i64], mut around: Surroundings<'_>, now: Mi
             ..mail.clone()
         };
         match next_step(&anew, &around, now) {
+            NextStep::Stop(_, cause) if was != Status::DeadLetter => ("stays", cause.as_str(), None),
             NextStep::Stop(Status::DeadLetter, cause) => ("still_unreadable", cause.as_str(), None),
             NextStep::Stop(status, cause) => (status.as_str(), cause.as_str(), Some(status)),
             NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing
@@ -87,6 +89,7 @@ fn decide(mail: &Mail, unsendable: &[i64], mut around: Surroundings<'_>, now: Mi
         seq: mail.seq,
         result,
         why,
+        was,
         status,
     }
 }

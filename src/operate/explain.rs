@@ -3,9 +3,9 @@
 use super::handler::{Context, Failure};
 use super::story::{SecondCopy, intent_id, no_such_intent, second_copy, time};
 use crate::db::operate::explain::known;
+use crate::db::operate::inspect::in_its_place;
 use crate::http::answers::{Time, answers};
 use crate::mail::attempt::Outcome;
-use crate::mail::delivery::EventKind;
 use crate::mail::explain::{May, SOME_LIMITED, Why, explain};
 use crate::mail::intent::FamilyLookup as _;
 use crate::mail::message::letter::Letter;
@@ -18,6 +18,8 @@ use crate::ports::{Clock as _, World};
 
 /// What held a bulk mail that has expired before its admission, which leaves no cause.
 const NOT_ADMITTED: &str = "It was a bulk mail, and a pause, a hold or the rate limit kept it out of the queue.";
+
+const SENT_AGAIN: &str = "An operator sent it again. Its id now has the state of the new mail, so look at that one.";
 
 /// Explains one intent.
 pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explained, Failure> {
@@ -54,14 +56,22 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explaine
         None => (mail.status == Status::Expired && mail.bulk && mail.not_after > Some(known.row.created_at))
             .then_some(NOT_ADMITTED),
     };
+    let told = in_its_place(world.database(), &known.row).await?;
     Ok(Explained {
         id: mail.id.clone(),
         family: mail.family.clone(),
-        status: mail.status,
-        cause: mail.cause.clone(),
-        delivery: mail.delivery.map(EventKind::as_str),
+        status: told.status,
+        cause: told.cause,
+        state_of: known.row.state_of.clone(),
+        delivery: told.delivery,
         why: explanation.why,
-        text: in_doubt.unwrap_or_else(|| explanation.why.text_for(mail.recipients.len())),
+        text: known
+            .row
+            .state_of
+            .as_ref()
+            .map(|_| SENT_AGAIN)
+            .or(in_doubt)
+            .unwrap_or_else(|| explanation.why.text_for(mail.recipients.len())),
         advice: explanation
             .advice(&mail)
             .or(waited)
@@ -102,7 +112,10 @@ answers! {
         family: String,
         status: Status,
         cause: String,
-        delivery: Option<&'static str>,
+        /// The mail that was sent in its place, if the state is that mail's. The attempts are still its own.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        state_of: Option<String>,
+        delivery: Option<String>,
         why: Why,
         text: &'static str,
         /// What to do about a refusal that Sealpost cannot place, or about recipients who were over their limit. For an

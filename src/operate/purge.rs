@@ -15,7 +15,6 @@ use super::handler::{Context, Failure};
 use super::queues::is_main;
 use super::story::time;
 use crate::config::is_name;
-use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
 use crate::db::operate::queues::DeadClass;
 use crate::http::answers::answers;
@@ -28,7 +27,7 @@ use crate::ports::{Clock as _, World};
 const PURGES_MAX: i64 = 1_000;
 
 /// What becomes of the mails that a purge passes over.
-const GOES_ON: &str = "Those passed over are being sent, may have gone out, or are frozen with others. They go on as soon as nothing keeps them, also when a pause ends.";
+const GOES_ON: &str = "Those passed over are being sent, or may have gone out. They go on as soon as nothing keeps them, also when a pause ends.";
 
 /// A removed app cannot be told from a misspelt one.
 const NO_SUCH_APP: &str = "No mail matches, and no app has this name now. If you expected mails, check its spelling.";
@@ -83,24 +82,34 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Purged, 
         recorded_until,
         rows_max,
     };
-    let selection = selection(json!({
-        "scope": scope,
-        "family": family,
-        "app": app,
-        "class": class,
-        "recordedFrom": recorded_from.map(|from| time(from.get())),
-        "recordedUntil": recorded_until.map(|until| time(until.get())),
-        "limit": rows_max,
-    }));
-    let attribution = Attribution {
-        selection: Some(&selection),
-        ..context.operator.attribution(Some(&note), world.clock().now())
+    let selection = |began_at: Option<Millis>| {
+        selection(json!({
+            "beganAt": began_at.map(|at| time(at.get())),
+            "scope": scope,
+            "family": family,
+            "app": app,
+            "class": class,
+            "recordedFrom": recorded_from.map(|from| time(from.get())),
+            "recordedUntil": recorded_until.map(|until| time(until.get())),
+            "limit": rows_max,
+        }))
     };
-    let purged = purge(world.database(), &chosen, &attribution).await?;
+    let attribution = context.operator.attribution(Some(&note), world.clock().now());
+    let purged = purge(world.database(), &chosen, selection, &attribution).await?;
     let found = purged.ids.len().max(purged.passed_over.saturating_as());
     refuse_unknown_family(config, family.as_deref(), found)?;
     let is_unknown = found == 0 && app.is_some_and(|app| !config.producers.has_name(app));
+    let named =
+        [("family", family.as_deref()), ("app", app)].map(|(flag, name)| name.map(|name| format!(" --{flag} {name}")));
+    let undo = format!(
+        "npx sealpost retry-dead --scope purged{} --ended-from {} --ended-until {}",
+        String::from_iter(named.into_iter().flatten()),
+        purged.began_at,
+        attribution.now
+    );
     Ok(Purged {
+        scheduled: purged.kinds.iter().map(|kind| kind.scheduled).sum(),
+        undo: (!world.is_dry_run() && !purged.ids.is_empty()).then_some(undo),
         purged: purged.ids.len(),
         remaining: purged.remaining,
         passed_over: purged.passed_over,
@@ -124,6 +133,11 @@ answers! {
     /// What a purge canceled.
     struct Purged {
         purged: usize,
+        /// How many of them were scheduled for later.
+        scheduled: i64,
+        /// The command that brings them back, with those of the unfinished purges before it that had the same note.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        undo: Option<String>,
         remaining: i64,
         passed_over: i64,
         warning: Option<&'static str>,

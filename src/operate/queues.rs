@@ -3,35 +3,21 @@
 use core::time::Duration;
 
 use az::SaturatingAs;
-use serde::Deserialize;
-use serde_json::json;
 
-use super::dead_letters::retry;
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::config::Config;
-use crate::db::operate::operator_log::Attribution;
-use crate::db::operate::queues::{self, Chosen, DeadClass, DeadLetter, Filter, Retried};
+use crate::db::operate::queues::{self, DeadClass, DeadLetter, Filter};
 use crate::db::watch::figures::{self, COUNT_MAX};
-use crate::http::answers::{Items, OrNull, Paged, Time, answers};
-use crate::http::lists::{self, Page, note, query_invalid};
+use crate::http::answers::{Items, Paged, Time, answers};
+use crate::http::lists::{self, Page, query_invalid};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
-use crate::mail::id::is_outbox_id;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
-/// The most rows that one operation retries.
-const RETRIES_MAX: usize = 100;
 /// Another name of the main queue, the same wherever Sealpost runs.
 const MAIN: &str = "main";
-/// The result for an id or a number that no mail has.
-const NOT_FOUND: RetriedMail = RetriedMail {
-    id: None,
-    seq: None,
-    result: "not_found",
-    why: None,
-};
 
 /// Requires the name of the main queue. The dead-letter queue has no mails of its own.
 ///
@@ -161,132 +147,6 @@ fn shown(letter: &DeadLetter) -> DeadMail {
     }
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct RetryArguments {
-    seq: Option<i64>,
-    ids: Option<Vec<String>>,
-    class: Option<DeadClass>,
-    family: Option<String>,
-    limit: Option<usize>,
-    after: Option<i64>,
-    note: Option<String>,
-}
-
-/// The rows to retry, selected in exactly one of three ways.
-enum Selection {
-    Seq(i64),
-    Ids(Vec<String>),
-    Oldest {
-        class: Option<DeadClass>,
-        family: Option<String>,
-        limit: usize,
-        after: i64,
-    },
-}
-
-impl RetryArguments {
-    fn selection(self) -> Option<Selection> {
-        match (self.seq, self.ids, self.class, self.family, self.limit) {
-            // The cursor `after` is valid only with a filter.
-            (Some(_), _, _, _, _) | (_, Some(_), _, _, _) if self.after.is_some() => None,
-            (Some(seq), None, None, None, None) => Some(Selection::Seq(seq)),
-            (None, Some(ids), None, None, None) => {
-                let legal = (1..=RETRIES_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id));
-                legal.then_some(Selection::Ids(ids))
-            }
-            // An empty request is refused, so that nobody retries everything by accident.
-            (None, None, None, None, None) => None,
-            (None, None, class, family, limit) => {
-                let limit = limit.unwrap_or(RETRIES_MAX);
-                (1..=RETRIES_MAX).contains(&limit).then_some(Selection::Oldest {
-                    class,
-                    family,
-                    limit,
-                    after: self.after.unwrap_or(0),
-                })
-            }
-            (Some(_), _, _, _, _) | (_, Some(_), _, _, _) => None,
-        }
-    }
-}
-
-pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<RetriedMails, Failure> {
-    let Context { world, config, .. } = context;
-    is_main(config, context.value)?;
-    let mut arguments: RetryArguments = context.request.json_body()?;
-    let note = note(arguments.note.take())?;
-    let Some(selection) = arguments.selection() else {
-        return Err(Failure::refused(
-            RefusalCode::SelectionInvalid,
-            "Send seq, or 1 to 100 ids, or at least one of class, family and limit (1 to 100), with after if need be.",
-        ));
-    };
-    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
-    let mut unsendable = Vec::new();
-    let (seq, ids, next, chosen_by) = match selection {
-        Selection::Seq(seq) => {
-            let id = queues::id_of(world.database(), seq).await?;
-            (Some(seq), id.into_iter().collect(), None, None)
-        }
-        Selection::Ids(ids) => (None, ids, None, None),
-        Selection::Oldest {
-            class,
-            family,
-            limit,
-            after,
-        } => {
-            let filter = Filter {
-                class,
-                family: family.as_deref(),
-            };
-            // One extra row tells whether there is another page.
-            let rows_max = limit.saturating_add(1).saturating_as::<i64>();
-            let known = config.policy.known_templates();
-            let mut chosen = queues::next_dead(world.database(), filter, after, rows_max, known).await?;
-            let more = chosen.len() > limit;
-            chosen.truncate(limit);
-            let next = chosen.last().filter(|_| more).map(|last| last.seq);
-            unsendable.extend(chosen.iter().filter(|one| one.is_unsendable).map(|one| one.seq));
-            let ids = chosen.into_iter().map(|Chosen { id, .. }| id).collect();
-            let chosen_by =
-                lists::selection(json!({ "class": class, "family": family, "limit": limit, "after": after }));
-            (None, ids, Some(OrNull(next)), Some(chosen_by))
-        }
-    };
-    let attribution = Attribution {
-        selection: chosen_by.as_deref(),
-        ..attribution
-    };
-    let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
-    let retried = retry(world, config, &ids, &unsendable, &attribution).await?;
-    let mut items: Vec<_> = retried.iter().map(item).collect();
-    let missing = |id: &&&str| !retried.iter().any(|row| row.id == **id);
-    items.extend(ids.iter().filter(missing).map(|id| RetriedMail {
-        id: Some((*id).to_owned()),
-        ..NOT_FOUND
-    }));
-    if let Some(seq) = seq
-        && retried.is_empty()
-    {
-        items.push(RetriedMail {
-            seq: Some(seq),
-            ..NOT_FOUND
-        });
-    }
-    Ok(RetriedMails { items, next })
-}
-
-/// What became of one row.
-pub(crate) fn item(row: &Retried) -> RetriedMail {
-    RetriedMail {
-        id: Some(row.id.clone()),
-        seq: Some(row.seq),
-        result: row.result,
-        why: Some(row.why),
-    }
-}
-
 /// One of the two queues.
 #[derive(serde::Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
@@ -368,21 +228,5 @@ answers! {
         last_error: Option<String>,
         attempt_count: u32,
         since: Time,
-    }
-
-    /// What became of one dead letter.
-    struct RetriedMail {
-        id: Option<String>,
-        seq: Option<i64>,
-        result: &'static str,
-        why: Option<&'static str>,
-    }
-
-    /// What became of the dead letters that were chosen.
-    struct RetriedMails {
-        items: Vec<RetriedMail>,
-        /// Only for a choice by class, family or limit: send it as `after` to go on.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        next: Option<OrNull<i64>>,
     }
 }

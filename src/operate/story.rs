@@ -72,6 +72,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
         })
         .collect();
     let row = story.intent;
+    let told = inspect::in_its_place(world.database(), &row).await?;
     Ok(Story {
         second_copy: second_copy(&row),
         id: row.id,
@@ -81,12 +82,13 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
         app: row.app,
         recipients: row.recipients,
         recipients_left_out: row.recipients_left_out,
-        status: row.status,
-        cause: row.cause,
-        dead_letter_class: row.dead_class,
-        delivery: row.delivery,
-        delivery_at: row.delivery_at.map(time),
-        delivery_detail: row.delivery_detail,
+        status: told.status,
+        cause: told.cause,
+        state_of: row.state_of,
+        dead_letter_class: told.dead_class,
+        delivery: told.delivery,
+        delivery_at: told.delivery_at.map(time),
+        delivery_detail: told.delivery_detail,
         resend: row.resend,
         resend_of: row.resend_of,
         replay_batch: row.replay_batch,
@@ -95,15 +97,15 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
         attempt_count: row.attempt_count,
         claim_count: row.claim_count,
         publish_count: row.publish_count,
-        next_attempt_at: row.next_attempt_at.map(time),
+        next_attempt_at: told.next_attempt_at.map(time),
         not_before: row.not_before.map(time),
         not_after: row.not_after.map(time),
-        provider: row.provider,
-        provider_message_id: row.provider_message_id,
-        last_error: row.last_error,
+        provider: told.provider,
+        provider_message_id: told.provider_message_id,
+        last_error: told.last_error,
         created_at: time(row.created_at),
         updated_at: time(row.updated_at),
-        settled_at: row.settled_at.map(time),
+        settled_at: told.settled_at.map(time),
         attempts,
         events,
         receipts,
@@ -191,6 +193,9 @@ answers! {
         recipients_left_out: usize,
         status: Status,
         cause: String,
+        /// The mail that was sent in its place, if the state is that mail's. The attempts are still its own.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        state_of: Option<String>,
         dead_letter_class: Option<String>,
         delivery: Option<String>,
         delivery_at: Option<Time>,

@@ -8,7 +8,7 @@ use serde_json::json;
 use super::dead_letters::retry;
 use super::handler::{Context, Done, Failure};
 use super::parked_body::without_secrets;
-use super::queues;
+use super::retry_dead;
 use super::story::time;
 use crate::config::Config;
 use crate::db::operate::discard::{self, EntryFilter};
@@ -20,6 +20,7 @@ use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::envelope::Envelope;
 use crate::mail::id::is_outbox_id;
+use crate::mail::status::Status;
 use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
 use crate::pipeline::receipts::{EventOutcome, record_event};
 use crate::ports::{Clock as _, World};
@@ -219,14 +220,14 @@ async fn replay_row<W: World>(
     attribution: &Attribution<'_>,
 ) -> Result<ReplayedInput, Failure> {
     let id = entry.origin.as_deref().unwrap_or_default();
-    let retried = retry(world, config, &[id], &[], attribution).await?;
+    let retried = retry(world, config, (&[id], Status::DeadLetter), &[], attribution).await?;
     let row = retried.first().filter(|row| row.result != "still_unreadable");
     let row = row.ok_or_else(still_not_understood)?;
     let whole = unreadable::whole(world.database(), &entry.hash)
         .await?
         .ok_or_else(no_such_entry)?;
     Ok(ReplayedInput {
-        row: Some(queues::item(row)),
+        row: Some(retry_dead::item(row)),
         ..replayed(&whole.entry)
     })
 }
@@ -333,7 +334,7 @@ answers! {
         event: Option<&'static str>,
         /// For a mail: what became of it.
         #[serde(skip_serializing_if = "Option::is_none")]
-        row: Option<queues::RetriedMail>,
+        row: Option<retry_dead::RetriedMail>,
     }
 
     /// How many unreadable inputs were discarded.

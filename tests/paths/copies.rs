@@ -128,12 +128,12 @@ async fn of_two_copies_that_an_earlier_version_made_for_one_person_one_goes_out(
 }
 
 #[tokio::test]
-async fn the_app_hears_of_the_one_recipient_whose_copy_failed() {
+async fn a_mail_that_went_to_one_of_its_recipients_stays_sent() {
     let (world, id) = dead_letter_for_two().await;
     sent_again(&world, &id, to("ada")).await;
     failed_copy(&world, &id, to("bo")).await;
     failed_copy(&world, &id, to("eve")).await;
-    assert_eq!(heard(&world).await, ["email.sent", "email.failed"]);
+    assert_eq!(heard(&world).await, ["email.sent"]);
 }
 
 #[tokio::test]
@@ -151,7 +151,7 @@ async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_
         let events = world.intent(&id).await["events"].take();
         run_to_the_end(&world).await;
         assert_eq!(world.intent(&id).await["events"], events, "it is left alone");
-        assert_eq!(told(&world, &id).await, "dead_letter");
+        assert_eq!(told(&world, &id).await, "sent");
         assert_eq!(world.state(&id).await.1, "partly_sent_again");
         sent_again(&world, &id, to("bo")).await;
         assert_eq!(mentions(&world, "ada@example.com"), [true, false]);

@@ -92,6 +92,13 @@ async fn twenty_failed_deliveries_in_a_row_are_an_outage() {
         code(&world, &format!("k{number}")).await;
     }
     assert_eq!([world.count("unknown").await, world.count("retry").await], [20, 5]);
+    let paused = world
+        .sql(
+            "SELECT 1 FROM pauses WHERE scope NOT IN (SELECT family FROM outbox)",
+            vec![],
+        )
+        .await;
+    assert!(paused.is_empty(), "other families go on");
 }
 
 #[tokio::test]

@@ -580,6 +580,8 @@ impl Tour {
         self.order("/v1/queues/main/try-now", json!({})).await;
         self.order("/v1/recipients/forget", json!({ "address": "w0@example.com" }))
             .await;
+        self.order("/v1/queues/main/retry-dead", json!({ "scope": "purged" }))
+            .await;
         self.order("/v1/queues/main/purge", json!({ "orderId": "only-once" }))
             .await;
         // The figures of the dashboard, and its sessions.

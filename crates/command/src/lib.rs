@@ -17,6 +17,7 @@ mod send;
 mod settings;
 mod show;
 mod tools;
+mod undo;
 mod values;
 mod views;
 

@@ -9,7 +9,7 @@ use super::client::{Client, Response};
 use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED, REFUSED};
 use super::host::{Host, Stream};
 use super::send::{Outcome, send};
-use super::{audit, command_line, file, restored, settings, show, views};
+use super::{audit, command_line, file, restored, settings, show, undo, views};
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Operation};
 use sealpost::operate::confirm::confirmed_part;
 
@@ -28,6 +28,9 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
     let arguments = command_line::arguments(operation, matches, host.now())?;
     if restored::is_asked(operation, matches) {
         return restored::resolve(&client, operation, arguments, matches).await;
+    }
+    if undo::is_asked(operation, &arguments) {
+        return undo::run(&client, operation, arguments, matches).await;
     }
     if operation.name == file::FILE {
         return file::give(&client, operation, &operation.call(&arguments)?, matches).await;
@@ -168,7 +171,7 @@ fn had_no_effect(body: &Value) -> bool {
         .and_then(Value::as_array)
         .map(|items| items.iter().filter_map(|item| item.get("result")?.as_str()).collect())
         .unwrap_or_default();
-    let stayed = ["not_found", "not_dead", "still_unreadable"];
+    let stayed = ["not_found", "not_dead", "still_unreadable", "stays"];
     let count = |name: &str| body.get(name).and_then(Value::as_i64);
     body.get("canceled") == Some(&Value::Bool(false))
         || (count("purged") == Some(0) && count("passedOver").is_some_and(|mails| mails > 0))

@@ -137,6 +137,9 @@ async fn act(sim: &Rc<Sim>) {
                 json!({ "scope": scope, "limit": 1 + sim.choices.below(Subject::EventKind, 3), "note": "over" });
             let path = "/v1/queues/main/purge".to_owned();
             give(sim, "operator: purges", path, &order, &[]).await;
+            if order["limit"] != 1 {
+                undo(sim).await;
+            }
         }
         _ => {
             let hash = sim.store.one_text(
@@ -148,6 +151,20 @@ async fn act(sim: &Rc<Sim>) {
                 give(sim, "operator: replays", path, &json!({}), &[409]).await;
             }
         }
+    }
+}
+
+/// A little later, sends one mail again that ended unsent, and brings back all that were purged or have failed.
+async fn undo(sim: &Rc<Sim>) {
+    sim.kernel.sleep(AGAIN_MS).await;
+    let rows = sim.oracle.rows();
+    let has_ended = |row: &&OutboxRow| (row.cause == "purged" || row.status == "failed") && row.seq % 2 == 0;
+    if let Some(row) = rows.values().find(has_ended) {
+        send_again(sim, &row.id).await;
+    }
+    for scope in ["purged", "failed"] {
+        let path = "/v1/queues/main/retry-dead".to_owned();
+        give(sim, "operator: brings back", path, &json!({ "scope": scope }), &[]).await;
     }
 }
 

@@ -55,6 +55,8 @@ pub enum Invariant {
     E4,
     /// Without a webhook or a reader, no row is written for them.
     E5,
+    /// Polling agrees with the last event of state, and neither denies a mail that a provider took.
+    E6,
     /// No mail fails because the fallback refuses it.
     F1,
     /// While a mail's own provider works it gets the mail, and while either works the mail is no needless probe of the other.
@@ -85,7 +87,7 @@ pub enum Invariant {
     B2,
 }
 
-pub const INVARIANTS: [Invariant; 39] = [
+pub const INVARIANTS: [Invariant; 40] = [
     Invariant::I1,
     Invariant::I2,
     Invariant::I3,
@@ -111,6 +113,7 @@ pub const INVARIANTS: [Invariant; 39] = [
     Invariant::E3,
     Invariant::E4,
     Invariant::E5,
+    Invariant::E6,
     Invariant::F1,
     Invariant::F2,
     Invariant::F3,
@@ -155,6 +158,7 @@ impl Invariant {
             Self::E3 => "the feed has each event once",
             Self::E4 => "events go out at once, and again after a wait",
             Self::E5 => "no row for an app that does not listen",
+            Self::E6 => "an id has one state",
             Self::F1 => "the fallback's refusal fails no mail",
             Self::F2 => "no needless move, no needless probe",
             Self::F3 => "mails return to a provider that works again",

@@ -40,6 +40,12 @@ pub async fn record_replay(
     recording.insert(&mut transaction);
     if is_backfill {
         transaction.add(query!(
+            "extras/call_off_backfilled",
+            intents = recording.identities(),
+            now = now,
+            also_claimed = false
+        ));
+        transaction.add(query!(
             "extras/ended_elsewhere",
             intents = recording.identities(),
             now = now

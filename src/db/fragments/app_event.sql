@@ -1,14 +1,10 @@
 -- The columns of an event `e` for the app, with its mail `o`, its receipt `r` and its letter `l`. A mail that an
 -- operator sent in the place of another is named by the id that the app was given. HTML and text are read only where
 -- the provider may quote them, and up to a size at which a hundred letters stay below 4 MB.
-e.seq, e.outbox_id, coalesce(e.news, e.to_status) AS word, e.news IS NOT NULL AS is_news, e.cause,
+e.seq, e.outbox_id, coalesce(e.news, nullif(e.id_status, ''), e.to_status) AS word,
+  e.news IS NOT NULL AS is_news, e.cause,
   coalesce(r.at, e.at) AS at, r.recipient_hash, r.details, {stored_mail}, o.created_at,
-  iif(coalesce(o.resend_of, o.copy_of) IS NULL, o.id, (WITH RECURSIVE earlier (id, resend_of, copy_of, seq) AS (
-      SELECT o.id, o.resend_of, o.copy_of, o.seq
-      UNION ALL SELECT first.id, first.resend_of, first.copy_of, first.seq FROM earlier
-        CROSS JOIN outbox first ON first.id = coalesce(earlier.resend_of, earlier.copy_of)
-      WHERE earlier.resend_of IS NOT NULL OR first.cause = 'replaced_by_copy')
-    SELECT id FROM earlier ORDER BY seq LIMIT 1)) AS email_id,
+  coalesce(o.first_id, o.id) AS email_id,
   iif(json_valid(l.body), iif(e.news IN ('bounced', 'failed', 'suppressed') AND {letter_size} <= 40000,
     l.body, json_remove(l.body, '$.content.html', '$.content.text')), NULL) AS letter,
   CASE WHEN e.receipt_id IS NULL THEN 0 WHEN r.event_id IS NOT NULL THEN NOT {event_is_about_one}

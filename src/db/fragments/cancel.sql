@@ -1,6 +1,6 @@
 -- Cancels the mails in the table `mail`: pending, enqueued, retry, processing (claim expired), dead_letter -> canceled,
 -- or -> unknown after an ambiguous attempt. A mail under a live claim is left to its Worker. A mail in a frozen batch
--- request is left too, unless that was certainly not accepted and is not bulk: the others then get a new request.
+-- request is left too, unless that was certainly not accepted: the others then get a new request.
 UPDATE outbox
 SET status = iif(doubts > 0, 'unknown', 'canceled'), cause = :cause, last_error = NULL, dead_class = NULL,
   settled_at = iif(doubts = 0, :now, NULL), claim_token = NULL, claim_expires_at = NULL, suspect = 0,

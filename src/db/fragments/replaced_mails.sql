@@ -3,4 +3,4 @@
 mail (id) AS (SELECT page.id
   FROM (SELECT id, revision, max(revision) OVER (PARTITION BY fact) AS highest FROM ({revisions})) AS page
   WHERE page.revision < page.highest
-  UNION SELECT again.id FROM mail JOIN outbox again ON {takes_place_of_mail})
+  UNION SELECT again.id FROM mail JOIN outbox again ON again.first_id = mail.id)

@@ -42,7 +42,13 @@ pub(super) fn statements(keys: &[RevisionKey], intents: &[NewIntent], now: Milli
             now = now,
             cause = BY_PRODUCER
         ),
-        query!("intake/call_off_replaced", keys = &keys, owners = &owners, now = now),
+        query!(
+            "intake/call_off_replaced",
+            also_claimed = true,
+            keys = &keys,
+            owners = &owners,
+            now = now
+        ),
         // This comes last, because the statements above need the fact key to find the previous highest revision.
         query!("intake/keep_highest", keys = &keys, owners = &owners),
     ]

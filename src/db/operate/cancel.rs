@@ -31,6 +31,10 @@ pub struct Canceled {
     pub moved: bool,
     /// True if it is frozen in a batch request. It goes out with the other mails of that request, or not at all.
     pub together: bool,
+    /// The state of the id that was named.
+    pub id_status: Status,
+    /// Its cause.
+    pub id_cause: String,
 }
 
 /// Cancels a mail and its resends. Returns them all, or none if there is no such mail. The last is one that is still open,
@@ -53,7 +57,7 @@ pub async fn cancel(
     } else {
         TransactionBuilder::repeatable_write()
     };
-    transaction.add(statement(id, now, cause));
+    transaction.add_all(statements(id, now, cause, false));
     let canceled = transaction.fetch(query!("operate/canceled", id = id, now = now, cause = cause));
     if let Some(by) = by {
         transaction.add(query!(
@@ -71,10 +75,18 @@ pub async fn cancel(
 /// Adds the statements of a producer's [`cancel`] to a transaction that records another mail instead. A mail under a
 /// live claim is marked to be canceled later, because no caller will ask again.
 pub(in crate::db) fn call_off(transaction: &mut TransactionBuilder, id: &str, now: Millis) {
-    transaction.add(statement(id, now, BY_PRODUCER));
-    transaction.add(query!("operate/call_off_held", id = id, now = now, cause = BY_PRODUCER));
+    transaction.add_all(statements(id, now, BY_PRODUCER, true));
 }
 
-fn statement(id: &str, now: Millis, cause: &'static str) -> Statement {
-    query!("operate/cancel", id = id, now = now, cause = cause)
+fn statements(id: &str, now: Millis, cause: &'static str, also_claimed: bool) -> Vec<Statement> {
+    vec![
+        query!("operate/cancel", id = id, now = now, cause = cause),
+        query!(
+            "operate/call_off_held",
+            id = id,
+            now = now,
+            cause = cause,
+            also_claimed = also_claimed
+        ),
+    ]
 }

@@ -3,7 +3,7 @@
 use super::pauses::Pause;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
-use crate::db::transaction::{Handle, Results, TransactionBuilder};
+use crate::db::transaction::{Handle, Results, TransactionBuilder, read_first};
 use crate::mail::attempt::Outcome;
 use crate::mail::codes::Cause;
 use crate::mail::status::Status;
@@ -63,6 +63,8 @@ pub struct IntentRow {
     pub first_copy_provider: Option<String>,
     /// The provider that has, or may have, accepted the second copy.
     pub second_copy_provider: Option<String>,
+    /// The mail that was sent in its place, if its id has the state of that one.
+    pub state_of: Option<String>,
     /// One of `STATES`.
     pub state: String,
     /// When its recipient used its link to unsubscribe.
@@ -168,6 +170,14 @@ impl StoryRead {
             events: results.all(&self.events)?,
             receipts: results.all(&self.receipts)?,
         }))
+    }
+}
+
+/// The row whose state this row's id has. Only a mail that was sent again costs a read.
+pub async fn in_its_place(database: &impl Database, row: &IntentRow) -> Result<IntentRow, DatabaseError> {
+    match &row.state_of {
+        Some(id) => read_first(database, intent_of(id)).await?.ok_or(DatabaseError::Shape),
+        None => Ok(row.clone()),
     }
 }
 

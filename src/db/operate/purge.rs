@@ -12,6 +12,9 @@ use crate::db::watch::figures::COUNT_MAX;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
+/// How far back in the operator log a purge looks for the one that it continues.
+const CONTINUED_LINES_MAX: i64 = 1_000;
+
 /// Which rows a purge may take.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -54,6 +57,8 @@ pub struct PurgedGroup {
     pub was: String,
     /// How many.
     pub count: i64,
+    /// How many of them were scheduled for later.
+    pub scheduled: i64,
 }
 
 /// What a purge came to.
@@ -67,14 +72,21 @@ pub struct Purged {
     pub remaining: i64,
     /// Open mails of the same selection that it may not cancel, counted up to [`COUNT_MAX`]. They go on.
     pub passed_over: i64,
+    /// When it began, or the unfinished purge that it continues.
+    pub began_at: Millis,
 }
 
 /// Cancels the first mails that match, and logs each one. If the operation is repeated after a lost answer, it cancels
 /// the next ones.
 ///
 /// It takes two round trips. A read finds the mails without blocking writers, and a write cancels those that still
-/// qualify.
-pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution<'_>) -> Result<Purged, DatabaseError> {
+/// qualify. The `selection` for the log is told when the purge began, if mails remain for the next one.
+pub async fn purge(
+    database: &impl Database,
+    purge: &Purge<'_>,
+    selection: impl Fn(Option<Millis>) -> String,
+    by: &Attribution<'_>,
+) -> Result<Purged, DatabaseError> {
     #[derive_with(row)]
     struct Found {
         id: String,
@@ -108,7 +120,14 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
         counted_max = COUNT_MAX,
         recorded_from = from
     ));
+    let last = transaction.fetch::<String>(query!(
+        "operate/last_purge",
+        operator = by.operator,
+        note = by.note,
+        lines_max = CONTINUED_LINES_MAX
+    ));
     let results = transaction.run(database).await?;
+    let began_at = results.first(&last)?.as_deref().and_then(began_at).unwrap_or(by.now);
     let found = results.all(&found)?;
     let passed_over = results.first(&passed_over)?.unwrap_or(0);
     let matching = found.first().map_or(0, |found| found.matching);
@@ -117,6 +136,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     let mut transaction = TransactionBuilder::write();
     let kinds = transaction.fetch(query!(
         "operate/purge_kinds",
+        now = by.now,
         ids = &ids,
         waiting = waiting,
         dead = dead
@@ -129,7 +149,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
         now = by.now,
         operator = by.operator,
         note = by.note,
-        selection = by.selection
+        selection = selection((matching > purge.rows_max).then_some(began_at)).as_str()
     ));
     let taken = transaction.fetch::<String>(query!(
         "operate/purge",
@@ -145,5 +165,12 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
         ids,
         kinds: results.all(&kinds)?,
         passed_over,
+        began_at,
     })
+}
+
+/// When the purge with this selection began, if it left mails remaining.
+fn began_at(selection: &str) -> Option<Millis> {
+    let selection: serde_json::Value = serde_json::from_str(selection).ok()?;
+    Millis::parse_rfc3339(selection.get("beganAt")?.as_str()?).ok()
 }

@@ -10,6 +10,7 @@ use crate::db::watch::figures::COUNT_MAX;
 use crate::mail::codes::Cause;
 use crate::mail::explain::INVALID_DATA_CAUSES;
 use crate::mail::status::Status;
+use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
 /// Whose fault a dead letter is. The words are those of the database column.
@@ -125,6 +126,55 @@ pub async fn next_dead(
     read_all(database, next).await
 }
 
+/// Which purged or failed mails are meant.
+#[derive(Clone, Copy, Debug)]
+pub struct Ended<'a> {
+    /// `Canceled` for the purged ones, or `Failed`.
+    pub status: Status,
+    /// Of this family alone.
+    pub family: Option<&'a str>,
+    /// Of the app with these names alone.
+    pub app: Option<&'a [String]>,
+    /// Recorded from and until these times.
+    pub recorded: (Option<Millis>, Option<Millis>),
+    /// Ended from and until these times.
+    pub ended: (Option<Millis>, Option<Millis>),
+}
+
+/// One of those mails.
+#[derive(Clone, Debug)]
+#[derive_with(row)]
+pub struct EndedMail {
+    /// Its id.
+    pub id: String,
+    /// Its number.
+    pub seq: i64,
+    /// Why it cannot be brought back.
+    pub stays: Option<String>,
+}
+
+/// Chooses the next purged or failed mails after `after_seq`.
+pub async fn next_ended(
+    database: &impl Database,
+    chosen: &Ended<'_>,
+    after_seq: i64,
+    rows_max: i64,
+) -> Result<Vec<EndedMail>, DatabaseError> {
+    let next = query!(
+        "operate/next_ended",
+        status = chosen.status.as_str(),
+        family = chosen.family,
+        app = chosen.app.map_or(libsql::Value::Null, |names| json(&names)),
+        recorded_from = chosen.recorded.0.map_or(i64::MIN, Millis::get),
+        recorded_until = chosen.recorded.1.map_or(i64::MAX, Millis::get),
+        ended_from = chosen.ended.0.map_or(i64::MIN, Millis::get),
+        ended_until = chosen.ended.1.map_or(i64::MAX, Millis::get),
+        after_seq = after_seq,
+        rows_max = rows_max
+    );
+    read_all(database, next).await
+}
+
 /// The id of the mail with this sequence number.
 pub async fn id_of(database: &impl Database, seq: i64) -> Result<Option<String>, DatabaseError> {
     read_first(database, query!("operate/id_of", seq = seq)).await
@@ -137,16 +187,18 @@ pub struct Retried {
     pub id: String,
     /// Its number.
     pub seq: i64,
-    /// A code of ours: `retried`, `suppressed`, `expired`, `canceled`, `still_unreadable` or `not_dead`.
+    /// A code of ours: `retried`, `suppressed`, `expired`, `canceled`, `still_unreadable`, `stays` or `not_dead`.
     pub result: &'static str,
     /// Why, as a cause; for `not_dead` the state.
     pub why: &'static str,
+    /// The state that the decision holds for.
+    pub was: Status,
     /// Its next state; `None` if it stays as it is.
     pub status: Option<Status>,
 }
 
-/// Writes what was decided for these dead letters. Returns the ids of the changed mails; one that had stopped being a
-/// dead letter is not among them.
+/// Writes what was decided for these mails. Returns the ids of the changed ones; one that had changed meanwhile
+/// is not among them.
 pub async fn retry_dead(
     database: &impl Database,
     decisions: &[Retried],
@@ -163,5 +215,10 @@ pub async fn retry_dead(
         selection = by.selection
     ));
     let moved = transaction.fetch(query!("operate/retry_dead", decisions = &list, now = by.now));
+    transaction.add(query!(
+        "operate/forget_deleted_requests",
+        decisions = &list,
+        now = by.now
+    ));
     transaction.run(database).await?.all(&moved)
 }

@@ -11,11 +11,8 @@ SELECT o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.ide
   (SELECT nullif(json_group_array(json_object('hash', r.recipient_hash, 'domain_hash', r.domain_hash,
       'is_to', json(iif(r.is_to, 'true', 'false')))), '[]')
     FROM (SELECT * FROM outbox_recipients WHERE outbox_id = o.id ORDER BY position) r) AS recipients,
-  EXISTS (WITH RECURSIVE earlier (id, is_copied) AS (SELECT coalesce(o.resend_of, o.copy_of), o.resend_of IS NULL
-      UNION ALL SELECT coalesce(e.resend_of, e.copy_of), e.resend_of IS NULL FROM earlier
-        CROSS JOIN outbox e ON e.id = earlier.id WHERE NOT is_copied OR e.cause = 'replaced_by_copy')
-    SELECT 1 FROM earlier CROSS JOIN outbox e ON e.id = earlier.id
-    WHERE NOT is_copied AND e.status = 'sent') AS earlier_was_sent,
+  EXISTS (SELECT 1 FROM outbox e WHERE e.first_id = o.first_id AND +e.recipient_hash = o.recipient_hash
+    AND +e.seq < o.seq AND +e.resolved_at IS NOT NULL AND +e.status = 'sent') AS earlier_was_sent,
   (SELECT count(DISTINCT coalesce(own.position, 0))
     FROM (SELECT recipient_hash FROM ({live_copies})
       -- Earlier versions made several copies of a dead letter for one person. Such a sibling counts once it went to
@@ -23,7 +20,8 @@ SELECT o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.ide
       UNION ALL SELECT coalesce(named.recipient_hash, again.recipient_hash)
       FROM outbox mail CROSS JOIN outbox again ON again.copy_of = mail.id
         LEFT JOIN outbox_recipients named ON named.outbox_id = again.id
-      WHERE mail.id = o.copy_of AND again.id <> o.id AND {takes_place_of_mail}
+      WHERE mail.id = o.copy_of AND again.id <> o.id AND again.first_id = o.first_id
+        AND (mail.cause = 'replaced_by_copy' OR coalesce(mail.settled_at > again.created_at, 1))
         AND again.status = 'sent' AND again.left_out IS NULL) AS live
       LEFT JOIN outbox_recipients own ON own.outbox_id = o.id
     WHERE live.recipient_hash = coalesce(own.recipient_hash, o.recipient_hash)) AS copied_recipients

@@ -160,7 +160,7 @@ fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanati
     if why == Why::Stopped && around.suppression_of(mail, now).is_some() {
         may.push(May::LiftSuppression);
     }
-    if why != Why::BeingSent && !mail.is_in_a_batch() {
+    if why != Why::BeingSent && !(mail.is_in_a_batch() && mail.may_have_been_accepted()) {
         may.push(May::Cancel);
     }
     // The wait may last beyond the end of the mail's window.

@@ -85,6 +85,8 @@ fn a_live_claim_leaves_nothing_to_do_and_a_lost_one_does() {
     assert_eq!(why(&row, &around()), (Why::ClaimLost, None));
     assert_eq!(may(&row, &around()), [May::Cancel]);
     row.request_id = Some("a list".to_owned());
+    assert_eq!(may(&row, &around()), [May::Cancel]);
+    row.ambiguous_attempts = 1;
     assert_eq!(may(&row, &around()), []);
 }
 

@@ -19,8 +19,8 @@ use crate::http::answers::{Items, Paged};
 use crate::http::message::Response;
 use crate::operate::handler::{Context, Done, Failure};
 use crate::operate::{
-    cancel, causes, explain, file, find, forget, mails, message, pauses, purge, queues, rates, replays, reveal, search,
-    send_again, story, suppressions, timeline, tokens, try_now, unknown, unreadable, watch, webhook,
+    cancel, causes, explain, file, find, forget, mails, message, pauses, purge, queues, rates, replays, retry_dead,
+    reveal, search, send_again, story, suppressions, timeline, tokens, try_now, unknown, unreadable, watch, webhook,
 };
 use crate::ports::World;
 
@@ -73,12 +73,19 @@ operations! {
     shows(Viewer, "dead_letters", "/v1/queues/{queue}/dead-letters", queues::dead_letters => DeadLetters(Paged<queues::DeadMail>),
         "Lists the dead letters, which are mails that are no longer retried, oldest first.",
         [QUEUE, DEAD_CLASS, FAMILY, LIMIT, AFTER]),
-    changes(Support, "retry_dead", "/v1/queues/{queue}/retry-dead", queues::retry_dead => RetryDead(queues::RetriedMails),
-        "Checks dead letters again, and gives those that may still be sent a new set of attempts.",
+    changes(Support, "retry_dead", "/v1/queues/{queue}/retry-dead", retry_dead::answer => RetryDead(retry_dead::RetriedMails),
+        "Checks dead letters, or purged or failed mails, again, and gives those that may still be sent a new set of attempts.",
         [
             QUEUE,
             optional("seq", ArgumentType::Number(1, i64::MAX), "The one with this number"),
             IDS, DEAD_CLASS, FAMILY, LIMIT,
+            optional("scope", ArgumentType::Word(&["dead", "purged", "failed"]),
+                "Dead letters where it is left out; the other two need an admin, and take an app and times"),
+            APP,
+            optional("recordedFrom", ArgumentType::Time, "Recorded at or after this time alone"),
+            optional("recordedUntil", ArgumentType::Time, "Recorded at or before this time alone"),
+            optional("endedFrom", ArgumentType::Time, "Purged or failed at or after this time alone"),
+            optional("endedUntil", ArgumentType::Time, "Purged or failed at or before this time alone"),
             optional("after", ArgumentType::Number(0, i64::MAX), "The next of the previous response, to continue after it"),
             NOTE,
         ]),

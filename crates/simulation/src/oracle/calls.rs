@@ -235,12 +235,15 @@ impl State {
             wrong.push("after the window of an attempt in doubt");
         }
         // A resend that may have gone out already is repeated under its key, since only that tells what became of it.
-        if let Some(first) = row.resend_of.as_ref().and_then(|of| self.rows.get(of))
-            && first.status == "sent"
-            && doubtful.is_none()
-            && !self.has_an_earlier_doubt(row)
-            && own.is_some_and(|(_, claimed)| self.sent_at.get(&first.id).is_some_and(|at| *at < claimed))
-        {
+        let before_its_claim = |id: &str| {
+            own.zip(self.sent_at.get(id))
+                .is_some_and(|((_, claimed), at)| *at < claimed)
+        };
+        let in_doubt_at_claim = |token: &String| {
+            self.claimed_with_unclear_request
+                .contains(&(token.clone(), row.id.clone(), key.to_owned()))
+        };
+        if self.first_was_proved(&row.id, before_its_claim) && !token.as_ref().is_some_and(in_doubt_at_claim) {
             self.report.checked(Invariant::I2);
             let what = format!("a call for {}, whose first mail was proved before its claim", row.id);
             self.broken(Invariant::I2, what);
@@ -274,18 +277,6 @@ impl State {
 }
 
 impl State {
-    /// Whether an attempt before this call's may have been accepted, as far as the database shows: its worker may have died before
-    /// it called. The attempts of a mail with two copies may be for another key, so they do not count.
-    fn has_an_earlier_doubt(&self, row: &crate::store::OutboxRow) -> bool {
-        !self.answers.first_copies.contains_key(&row.id)
-            && self.attempts.values().any(|attempt| {
-                attempt.outbox_id == row.id
-                    && Some(&attempt.token) != row.token.as_ref()
-                    && !attempt.is_ruled_out
-                    && !matches!(attempt.outcome.as_deref(), Some("throttled" | "not_sent" | "refused"))
-            })
-    }
-
     /// What the fact behind a row says of its times, whatever stands in the row, by the clock of the worker that calls.
     fn out_of_its_times(&self, id: &str, now: i64) -> Vec<&'static str> {
         let Some(truth) = self.fact_of.get(id).and_then(|fact| self.facts.get(fact)) else {

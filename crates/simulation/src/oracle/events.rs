@@ -107,6 +107,7 @@ impl Account {
 impl State {
     /// Notes what a transaction has made owed.
     pub(super) fn events_owed(&mut self, who: Who, now: i64, changes: &[EventRow], store: &Store) {
+        let moves = self.ids_changed(changes, store);
         let account = &mut self.events;
         if account.routes.is_none() {
             return;
@@ -118,31 +119,26 @@ impl State {
             account.feed_since.get_or_insert(now);
         }
         let mut new = Vec::new();
-        for change in changes.iter().filter(|one| one.from.as_ref() != Some(&one.to)) {
-            let id = &change.outbox_id;
-            if change.from.is_none() {
-                let is_replaced = |id: &&String| self.rows.get(*id).is_some_and(|row| row.cause == "replaced_by_copy");
-                let in_place_of = self
-                    .rows
-                    .get(id)
-                    .and_then(|row| row.resend_of.as_ref().or(row.copy_of.as_ref().filter(is_replaced)));
-                let first = in_place_of.and_then(|first| account.mails.get(first));
-                // Any other copy has an id of its own, and belongs to the app of its original.
-                let original = self
-                    .rows
-                    .get(id)
-                    .and_then(|row| account.mails.get(row.copy_of.as_ref()?));
-                let is_shops = original.map_or(account.of_shop.contains(&who.invocation), |(_, is_shops)| *is_shops);
-                let own = || (id.clone(), is_shops);
-                account.mails.insert(id.clone(), first.cloned().unwrap_or_else(own));
-            }
-            let kind = match change.to.as_str() {
-                _ if change.cause == "replaced_by_copy" => continue,
+        for id in changes
+            .iter()
+            .filter(|one| one.from.is_none())
+            .map(|one| &one.outbox_id)
+        {
+            // A copy belongs to the app of its original.
+            let original = self
+                .rows
+                .get(id)
+                .and_then(|row| account.mails.get(row.resend_of.as_ref().or(row.copy_of.as_ref())?));
+            let is_shops = original.map_or(account.of_shop.contains(&who.invocation), |(_, is_shops)| *is_shops);
+            account.mails.insert(id.clone(), (self.ids.given[id].clone(), is_shops));
+        }
+        for (change, state) in moves {
+            let kind = match state.as_str() {
                 to @ ("sent" | "failed" | "suppressed") => format!("email.{to}"),
                 to @ ("unknown" | "dead_letter" | "expired" | "canceled") => format!("sealpost.{to}"),
                 _ => continue,
             };
-            new.push((id.clone(), kind, change.at, change.at));
+            new.push((change.outbox_id.clone(), kind, change.at, change.at));
         }
         for (name, id, word, at, stamp) in store.news() {
             let kind = match word.as_str() {

@@ -9,6 +9,7 @@ mod batches;
 mod calls;
 mod events;
 mod fallback;
+mod ids;
 mod ledger;
 mod limits;
 mod messages;
@@ -146,6 +147,9 @@ struct State {
     assembled: BTreeMap<String, String>,
     /// The row of each mail that the provider accepted, by its message id.
     mail_of: BTreeMap<String, String>,
+    ids: ids::Ids,
+    /// Token, row and request of each claim that found an attempt of that request which may have been accepted.
+    claimed_with_unclear_request: BTreeSet<(String, String, String)>,
     /// What the program was told about each mail, and took.
     told_of: BTreeMap<String, Vec<Told>>,
     /// After how many transactions each row was sent.
@@ -382,9 +386,8 @@ impl State {
 
     /// How many attempts of a row are open or may have been accepted.
     fn doubts(&self, row: &OutboxRow) -> usize {
-        let doubt = |outcome: Option<&str>| !matches!(outcome, Some("throttled" | "not_sent" | "refused"));
         let attempts = self.attempts.values().filter(|attempt| attempt.outbox_id == row.id);
-        attempts.filter(|attempt| doubt(attempt.outcome.as_deref())).count()
+        attempts.filter(|attempt| attempt.is_unclear()).count()
     }
 
     /// Calls under a key that may have been accepted, as far as a worker can know or the provider did.

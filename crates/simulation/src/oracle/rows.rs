@@ -240,6 +240,12 @@ impl State {
             if self.doubts(row) > 0 {
                 self.claimed_in_doubt.insert((token.clone(), row.id.clone()));
             }
+            let unclear = self
+                .attempts
+                .values()
+                .filter(|one| one.outbox_id == row.id && one.is_unclear() && !one.is_ruled_out);
+            self.claimed_with_unclear_request
+                .extend(unclear.map(|one| (token.clone(), row.id.clone(), one.request.clone())));
             self.claim_ends.extend(row.expires_at.map(|end| (token.clone(), end)));
             if let Some((other, _)) = self.tokens.insert(token, taken)
                 && other != who.invocation

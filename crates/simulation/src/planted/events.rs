@@ -2,11 +2,11 @@
 
 use super::whole::in_sql;
 use super::{BASE, Planted};
-use crate::report::Invariant::{E1, E2, E3, E4, E5, I8};
+use crate::report::Invariant::{E1, E2, E3, E4, E5, E6, I8};
 
 const DUE: &str = "endpoint = :endpoint AND next_try_at <= :now";
 
-pub static ALL: [Planted; 11] = [
+pub static ALL: [Planted; 13] = [
     in_sql(
         "apps: the lease of a dead run never ends",
         E1,
@@ -34,8 +34,20 @@ pub static ALL: [Planted; 11] = [
     in_sql(
         "apps: a mail that is sent again has an id of its own",
         E2,
-        &[("iif(coalesce(o.resend_of, o.copy_of) IS NULL, o.id,", "iif(true, o.id,")],
+        &[("coalesce(o.first_id, o.id) AS email_id", "o.id AS email_id")],
     ),
+    Planted {
+        name: "apps: the end of a resend outweighs an unknown mail",
+        breaks: E6,
+        schema: &[("WHEN status = 'unknown' THEN 4", "WHEN status = 'unknown' THEN 0")],
+        ..BASE
+    },
+    Planted {
+        name: "apps: each resend tells its own state",
+        breaks: E6,
+        schema: &[("iif(NEW.first_id IS NULL, NULL, '')", "NULL")],
+        ..BASE
+    },
     in_sql(
         "apps: news of a sent mail says sent once more",
         E2,

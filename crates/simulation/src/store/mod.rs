@@ -85,6 +85,15 @@ pub struct AttemptRow {
     pub outcome: Option<String>,
     /// Whether a verdict or a later refusal has shown that it was not accepted, or its dialogue has had no handover.
     pub is_ruled_out: bool,
+    /// The key of its request.
+    pub request: String,
+}
+
+impl AttemptRow {
+    /// Whether it has no clear refusal.
+    pub fn is_unclear(&self) -> bool {
+        !matches!(self.outcome.as_deref(), Some("throttled" | "not_sent" | "refused"))
+    }
 }
 
 /// One event, as the triggers wrote it.

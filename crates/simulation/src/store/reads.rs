@@ -123,7 +123,7 @@ impl Store {
     fn read_attempts(&self) -> BTreeMap<String, AttemptRow> {
         let mut statement = self
             .connection
-            .prepare_cached("SELECT id, outbox_id, claim_token, outcome, ruled_out_at IS NOT NULL FROM attempts")
+            .prepare_cached("SELECT id, outbox_id, claim_token, outcome, ruled_out_at IS NOT NULL, coalesce(request_id, '') FROM attempts")
             .expect("the schema is as the oracle knows it");
         let rows = statement
             .query_map([], |row| {
@@ -132,6 +132,7 @@ impl Store {
                     token: row.get(2)?,
                     outcome: row.get(3)?,
                     is_ruled_out: row.get(4)?,
+                    request: row.get(5)?,
                 };
                 Ok((row.get(0)?, attempt))
             })

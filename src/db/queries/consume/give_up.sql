@@ -6,21 +6,15 @@
 -- A first copy is given up although it may have been accepted, once. It keeps its provider, whose answer or event may
 -- still come.
 UPDATE outbox SET
-  request_id = NULL, request_position = NULL, request_sha256 = NULL, request_bytes = NULL, template_version = NULL,
+  {without_request},
   first_copy_provider = coalesce(first_copy_provider, iif(doubts > 0, provider, NULL)),
   provider = iif(doubts > 0, coalesce(first_copy_provider, provider), NULL),
   provider_scope = iif(doubts > 0, provider_scope, NULL),
-  window_anchor_at = NULL, updated_at = :now,
   left_out = (SELECT nullif(json_group_array(r.position), '[]') FROM outbox_recipients r
     LEFT JOIN outbox_recipient_counts c ON c.outbox_id = r.outbox_id AND c.recipient_hash = r.recipient_hash
     WHERE r.outbox_id = outbox.id
       AND (c.stopped_at IS NOT NULL OR r.position IN (SELECT value FROM json_each(given_up.leaves_out)))),
-  goes_alone = max(goes_alone, given_up.was_refused, given_up.is_first_copy),
-  idempotency_key = CASE
-    WHEN outbox.request_id <> idempotency_key THEN idempotency_key
-    WHEN instr(idempotency_key, '.') = 0
-      THEN substr(idempotency_key, 1, length(idempotency_key) - length(resend) - 1) || '.' || :now || '-' || resend
-    ELSE substr(idempotency_key, 1, instr(idempotency_key, '.') - 1) || '.' || :now || '-' || resend END
+  goes_alone = max(goes_alone, given_up.was_refused, given_up.is_first_copy)
 FROM (SELECT o.request_id, max(c.value ->> 'gives_up' = 'refused') AS was_refused,
     max(c.value ->> 'gives_up' = 'first_copy' AND o.first_copy_provider IS NULL) AS is_first_copy,
     max(c.value ->> 'leaves_out') AS leaves_out

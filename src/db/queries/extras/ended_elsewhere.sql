@@ -2,8 +2,7 @@
 -- recorded here too and has not gone out. Mails that operators had sent again in its place end the same way. A mail
 -- stays as it is if it, or any mail of its request, is under a live claim or may have gone out. Otherwise the next
 -- claim gives up the request, and its other mails go on without this one.
-WITH RECURSIVE mail (id) AS (SELECT {known_mail} FROM json_each(:intents) j
-  UNION SELECT again.id FROM mail JOIN outbox again ON {takes_place_of_mail})
+WITH RECURSIVE {known_mails}
 UPDATE outbox
 SET status = 'external', cause = 'backfilled', last_error = NULL, dead_class = NULL, settled_at = :now,
   claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0, next_attempt_at = NULL,

@@ -1,3 +1,3 @@
--- Marks a mail and its resends if a Worker may be sending them.
-WITH RECURSIVE {mail_and_resends}
+-- Marks a mail and its resends if they cannot be canceled and might still go out.
+WITH {mail_and_resends}
 {call_off}

@@ -1,3 +1,3 @@
 -- Cancels a mail and its resends.
-WITH RECURSIVE {mail_and_resends}
+WITH {mail_and_resends}
 {cancel}

@@ -1,5 +1,5 @@
 -- Writes a line into the operator log for each mail that this transaction has canceled.
-WITH RECURSIVE {mail_and_resends}
+WITH {mail_and_resends}
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, 'intent_canceled', o.id,
   coalesce((SELECT from_status FROM events WHERE outbox_id = o.id AND at = :now

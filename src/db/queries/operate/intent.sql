@@ -7,6 +7,7 @@ SELECT id, seq, family, revision, status, cause, dead_class, delivery, delivery_
   max(1, (SELECT count(*) FROM outbox_recipients r WHERE r.outbox_id = o.id)) AS recipients,
   coalesce(json_array_length(left_out), 0) AS recipients_left_out, pruned_at,
   coalesce(json_array_length({limited_people}), 0) AS recipients_limited,
+  (SELECT told.id FROM outbox told WHERE told.seq = nullif({in_its_place}, o.seq)) AS state_of,
   {state} AS state, doubts, first_copy_provider,
   iif(first_copy_provider IS NULL, NULL, coalesce(
     (SELECT a.provider FROM possible_attempts a WHERE a.outbox_id = o.id AND a.request_id = o.request_id),

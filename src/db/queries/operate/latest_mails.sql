@@ -1,5 +1,5 @@
 -- The latest mails of one recipient.
-SELECT id, family, status, cause, delivery, created_at, {reach}
+SELECT {found_mail}, {reach}
 FROM outbox o
 WHERE seq IN (SELECT seq FROM (SELECT seq FROM outbox WHERE recipient_hash = :recipient_hash
     ORDER BY seq DESC LIMIT :rows_max)

@@ -1,0 +1,83 @@
+//! `retry-dead --scope purged` or `failed`: goes through all pages of the selection. A run that is interrupted is simply repeated.
+
+use std::collections::BTreeMap;
+
+use clap::ArgMatches;
+use serde_json::{Map, Value, json};
+
+use super::client::{Client, Response};
+use super::command_line::{DRY, JSON, YES};
+use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
+use super::host::Host;
+use super::operate::{answer, is_confirmed, say};
+use super::send::{Outcome, send};
+use sealpost::operate::catalogue::{DRY_RUN, Operation};
+
+/// Mails between two lines of progress.
+const PROGRESS_MAILS: usize = 1_000;
+
+/// With `--limit`, it is one request like any other.
+pub(super) fn is_asked(operation: &Operation, arguments: &Map<String, Value>) -> bool {
+    operation.name == "retry_dead"
+        && arguments.get("scope").is_some_and(|scope| scope != "dead")
+        && !arguments.contains_key("limit")
+}
+
+pub(super) async fn run(
+    client: &Client<'_, impl Host>,
+    operation: &Operation,
+    arguments: Map<String, Value>,
+    matches: &ArgMatches,
+) -> anyhow::Result<u8> {
+    let only_looks = matches.get_flag(DRY);
+    let looks_first = only_looks || !matches.get_flag(YES);
+    let mut total = all_pages(client, operation, arguments.clone(), looks_first).await?;
+    if looks_first && !only_looks && !total.is_refused() {
+        if !is_confirmed(client.host, &total.body).await {
+            return Ok(NOT_CONFIRMED);
+        }
+        total = all_pages(client, operation, arguments, false).await?;
+    }
+    let is_zero = |name| total.body.get(name) == Some(&json!(0));
+    Ok(match answer(client.host, operation, &total, matches.get_flag(JSON)) {
+        DONE if is_zero("retried") && !is_zero("stayed") => NO_EFFECT,
+        code => code,
+    })
+}
+
+/// Returns the sums of all pages, or the first refusal.
+async fn all_pages(
+    client: &Client<'_, impl Host>,
+    operation: &Operation,
+    mut arguments: Map<String, Value>,
+    is_dry_run: bool,
+) -> anyhow::Result<Response> {
+    arguments.insert(DRY_RUN.to_owned(), is_dry_run.into());
+    let (mut mails, mut reasons) = (0_usize, BTreeMap::<String, usize>::new());
+    loop {
+        let Outcome::Answered(mut page) = send(client, operation, &arguments).await? else {
+            say(client.host, "a response was lost, so the count will be too low");
+            continue;
+        };
+        if page.is_refused() {
+            return Ok(page);
+        }
+        for mail in page.body.get("items").and_then(Value::as_array).into_iter().flatten() {
+            let text = |name| mail.get(name).and_then(Value::as_str).unwrap_or_default();
+            if text("result") != "retried" {
+                *reasons.entry(text("why").to_owned()).or_default() += 1;
+            }
+            mails += 1;
+            if mails.is_multiple_of(PROGRESS_MAILS) {
+                say(client.host, &format!("{mails} mails so far"));
+            }
+        }
+        let Some(next) = page.body.get("next").filter(|next| !next.is_null()) else {
+            let stayed: usize = reasons.values().sum();
+            let items = Vec::from_iter(reasons.iter().map(|(why, mails)| json!({ "why": why, "mails": mails })));
+            page.body = json!({ "dryRun": is_dry_run, "retried": mails - stayed, "stayed": stayed, "items": items });
+            return Ok(page);
+        };
+        arguments.insert("after".to_owned(), next.clone());
+    }
+}

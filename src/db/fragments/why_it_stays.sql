@@ -1,0 +1,13 @@
+-- Why the mail `o` cannot be retried, or NULL if it is a dead letter or can be brought back.
+CASE
+    WHEN o.status = 'dead_letter' THEN NULL
+    WHEN o.status <> 'failed' AND o.cause <> 'purged' THEN 'not_dead'
+    WHEN o.called_off_at IS NOT NULL THEN 'called_off'
+    WHEN NOT EXISTS (SELECT 1 FROM letters WHERE outbox_id = o.id) THEN 'letter_gone'
+    WHEN o.cause = 'verdict_not_sent' OR NOT {may_end_alone} THEN 'was_unknown'
+    WHEN EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id)
+      OR EXISTS (SELECT 1 FROM outbox WHERE send_id = o.send_id AND relay_at IS NOT NULL)
+      OR EXISTS (SELECT 1 FROM outbox other WHERE other.first_id = o.first_id
+        AND +other.recipient_hash = o.recipient_hash
+        AND (other.seq > o.seq OR other.status = 'sent' OR coalesce(other.settled_at, other.resolved_at) IS NULL))
+      THEN 'already_sent_again' END

@@ -1,0 +1,202 @@
+//! `POST /v1/queues/{name}/retry-dead`: chooses the mails that an operator wants retried.
+
+use az::SaturatingAs;
+use serde::Deserialize;
+use serde_json::json;
+
+use super::dead_letters::retry;
+use super::handler::{Context, Failure};
+use super::queues::is_main;
+use super::undo::bring_back;
+use crate::db::operate::operator_log::Attribution;
+use crate::db::operate::queues::{self, Chosen, DeadClass, Filter, Retried};
+use crate::http::answers::{OrNull, answers};
+use crate::http::lists::{self, note};
+use crate::mail::codes::RefusalCode;
+use crate::mail::id::is_outbox_id;
+use crate::mail::status::Status;
+use crate::ports::{Clock as _, World};
+
+/// The most rows that one operation retries.
+pub(super) const RETRIES_MAX: usize = 100;
+/// The result for an id or a number that no mail has.
+const NOT_FOUND: RetriedMail = RetriedMail {
+    id: None,
+    seq: None,
+    result: "not_found",
+    why: None,
+};
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct RetryArguments {
+    pub(super) scope: Option<String>,
+    pub(super) seq: Option<i64>,
+    pub(super) ids: Option<Vec<String>>,
+    pub(super) class: Option<DeadClass>,
+    pub(super) family: Option<String>,
+    pub(super) app: Option<String>,
+    pub(super) limit: Option<usize>,
+    pub(super) after: Option<i64>,
+    recorded_from: Option<String>,
+    recorded_until: Option<String>,
+    ended_from: Option<String>,
+    ended_until: Option<String>,
+    note: Option<String>,
+}
+
+/// The rows to retry, selected in exactly one of three ways.
+enum Selection {
+    Seq(i64),
+    Ids(Vec<String>),
+    Oldest {
+        class: Option<DeadClass>,
+        family: Option<String>,
+        limit: usize,
+        after: i64,
+    },
+}
+
+impl RetryArguments {
+    pub(super) fn times(&self) -> [Option<&str>; 4] {
+        [
+            &self.recorded_from,
+            &self.recorded_until,
+            &self.ended_from,
+            &self.ended_until,
+        ]
+        .map(Option::as_deref)
+    }
+
+    fn selection(self) -> Option<Selection> {
+        match (self.seq, self.ids, self.class, self.family, self.limit) {
+            // The cursor `after` is valid only with a filter.
+            (Some(_), _, _, _, _) | (_, Some(_), _, _, _) if self.after.is_some() => None,
+            (Some(seq), None, None, None, None) => Some(Selection::Seq(seq)),
+            (None, Some(ids), None, None, None) => {
+                let legal = (1..=RETRIES_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id));
+                legal.then_some(Selection::Ids(ids))
+            }
+            // An empty request is refused, so that nobody retries everything by accident.
+            (None, None, None, None, None) => None,
+            (None, None, class, family, limit) => {
+                let limit = limit.unwrap_or(RETRIES_MAX);
+                (1..=RETRIES_MAX).contains(&limit).then_some(Selection::Oldest {
+                    class,
+                    family,
+                    limit,
+                    after: self.after.unwrap_or(0),
+                })
+            }
+            (Some(_), _, _, _, _) | (_, Some(_), _, _, _) => None,
+        }
+    }
+}
+
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<RetriedMails, Failure> {
+    let Context { world, config, .. } = context;
+    is_main(config, context.value)?;
+    let mut arguments: RetryArguments = context.request.json_body()?;
+    let note = note(arguments.note.take())?;
+    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
+    let ended = match arguments.scope.as_deref() {
+        Some("purged") => Some(Status::Canceled),
+        Some("failed") => Some(Status::Failed),
+        None | Some("dead") if arguments.app.is_none() && arguments.times() == [None; 4] => None,
+        _ => {
+            return Err(Failure::refused(
+                RefusalCode::SelectionInvalid,
+                "Send scope as dead, purged or failed. Only the last two take app and times.",
+            ));
+        }
+    };
+    if let Some(status) = ended {
+        return bring_back(&context, status, &arguments, attribution).await;
+    }
+    let Some(selection) = arguments.selection() else {
+        return Err(Failure::refused(
+            RefusalCode::SelectionInvalid,
+            "Send seq, or 1 to 100 ids, or at least one of class, family and limit (1 to 100), with after if need be.",
+        ));
+    };
+    let mut unsendable = Vec::new();
+    let (seq, ids, next, chosen_by) = match selection {
+        Selection::Seq(seq) => {
+            let id = queues::id_of(world.database(), seq).await?;
+            (Some(seq), id.into_iter().collect(), None, None)
+        }
+        Selection::Ids(ids) => (None, ids, None, None),
+        Selection::Oldest {
+            class,
+            family,
+            limit,
+            after,
+        } => {
+            let filter = Filter {
+                class,
+                family: family.as_deref(),
+            };
+            // One extra row tells whether there is another page.
+            let rows_max = limit.saturating_add(1).saturating_as::<i64>();
+            let known = config.policy.known_templates();
+            let mut chosen = queues::next_dead(world.database(), filter, after, rows_max, known).await?;
+            let more = chosen.len() > limit;
+            chosen.truncate(limit);
+            let next = chosen.last().filter(|_| more).map(|last| last.seq);
+            unsendable.extend(chosen.iter().filter(|one| one.is_unsendable).map(|one| one.seq));
+            let ids = chosen.into_iter().map(|Chosen { id, .. }| id).collect();
+            let chosen_by =
+                lists::selection(json!({ "class": class, "family": family, "limit": limit, "after": after }));
+            (None, ids, Some(OrNull(next)), Some(chosen_by))
+        }
+    };
+    let attribution = Attribution {
+        selection: chosen_by.as_deref(),
+        ..attribution
+    };
+    let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
+    let retried = retry(world, config, (&ids, Status::DeadLetter), &unsendable, &attribution).await?;
+    let mut items: Vec<_> = retried.iter().map(item).collect();
+    let missing = |id: &&&str| !retried.iter().any(|row| row.id == **id);
+    items.extend(ids.iter().filter(missing).map(|id| RetriedMail {
+        id: Some((*id).to_owned()),
+        ..NOT_FOUND
+    }));
+    if let Some(seq) = seq
+        && retried.is_empty()
+    {
+        items.push(RetriedMail {
+            seq: Some(seq),
+            ..NOT_FOUND
+        });
+    }
+    Ok(RetriedMails { items, next })
+}
+
+/// What became of one row.
+pub(crate) fn item(row: &Retried) -> RetriedMail {
+    RetriedMail {
+        id: Some(row.id.clone()),
+        seq: Some(row.seq),
+        result: row.result,
+        why: Some(row.why),
+    }
+}
+
+answers! {
+    /// What became of one mail.
+    struct RetriedMail {
+        id: Option<String>,
+        seq: Option<i64>,
+        result: &'static str,
+        why: Option<&'static str>,
+    }
+
+    /// What became of the mails that were chosen.
+    struct RetriedMails {
+        items: Vec<RetriedMail>,
+        /// Only for a choice by scope, class, family or limit: send it as `after` to go on.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        next: Option<OrNull<i64>>,
+    }
+}

@@ -1,0 +1,99 @@
+//! `retry-dead` with the scope `purged` or `failed`: brings back mails that ended without going out. Each keeps its row, and so its
+//! id and its dates.
+//!
+//! A page is one write. After a crash its mails are all back or all as they were, and a repetition finds only those that are not back.
+
+use az::SaturatingAs;
+use serde_json::json;
+
+use super::dead_letters::retry;
+use super::handler::{Context, Failure};
+use super::retry_dead::{RETRIES_MAX, RetriedMail, RetriedMails, RetryArguments, item};
+use super::story::time;
+use crate::config::{Role, is_name};
+use crate::db::operate::operator_log::Attribution;
+use crate::db::operate::queues::{Ended, next_ended};
+use crate::http::answers::OrNull;
+use crate::http::lists::{refuse_unknown_family, selection};
+use crate::mail::codes::RefusalCode;
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::ports::World;
+
+/// The reasons of the fragment `why_it_stays` that a chosen mail can have.
+const REASONS: [&str; 4] = ["called_off", "letter_gone", "was_unknown", "already_sent_again"];
+
+/// Brings back the next page of the chosen mails that have this `status`.
+pub(super) async fn bring_back<W: World>(
+    context: &Context<'_, W>,
+    status: Status,
+    asked: &RetryArguments,
+    by: Attribution<'_>,
+) -> Result<RetriedMails, Failure> {
+    let Context { world, config, .. } = *context;
+    // Whoever may not purge may not overrule a purge either.
+    context.operator.require(Role::Admin)?;
+    let (family, app) = (asked.family.as_deref(), asked.app.as_deref());
+    let limit = asked.limit.unwrap_or(RETRIES_MAX);
+    let ([Ok(recorded_from), Ok(recorded_until), Ok(ended_from), Ok(ended_until)], (None, None, None), true) = (
+        asked.times().map(|text| text.map(Millis::parse_rfc3339).transpose()),
+        (asked.seq, &asked.ids, asked.class),
+        (1..=RETRIES_MAX).contains(&limit) && app.is_none_or(is_name),
+    ) else {
+        return Err(Failure::refused(
+            RefusalCode::SelectionInvalid,
+            "With this scope, send limit as 1 to 100, app as a name, times as RFC 3339 with an offset, and no seq, ids or class.",
+        ));
+    };
+    let names = app.map(|app| config.producers.names_of(app));
+    let ended = Ended {
+        status,
+        family,
+        app: names.as_deref(),
+        recorded: (recorded_from, recorded_until),
+        ended: (ended_from, ended_until),
+    };
+    let chosen = next_ended(
+        world.database(),
+        &ended,
+        asked.after.unwrap_or(0),
+        limit.saturating_as(),
+    )
+    .await?;
+    if asked.after.is_none() {
+        refuse_unknown_family(config, family, chosen.len())?;
+    }
+    let shown = |at: Option<Millis>| at.map(|at| time(at.get()));
+    let selection = selection(json!({
+        "scope": asked.scope, "family": family, "app": app, "recordedFrom": shown(recorded_from),
+        "recordedUntil": shown(recorded_until), "endedFrom": shown(ended_from), "endedUntil": shown(ended_until),
+    }));
+    let by = Attribution {
+        selection: Some(&selection),
+        ..by
+    };
+    let ids = Vec::from_iter(
+        chosen
+            .iter()
+            .filter(|one| one.stays.is_none())
+            .map(|one| one.id.as_str()),
+    );
+    let retried = retry(world, config, (&ids, status), &[], &by).await?;
+    let items = chosen
+        .iter()
+        .map(|one| match retried.iter().find(|row| row.id == one.id) {
+            Some(row) => item(row),
+            None => RetriedMail {
+                id: Some(one.id.clone()),
+                seq: Some(one.seq),
+                result: "stays",
+                why: REASONS.into_iter().find(|reason| one.stays.as_deref() == Some(reason)),
+            },
+        });
+    Ok(RetriedMails {
+        items: items.collect(),
+        next: Some(OrNull(
+            chosen.last().filter(|_| chosen.len() == limit).map(|last| last.seq),
+        )),
+    })
+}

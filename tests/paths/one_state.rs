@@ -1,0 +1,123 @@
+//! An id has one state, however often its mail was sent again.
+
+use serde_json::{Value as Json, json};
+
+use crate::send_again::{again, run_to_the_end, sent_again};
+use sealpost_testkit::{PRODUCER, TestWorld, hear, id_of, look, message_ids, ok, order, resolve, unknown_row};
+
+/// The state of an id, after checking that every way of asking gives the same.
+async fn polled(world: &TestWorld, id: &str) -> Json {
+    let status = world.get(&format!("/v1/intents?ids={id}"), PRODUCER).await.body["intents"][0]["status"].take();
+    assert_eq!(world.intent(id).await["status"], status);
+    assert_eq!(ok(look(world, &format!("/v1/explain/{id}")).await)["status"], status);
+    let found = ok(order(world, "/v1/mails/search", &json!({ "q": id })).await);
+    assert_eq!(found["items"][0]["status"], status);
+    status
+}
+
+/// The types of all events, which must be about this id.
+async fn heard(world: &TestWorld, id: &str) -> Vec<Json> {
+    let events = world.get("/v1/events", PRODUCER).await.body["items"].take();
+    let events = events.as_array().unwrap().iter();
+    let events = events.inspect(|event| assert_eq!(event["data"]["email_id"], id));
+    events.map(|event| event["type"].clone()).collect()
+}
+
+/// An unknown mail, and its resend that waits.
+async fn resent() -> (TestWorld, String, String) {
+    let world = TestWorld::new().await;
+    let id = unknown_row(&world).await;
+    assert_eq!(heard(&world, &id).await, ["sealpost.unknown"]);
+    let resend = id_of(&resolve(&world, &id, &json!({ "verdict": "send_again", "note": "it matters" })).await);
+    assert_eq!(polled(&world, &id).await, "unknown");
+    (world, id, resend)
+}
+
+#[tokio::test]
+async fn an_unknown_mail_is_sent_once_its_resend_is() {
+    let (world, id, resend) = resent().await;
+    run_to_the_end(&world).await;
+    assert_eq!(polled(&world, &id).await, "sent");
+    assert_eq!(world.intent(&id).await["stateOf"], resend);
+    hear(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
+    assert_eq!(
+        heard(&world, &id).await,
+        ["sealpost.unknown", "email.sent", "email.delivered"]
+    );
+    assert_eq!(world.intent(&id).await["delivery"], "delivered");
+}
+
+#[tokio::test]
+async fn it_stays_unknown_however_its_resend_ends() {
+    for end in ["failed", "suppressed", "expired", "canceled"] {
+        let (world, id, resend) = resent().await;
+        match end {
+            "failed" => world.mailer.fault("refuse", 1),
+            "suppressed" => world.suppress("n0@example.com").await,
+            "expired" => drop(world.sql("UPDATE outbox SET not_after = 1", vec![]).await),
+            _ => assert_eq!(
+                world.cancel(&id).await.body,
+                json!({ "id": id, "canceled": false, "status": "unknown" })
+            ),
+        }
+        world.deliver().await;
+        assert_eq!(world.status(&resend).await, end);
+        assert_eq!(polled(&world, &id).await, "unknown");
+        assert_eq!(heard(&world, &id).await, ["sealpost.unknown"]);
+    }
+}
+
+#[tokio::test]
+async fn a_proved_mail_stays_sent_when_its_resend_ends_and_a_further_copy_is_a_second_mail() {
+    let (world, id, resend) = resent().await;
+    hear(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
+    run_to_the_end(&world).await;
+    assert_eq!(world.status(&resend).await, "canceled");
+    assert_eq!(polled(&world, &id).await, "sent");
+    assert_eq!(
+        heard(&world, &id).await,
+        ["sealpost.unknown", "email.sent", "email.delivered"]
+    );
+    sent_again(&world, &resend, json!({})).await;
+    assert_eq!(world.mailer.accepted(), 2);
+}
+
+#[tokio::test]
+async fn a_cancel_stops_the_copy_of_a_mail_that_had_ended() {
+    for is_by_app in [true, false] {
+        let world = TestWorld::new().await;
+        let id = world.notices(1).await.remove(0);
+        ok(order(&world, "/v1/queues/main/purge", &json!({ "note": "wrong" })).await);
+        again(&world, &id, json!({})).await;
+        assert_eq!(polled(&world, &id).await, "enqueued");
+        let answer = match is_by_app {
+            true => world.cancel(&id).await,
+            false => order(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await,
+        };
+        assert_eq!(answer.body["canceled"], true);
+        run_to_the_end(&world).await;
+        assert_eq!(
+            (polled(&world, &id).await, world.mailer.accepted()),
+            (json!("canceled"), 0)
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_copy_for_a_corrected_address_speaks_for_the_id_and_is_forgotten_with_it() {
+    let world = TestWorld::new().await;
+    let id = world.notices(1).await.remove(0);
+    world.mailer.fault("refuse", 1);
+    world.deliver().await;
+    sent_again(&world, &id, json!({ "to": "right@example.com" })).await;
+    assert_eq!(heard(&world, &id).await, ["email.failed", "email.sent"]);
+    let found = ok(order(&world, "/v1/mails/search", &json!({ "q": "n0@example.com" })).await);
+    assert_eq!(found["items"][0]["state"], "failed", "nothing went to that address");
+    let forgotten = order(
+        &world,
+        "/v1/recipients/forget",
+        &json!({ "address": "right@example.com" }),
+    )
+    .await;
+    assert_eq!(forgotten.body["removed"]["letters"], 2);
+}

@@ -1,0 +1,140 @@
+//! Purged and failed mails come back, once.
+
+use std::time::Duration;
+
+use serde_json::{Value as Json, json};
+
+use crate::send_again::{again, run_to_the_end};
+use sealpost_testkit::{
+    DAY, PRODUCER, TestWorld, Wire, bulk, notice_with_key, ok, order, refusal, resolve, unknown_row,
+    without_quiet_hours,
+};
+
+const RETRY: &str = "/v1/queues/main/retry-dead";
+
+async fn purge(world: &TestWorld, limit: usize) -> Json {
+    world.clock.advance(Duration::from_secs(1));
+    ok(order(
+        world,
+        "/v1/queues/main/purge",
+        &json!({ "note": "wrong", "limit": limit }),
+    )
+    .await)
+}
+
+/// The reason that each mail of a page gets.
+async fn undo(world: &TestWorld, selection: Json) -> Vec<Json> {
+    let items = ok(order(world, RETRY, &selection).await)["items"].take();
+    items
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|item| item["why"].clone())
+        .collect()
+}
+
+#[tokio::test]
+async fn the_printed_command_brings_back_one_series_of_purges_with_its_dates() {
+    let world = TestWorld::new().await;
+    world.record(&[notice_with_key("earlier")]).await;
+    purge(&world, 2).await;
+    let mut mails = ["a", "b", "c"].map(notice_with_key);
+    mails[0]["notBefore"] = json!(world.clock.now().plus(DAY).to_string());
+    let ids = world.record(&mails).await;
+    assert_eq!(purge(&world, 2).await["scheduled"], 0);
+    let last = purge(&world, 2).await;
+    assert_eq!(last["scheduled"], 1);
+    world.record(&[notice_with_key("later")]).await;
+    purge(&world, 2).await;
+    let words = Vec::from_iter(last["undo"].as_str().unwrap().split(' '));
+    let selection = json!({ "scope": words[4], "endedFrom": words[6], "endedUntil": words[8] });
+
+    let mut dry_run = selection.clone();
+    dry_run["dryRun"] = json!(true);
+    assert_eq!(undo(&world, dry_run).await, ["retried_by_operator"; 3]);
+    assert_eq!(world.count("canceled").await, 5);
+    for wire in [Wire::Pass, Wire::Pass, Wire::LoseAnswer] {
+        world.transport.next(wire);
+    }
+    assert_eq!(order(&world, RETRY, &selection).await.status, 503);
+    run_to_the_end(&world).await;
+    assert_eq!(world.statuses(&ids).await, ["retry", "sent", "sent"]);
+    assert!(undo(&world, selection).await.is_empty());
+    world.clock.advance(DAY);
+    run_to_the_end(&world).await;
+    assert_eq!((world.mailer.accepted(), world.count("canceled").await), (3, 2));
+}
+
+#[tokio::test]
+async fn what_somebody_has_ended_since_the_purge_stays_so() {
+    let world = TestWorld::new().await;
+    let ids = world.notices(6).await;
+    purge(&world, 6).await;
+    assert_eq!(world.cancel(&ids[0]).await.body["canceled"], true);
+    world.suppress("n1@example.com").await;
+    order(&world, "/v1/recipients/forget", &json!({ "address": "n2@example.com" })).await;
+    again(&world, &ids[3], json!({})).await;
+    let backfill = json!({ "batch": "b", "mode": "backfill", "intents": [notice_with_key("n4")] });
+    world.post("/v1/replays", PRODUCER, &backfill).await;
+    assert_eq!(
+        undo(&world, json!({ "scope": "purged" })).await,
+        [
+            "called_off",
+            "recipient_suppressed",
+            "letter_gone",
+            "already_sent_again",
+            "called_off",
+            "retried_by_operator"
+        ]
+    );
+    run_to_the_end(&world).await;
+    assert_eq!((world.mailer.accepted(), world.count("canceled").await), (2, 5));
+}
+
+#[tokio::test]
+async fn failed_mails_get_a_new_request_unless_a_verdict_has_ended_them() {
+    let world = TestWorld::new().await;
+    let judged = unknown_row(&world).await;
+    ok(resolve(&world, &judged, &json!({ "verdict": "not_sent", "note": "drop it" })).await);
+    let ids = world.record(&["a", "b"].map(notice_with_key)).await;
+    world.mailer.fault("refuse", 2);
+    world.deliver().await;
+    let page = ok(order(&world, RETRY, &json!({ "scope": "failed", "limit": 1 })).await);
+    assert_eq!(page["items"][0]["why"], "was_unknown");
+    let rest = json!({ "scope": "failed", "after": page["next"] });
+    assert_eq!(undo(&world, rest).await, ["retried_by_operator"; 2]);
+    run_to_the_end(&world).await;
+    assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
+    for wrong in [
+        json!({ "scope": "failed", "ids": ids }),
+        json!({ "app": "shop", "limit": 1 }),
+    ] {
+        assert_eq!(refusal(&order(&world, RETRY, &wrong).await), (422, "selection_invalid"));
+    }
+}
+
+#[tokio::test]
+async fn a_bulk_batch_that_met_the_quota_is_purged_whole_or_in_part_and_comes_back() {
+    for (purged, is_undone_at_once) in [(4, false), (4, true), (1, false), (1, true)] {
+        let world = without_quiet_hours(&[]).await;
+        bulk(&world, "campaign", "a", 4).await;
+        world.mailer.fault("daily_quota", 1);
+        world.tick().await;
+        world.run_without_ticks(Duration::from_secs(30)).await;
+        assert_eq!(
+            world
+                .sql("SELECT 1 FROM provider_requests WHERE mails = 4", vec![])
+                .await
+                .len(),
+            1
+        );
+        assert_eq!(purge(&world, purged).await["purged"], purged);
+        if !is_undone_at_once {
+            world.run_for(DAY, DAY / 8).await;
+            assert_eq!(world.mailer.accepted(), 4 - purged);
+        }
+        undo(&world, json!({ "scope": "purged" })).await;
+        world.run_for(DAY, DAY / 8).await;
+        assert_eq!((world.mailer.accepted(), world.count("sent").await), (4, 4));
+    }
+}
