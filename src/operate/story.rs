@@ -104,7 +104,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
         provider_message_id: told.provider_message_id,
         last_error: told.last_error,
         created_at: time(row.created_at),
-        updated_at: time(row.updated_at),
+        updated_at: time(told.updated_at),
         settled_at: told.settled_at.map(time),
         attempts,
         events,

@@ -11,6 +11,7 @@
 )]
 
 mod apps;
+mod corrected;
 mod guards;
 mod program;
 
@@ -100,6 +101,7 @@ fn records() -> impl Iterator<Item = Json> {
         let mut record: Json = serde_json::from_str(record).expect("the record is JSON");
         println!("the release {}", record["commit"]);
         record["tables"] = tables.into();
+        corrected::correct(&mut record);
         record
     })
 }
@@ -312,7 +314,12 @@ async fn the_later_key_secret_alone_finds_all_that_was_recorded_since_it_came() 
 /// What became of one mail, beside what should have.
 async fn end_of(program: &Program, at_provider: &[Mail], stage: &str, end: &str, mail: &Json) -> Vec<String> {
     let id = text(&mail["id"]);
-    let now = program.get(&format!("/v1/intents/{id}")).await;
+    let mut now = program.get(&format!("/v1/intents/{id}")).await;
+    if stage == "chain_to_waiting" || corrected::IN_ITS_PLACE.iter().any(|(first, _)| *first == stage) {
+        assert_eq!(now["status"], "sent", "the id of {stage}");
+        let own = format!("SELECT json_object('status', status, 'cause', cause) FROM outbox WHERE id = '{id}'");
+        now = program.app(own).await.remove(0);
+    }
     let of_it: Vec<&Mail> = at_provider.iter().filter(|sent| sent.message_id.contains(id)).collect();
     let before = list(&mail["accepted"]).iter().map(|taken| text(&taken["id"]));
     let ids: BTreeSet<&str> = before.chain(of_it.iter().map(|sent| sent.id.as_str())).collect();
@@ -366,7 +373,7 @@ async fn every_mail_comes_to_its_end() {
         for (end, stages) in ENDS {
             for stage in stages.split(' ').filter(|stage| mails.contains_key(*stage)) {
                 // From 0.4.0 on, the release itself has canceled the dead letter that it copied.
-                let is_replaced = mails[stage]["answer"]["cause"] == "replaced_by_copy";
+                let is_replaced = mails[stage]["wasReplaced"] == true;
                 let end = if is_replaced { "canceled" } else { end };
                 faults.extend(end_of(&program, &at_provider, stage, end, &mails[stage]).await);
                 ended += 1;

@@ -137,7 +137,7 @@ async fn act(sim: &Rc<Sim>) {
                 json!({ "scope": scope, "limit": 1 + sim.choices.below(Subject::EventKind, 3), "note": "over" });
             let path = "/v1/queues/main/purge".to_owned();
             give(sim, "operator: purges", path, &order, &[]).await;
-            if order["limit"] != 1 {
+            if scope == "pending" || order["limit"] == 1 {
                 undo(sim).await;
             }
         }

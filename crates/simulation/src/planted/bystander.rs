@@ -48,8 +48,8 @@ pub static ALL: [Planted; 11] = [
         "bystander: a limit in unknown words raises no alarm",
         B2,
         &[(
-            "AND reason <> 'provider_refuses'",
-            "AND reason NOT IN ('provider_refuses', 'refusal_unexplained')",
+            "AND iif(scope LIKE 'provider:%', created_at <= :down_since",
+            "AND reason NOT IN ('provider_refuses', 'refusal_unexplained') AND iif(scope LIKE 'provider:%', created_at <= :down_since",
         )],
     ),
     in_sql(
