@@ -158,6 +158,8 @@ export interface Story {
   deliveryDetail: string | null;
   resend: number;
   resendOf: string | null;
+  /** The mail that an operator sent in its place, if the state is that mail's. */
+  stateOf?: string;
   replayBatch: string | null;
   batchId: string | null;
   resolvedAt: string | null;

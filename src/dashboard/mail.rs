@@ -102,7 +102,8 @@ fn candidates(
     let mut all = Vec::new();
     // A dead letter is retried instead, and a copy of a mail that this deployment may not send would end the same way.
     let is_futile = explained.status == Status::DeadLetter
-        || matches!(explained.cause.as_str(), "recipient_not_allowed" | "replaced_by_copy");
+        || explained.state_of.is_some()
+        || explained.cause == "recipient_not_allowed";
     if !matches!(again, Again::No(_)) && suppressed.is_empty() && !is_futile {
         all.push(("send_again", mail.clone(), "Send again"));
     }

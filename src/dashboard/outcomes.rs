@@ -8,6 +8,7 @@ use super::parts::{foreign, link, mail_url, recipient_link};
 use super::words::{counted, grouped, moment, or_empty, phrase};
 use crate::db::operate::forget::Removed;
 use crate::http::answers::{OrNull, Time};
+use crate::mail::status::Standing;
 use crate::operate::catalogue::Answer;
 use crate::operate::retry_dead::RetriedMails;
 use crate::operate::unknown::Resolved;
@@ -130,6 +131,7 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
                 (new_mail(&copy.id))
             }
             Answer::Cancel(done) if done.canceled => { "The mail " (be) " canceled." }
+            Answer::Cancel(done) if done.status.standing() == Standing::Open => { "Its copy goes on. Cancel that by its own id." }
             Answer::Cancel(_) => { "The mail " (be) " stopped, but an earlier try may have gone out already." }
             Answer::TryNow(done) => (some(done.woken.saturating_as(), "mail", "queued for another try")),
             Answer::Purge(done) => {
@@ -139,9 +141,11 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
                     (grouped(kind.count)) " " (kind.family)
                     @if place.saturating_add(1) == done.items.len() { "." }
                 }
+                @if done.scheduled > 0 { " Scheduled for later: " (grouped(done.scheduled)) "." }
                 @if done.passed_over > 0 {
                     " " (counted(done.passed_over, "mail")) " cannot be canceled any more, and may still go out."
                 }
+                @if let Some(undo) = &done.undo { " To undo it: " code { (undo) } }
             }
             Answer::RetryDead(done) => {
                 @let [retried, ended, stay] = retried(done);

@@ -30,6 +30,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "app_alarms",
     "app_event",
     "asked_provider",
+    "belongs_to_id",
     "bulk_by_domain",
     "call_off",
     "cancel",

@@ -3,10 +3,13 @@
 use serde_json::Value as Json;
 
 /// The stages whose id has the state of a mail that was sent in its place, each with the stage of that mail.
-pub const IN_ITS_PLACE: [(&str, &str); 5] = [
+pub const IN_ITS_PLACE: [(&str, &str); 8] = [
     ("unknown_then_sent_again", "sent_again"),
     ("dead_recipient_copied", "copy_of_dead"),
     ("dead_recipient_chain", "copy_of_copy"),
+    ("copy_dead", "copy_of_copy"),
+    ("copy_failed", "copy_of_copy"),
+    ("resend_unknown", "resend_of_resend"),
     ("chain", "resend_of_resend"),
     ("dead_recipient_to_waiting", "copy_waiting"),
 ];
@@ -26,6 +29,15 @@ pub fn correct(record: &mut Json) {
         mail["wasReplaced"] = (mail["answer"]["cause"] == "replaced_by_copy").into();
         for name in STATE.split(' ').filter(|name| told.get(name).is_some()) {
             mail["answer"][name] = told[name].clone();
+        }
+        let lists = record["lists"].as_object_mut().expect("lists").values_mut();
+        let polled = lists
+            .filter_map(|list| list.get_mut("intents")?.as_array_mut())
+            .flatten();
+        for mail in polled.filter(|mail| mail["id"] == id) {
+            for name in ["status", "cause", "updatedAt"] {
+                mail[name] = told[name].clone();
+            }
         }
         let feed = record
             .pointer_mut("/feeds/producer")
