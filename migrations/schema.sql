@@ -1122,7 +1122,7 @@ CREATE INDEX outbox_refused_mails_by_age ON outbox_refused_mails (last_at);
 CREATE VIEW outbox_weights AS
   -- An id has the state of its mail with the highest weight: one that was accepted, or else may have been, or else still may
   -- be, or else the last that ended. The lower 48 bits decide among equals.
-  SELECT first_id, seq, status, (CASE
+  SELECT first_id, seq, status, copy_of, recipient_hash, (CASE
       WHEN delivery IN ('delivered', 'complained') THEN 7
       WHEN delivery IN ('failed', 'suppressed', 'bounced') THEN 5
       WHEN status IN ('sent', 'external') THEN 6

@@ -77,6 +77,7 @@ fn deed(entry: &LogEntry) -> (String, Markup) {
         "parking_discarded" => ("Discarded unreadable input", input()),
         "missing_accepted" => ("Accepted that mails are missing", plain(&date(subject))),
         "backed_up" if result == "closed" => ("Closed the database, to move it", plain("All data")),
+        "backed_up" if result == "saved" => ("Saved a backup", plain("All data")),
         "backed_up" => ("Began a backup", plain("All data")),
         "restored" if result == "reopened" => ("Opened the database again", plain("All data")),
         "restored" => ("Restored a backup", plain("All data")),

@@ -4,7 +4,7 @@ use super::backup::CLOSED;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement, Transaction};
 
 /// The oldest schema that this program works with. A newer one is fine as long as its `serves_from` includes this version.
-pub const SCHEMA_VERSION: i64 = 24;
+pub const SCHEMA_VERSION: i64 = 26;
 
 /// The name of the schema guard. The first statement of a read has it too: if that statement cannot run, the tables are missing,
 /// because nobody has migrated the database.

@@ -173,8 +173,20 @@ pub static MIGRATIONS: &[Migration] = &[
     },
     Migration {
         version: 24,
-        name: "0024_one_state",
-        script: include_str!("../../migrations/0024_one_state.sql"),
+        name: "0024_first_ids",
+        script: include_str!("../../migrations/0024_first_ids.sql"),
+        serves_from: 7,
+    },
+    Migration {
+        version: 25,
+        name: "0025_events_of_ids",
+        script: include_str!("../../migrations/0025_events_of_ids.sql"),
+        serves_from: 7,
+    },
+    Migration {
+        version: 26,
+        name: "0026_one_state",
+        script: include_str!("../../migrations/0026_one_state.sql"),
         serves_from: 7,
     },
 ];

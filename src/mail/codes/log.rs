@@ -63,7 +63,7 @@ codes! {
         "warn" => LookUpRefused = "look_up_refused";
         /// A [large request](reference.md#large-requests) of `app` was refused, because it arrived too slowly, or because other large requests held the memory.
         "warn" => UploadTooSlow = "upload_too_slow", WorkerBusy = "worker_busy";
-        /// Resend's API has refused `count` mails or requests of `app`, and `error` has the code. They show [among the causes](from-resend.md#what-is-refused).
+        /// Sealpost has refused `count` mails or requests of `app`, and `error` has the code. They show [among the causes](monitoring.md#refused-requests).
         "warn" => AppRefused = "app_refused";
         /// A provider's event about other mail or a contact has not reached the app, and `error` says why: `may_be_own_mail` means that a mail of Sealpost's with the same recipient and subject is in doubt. The provider sends it again.
         "warn" => EventNotForwarded = "event_not_forwarded";

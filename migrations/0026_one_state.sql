@@ -1,18 +1,8 @@
 -- One state for an id, however often its mail was sent again. Triggers keep it, so it also holds for what an older Worker writes.
 -- The statements of schema 7 go on working.
 
--- The id that the app was given. A mail has it once another is sent in its place, and so do those others.
-ALTER TABLE outbox ADD COLUMN first_id TEXT;
-
--- In the row of that id: its state after the last event of any of those mails.
+-- In the row that first_id names: that id's state after the last event of any of its mails.
 ALTER TABLE outbox ADD COLUMN id_status TEXT;
-
--- For a mail with a first_id: the id's new state, or empty if that stayed as it was.
-ALTER TABLE events ADD COLUMN id_status TEXT;
-
-CREATE INDEX outbox_of_id ON outbox (first_id) WHERE first_id IS NOT NULL;
-
-CREATE INDEX outbox_undoable ON outbox (seq) WHERE (status = 'failed' OR cause = 'purged') AND pruned_at IS NULL;
 
 CREATE VIEW outbox_weights AS
   -- An id has the state of its mail with the highest weight: one that was accepted, or else may have been, or else still may
