@@ -222,6 +222,9 @@ async fn the_link_and_the_complaint_of_a_mail_that_the_backup_lacks_count() {
     };
     assert_eq!(world.ask(&click).await.status, 200);
     hear(&world, "late", &message_ids(&world)[1], "email.complained", json!({})).await;
+    // Without its mail, nothing shows that this is not the bounce of a `cc`.
+    let bounce = json!({ "bounce": { "type": "Permanent" } });
+    hear(&world, "unclear", &message_ids(&world)[0], "email.bounced", bounce).await;
     for intent in mails {
         assert_eq!(state_of(&world, intent).await, "suppressed");
     }

@@ -80,8 +80,24 @@ impl<H: Host> Client<'_, H> {
             .with_context(|| format!("{url} answered {status}, and not as Sealpost does"))?;
         if status >= 500 {
             let code = body.get("code").and_then(Value::as_str).unwrap_or("unknown");
-            anyhow::bail!("the Worker failed with {status} ({code})");
+            let detail = super::show::printable(body.get("detail").and_then(Value::as_str).unwrap_or_default());
+            let error = anyhow::anyhow!("the Worker failed with {status} ({code}). {detail}");
+            return Err(if code == "schema_mismatch" {
+                error.context(NothingWritten)
+            } else {
+                error
+            });
         }
         Ok(Response { status, body })
+    }
+}
+
+/// Marks the error of a call that the database did not run, as when it is closed.
+#[derive(Debug)]
+pub(super) struct NothingWritten;
+
+impl core::fmt::Display for NothingWritten {
+    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        out.write_str("the database cannot be used now")
     }
 }

@@ -5,7 +5,7 @@ use core::time::Duration;
 use anyhow::Context as _;
 use serde_json::{Map, Value};
 
-use super::client::{Client, Response};
+use super::client::{Client, NothingWritten, Response};
 use super::host::Host;
 use sealpost::operate::catalogue::{ORDER_ID, Operation};
 
@@ -41,6 +41,7 @@ pub(super) async fn send(
         match client.ask(&call).await {
             Ok(response) if tries > 1 && response.has_code("order_known") => return Ok(Outcome::Done),
             Ok(response) => return Ok(Outcome::Answered(response)),
+            Err(error) if tries == 1 && error.is::<NothingWritten>() => return Err(error),
             Err(_) if tries < TRIES_MAX => {
                 tries += 1;
                 client.host.sleep(PAUSE).await;

@@ -91,13 +91,14 @@ pub async fn insert(
         _ => format!("value ->> '$.row[{at}]'"),
     };
     let names = columns.join(", ");
-    // A former database can be older than the backup.
+    // A former database can be older than the backup. One that began empty knew nothing of a suppression for good.
     let on_conflict = if table.name == "suppressions" {
         let changed_at =
             |row| format!("max({row}.created_at, coalesce({row}.lifted_at, 0), coalesce({row}.news_at, 0))");
         let (given, present) = (changed_at("excluded"), changed_at(table.name));
         format!(
-            "UPDATE SET ({names}) = (excluded.{}) WHERE {given} > {present}",
+            "UPDATE SET ({names}) = (excluded.{}) WHERE iif(coalesce(excluded.lifted_at, suppressions.lifted_at) IS NULL \
+             AND (excluded.until IS NULL) <> (suppressions.until IS NULL), excluded.until IS NULL, {given} > {present})",
             columns.join(", excluded.")
         )
     } else {

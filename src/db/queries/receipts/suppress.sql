@@ -1,8 +1,8 @@
 -- A permanent bounce or a complaint suppresses its recipient permanently. An event that is newer than those the
 -- suppression knows (`news_at`) renews one that was lifted or given an end. A repeated or older event does not.
 -- Complaints alone spare requested families (`spares_from`), from the end of an operator's suppression on.
--- Once mails are gone, a new event without a mail counts too: if it has our tag, or is a complaint from a provider
--- whose events may have no tags and always name their recipient.
+-- Once mails are gone, a new complaint without a mail counts too if it has our tag, or its provider always names the
+-- recipient. A bounce needs both: it might be that of somebody in `cc`, and would stop even sign-in codes.
 INSERT INTO suppressions (recipient_hash, family, reason, until, created_at, fact_at, news_at, outbox_id,
   spares_from, complained_about)
 SELECT news.recipient_hash, '*', iif(max(news.complained), 'complained', 'bounced'), NULL, :now,
@@ -16,8 +16,8 @@ FROM (SELECT coalesce(r.recipient_hash, iif(r.of_the_row AND o.left_out IS NULL,
     AND (r.news = 'complained' OR (r.news = 'bounced' AND r.detail = 'permanent'))
   UNION ALL SELECT recipient_hash, news = 'complained', at, tagged_id, '' FROM receipts
   WHERE outbox_id IS NULL AND received_at = :now
-    AND iif(iif(news = 'complained', tagged_id NOT NULL OR is_exact, tagged_id NOT NULL AND detail = 'permanent'),
-      {lacks_mails}, 0)) AS news
+    AND iif(iif(news = 'complained', tagged_id NOT NULL OR is_exact,
+      tagged_id NOT NULL AND is_exact AND detail = 'permanent'), {lacks_mails}, 0)) AS news
 WHERE news.recipient_hash IS NOT NULL
 GROUP BY news.recipient_hash
 ON CONFLICT (recipient_hash, family) DO UPDATE SET
