@@ -76,3 +76,7 @@ WHERE outbox_id IN (SELECT id FROM outbox WHERE first_id > '') AND to_status <> 
       WHERE own.id = events.outbox_id)
     WHERE was IN ('sent', 'unknown') OR (events.to_status NOT IN ('unknown', 'dead_letter')
       AND was IN ('pending', 'enqueued', 'processing', 'retry', 'dead_letter'))));
+
+-- Earlier releases kept no note of an app's cancel after a purge, so what they purged cannot be brought back in bulk.
+UPDATE outbox INDEXED BY outbox_undoable SET called_off_at = settled_at
+WHERE (status = 'failed' OR cause = 'purged') AND pruned_at IS NULL AND status = 'canceled';

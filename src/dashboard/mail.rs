@@ -206,7 +206,7 @@ fn render(
             @if let Some(message) = message { (message::reports(message, visit.now)) }
             @if let Some(advice) = explained.advice { p.advice { (advice) } }
             (buttons(actions))
-            @if let (Again::No(why), Some(_)) = (again, story.settled_at) {
+            @if let (Again::No(why), Some(_), None) = (again, story.settled_at, &story.state_of) {
                 p { small { "It cannot be sent again. " (why) } }
             }
         }

@@ -145,7 +145,7 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
                 @if done.passed_over > 0 {
                     " " (counted(done.passed_over, "mail")) " cannot be canceled any more, and may still go out."
                 }
-                @if let Some(undo) = &done.undo { " To undo it: " code { (undo) } }
+                @if let Some(undo) = &done.undo { " To undo it, add your --env to: " code { (undo) } }
             }
             Answer::RetryDead(done) => {
                 @let [retried, ended, stay] = retried(done);

@@ -49,6 +49,7 @@ pub(super) fn step_tone(step: &str) -> Tone {
 /// Says where a mail stands, from the answer of `explain`. Its own text is replaced where it refers to members of the API.
 pub(super) fn standing(explained: &Explained, recipients: &[RecipientState]) -> &'static str {
     match explained.why {
+        _ if explained.state_of.is_some() => explained.text,
         why if explained.doubts > 0 && why.text_in_doubt().is_some() => explained.text,
         Why::Taken | Why::Delivered | Why::Unwanted | Why::NotDelivered if !recipients.is_empty() => {
             "The provider accepted it. This is what is known of each recipient:"

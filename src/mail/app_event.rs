@@ -32,7 +32,7 @@ codes! {
         Bounced = "email.bounced";
         /// The recipient marked it as spam.
         Complained = "email.complained";
-        /// It did not go out, and never will. `data.failed` says why.
+        /// It did not go out, and only an operator can send it again. `data.failed` says why.
         Failed = "email.failed";
         /// Sealpost or the provider kept it from a recipient who is suppressed or over `max_per_recipient`. `data.suppressed` says which.
         Suppressed = "email.suppressed";

@@ -15,6 +15,7 @@ use super::handler::{Context, Failure};
 use super::queues::is_main;
 use super::story::time;
 use crate::config::is_name;
+use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
 use crate::db::operate::queues::DeadClass;
 use crate::http::answers::answers;
@@ -82,33 +83,29 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Purged, 
         recorded_until,
         rows_max,
     };
-    let selection = |began_at: Option<Millis>| {
-        selection(json!({
-            "beganAt": began_at.map(|at| time(at.get())),
-            "scope": scope,
-            "family": family,
-            "app": app,
-            "class": class,
-            "recordedFrom": recorded_from.map(|from| time(from.get())),
-            "recordedUntil": recorded_until.map(|until| time(until.get())),
-            "limit": rows_max,
-        }))
+    let selection = selection(json!({
+        "scope": scope,
+        "family": family,
+        "app": app,
+        "class": class,
+        "recordedFrom": recorded_from.map(|from| time(from.get())),
+        "recordedUntil": recorded_until.map(|until| time(until.get())),
+        "limit": rows_max,
+    }));
+    let attribution = Attribution {
+        selection: Some(&selection),
+        ..context.operator.attribution(Some(&note), world.clock().now())
     };
-    let attribution = context.operator.attribution(Some(&note), world.clock().now());
-    let purged = purge(world.database(), &chosen, selection, &attribution).await?;
+    let purged = purge(world.database(), &chosen, &attribution).await?;
     let found = purged.ids.len().max(purged.passed_over.saturating_as());
     refuse_unknown_family(config, family.as_deref(), found)?;
     let is_unknown = found == 0 && app.is_some_and(|app| !config.producers.has_name(app));
     let named =
         [("family", family.as_deref()), ("app", app)].map(|(flag, name)| name.map(|name| format!(" --{flag} {name}")));
-    let undo = format!(
-        "npx sealpost retry-dead --scope purged{} --ended-from {} --ended-until {}",
-        String::from_iter(named.into_iter().flatten()),
-        purged.began_at,
-        attribution.now
-    );
+    let (named, at) = (String::from_iter(named.into_iter().flatten()), attribution.now);
+    let undo = format!("npx sealpost retry-dead --scope purged{named} --ended-from {at} --ended-until {at}");
     Ok(Purged {
-        scheduled: purged.kinds.iter().map(|kind| kind.scheduled).sum(),
+        scheduled: purged.scheduled,
         undo: (!world.is_dry_run() && !purged.ids.is_empty()).then_some(undo),
         purged: purged.ids.len(),
         remaining: purged.remaining,
@@ -133,9 +130,9 @@ answers! {
     /// What a purge canceled.
     struct Purged {
         purged: usize,
-        /// How many of them were scheduled for later.
+        /// How many of these and of the remaining ones were scheduled for later.
         scheduled: i64,
-        /// The command that brings them back, with those of the unfinished purges before it that had the same note.
+        /// The command that brings back the mails of this one request.
         #[serde(skip_serializing_if = "Option::is_none")]
         undo: Option<String>,
         remaining: i64,

@@ -34,15 +34,19 @@ async fn undo(world: &TestWorld, selection: Json) -> Vec<Json> {
 }
 
 #[tokio::test]
-async fn the_printed_command_brings_back_one_series_of_purges_with_its_dates() {
+async fn the_printed_command_brings_back_one_purge_with_its_dates() {
     let world = TestWorld::new().await;
     world.record(&[notice_with_key("earlier")]).await;
     purge(&world, 2).await;
     let mut mails = ["a", "b", "c"].map(notice_with_key);
     mails[0]["notBefore"] = json!(world.clock.now().plus(DAY).to_string());
     let ids = world.record(&mails).await;
-    assert_eq!(purge(&world, 2).await["scheduled"], 0);
-    let last = purge(&world, 2).await;
+    let first_page = json!({ "note": "wrong", "limit": 1, "dryRun": true });
+    assert_eq!(
+        ok(order(&world, "/v1/queues/main/purge", &first_page).await)["scheduled"],
+        1
+    );
+    let last = purge(&world, 3).await;
     assert_eq!(last["scheduled"], 1);
     world.record(&[notice_with_key("later")]).await;
     purge(&world, 2).await;
@@ -137,4 +141,22 @@ async fn a_bulk_batch_that_met_the_quota_is_purged_whole_or_in_part_and_comes_ba
         world.run_for(DAY, DAY / 8).await;
         assert_eq!((world.mailer.accepted(), world.count("sent").await), (4, 4));
     }
+}
+
+#[tokio::test]
+async fn a_mail_that_the_app_has_submitted_anew_stays_purged() {
+    let world = TestWorld::new().await;
+    let mut mails = ["revised", "merged"].map(notice_with_key);
+    mails[1]["id"] = json!("digest");
+    world.record(&mails).await;
+    purge(&world, 2).await;
+    mails[0]["revision"] = json!(1);
+    mails[1]["idempotencyKey"] = json!("another");
+    world.record(&mails).await;
+    run_to_the_end(&world).await;
+    assert_eq!(
+        undo(&world, json!({ "scope": "purged" })).await,
+        ["already_sent_again"; 2]
+    );
+    assert_eq!(world.mailer.accepted(), 2);
 }

@@ -9,6 +9,7 @@ use super::client::{Client, Response};
 use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED, REFUSED};
 use super::host::{Host, Stream};
 use super::send::{Outcome, send};
+use super::tools::URL;
 use super::{audit, command_line, file, restored, settings, show, undo, views};
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Operation};
 use sealpost::operate::confirm::confirmed_part;
@@ -57,7 +58,16 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
             }
         }
         return Ok(match send(&client, operation, &arguments).await? {
-            Outcome::Answered(response) => outcome(host, operation, &response, json),
+            Outcome::Answered(mut response) => {
+                if let Some(Value::String(undo)) = response.body.get_mut("undo") {
+                    // The undo must reach the same Worker.
+                    let given = [settings::ENV, URL]
+                        .into_iter()
+                        .find_map(|flag| Some(format!(" --{flag} {}", matches.get_one::<String>(flag)?)));
+                    undo.extend(given);
+                }
+                outcome(host, operation, &response, json)
+            }
             Outcome::Done => {
                 say(
                     host,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use anyhow::Context as _;
 use clap::ArgMatches;
 use serde_json::{Map, Value, json};
 
@@ -55,7 +56,10 @@ async fn all_pages(
     arguments.insert(DRY_RUN.to_owned(), is_dry_run.into());
     let (mut mails, mut reasons) = (0_usize, BTreeMap::<String, usize>::new());
     loop {
-        let Outcome::Answered(mut page) = send(client, operation, &arguments).await? else {
+        let sent = send(client, operation, &arguments)
+            .await
+            .context("it is safe to run this command again")?;
+        let Outcome::Answered(mut page) = sent else {
             say(client.host, "a response was lost, so the count will be too low");
             continue;
         };

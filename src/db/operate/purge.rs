@@ -12,9 +12,6 @@ use crate::db::watch::figures::COUNT_MAX;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// How far back in the operator log a purge looks for the one that it continues.
-const CONTINUED_LINES_MAX: i64 = 1_000;
-
 /// Which rows a purge may take.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -57,8 +54,6 @@ pub struct PurgedGroup {
     pub was: String,
     /// How many.
     pub count: i64,
-    /// How many of them were scheduled for later.
-    pub scheduled: i64,
 }
 
 /// What a purge came to.
@@ -70,27 +65,23 @@ pub struct Purged {
     pub kinds: Vec<PurgedGroup>,
     /// Rows that match and are still there, counted up to [`COUNT_MAX`].
     pub remaining: i64,
+    /// How many of those and of the purged ones were scheduled for later.
+    pub scheduled: i64,
     /// Open mails of the same selection that it may not cancel, counted up to [`COUNT_MAX`]. They go on.
     pub passed_over: i64,
-    /// When it began, or the unfinished purge that it continues.
-    pub began_at: Millis,
 }
 
 /// Cancels the first mails that match, and logs each one. If the operation is repeated after a lost answer, it cancels
 /// the next ones.
 ///
 /// It takes two round trips. A read finds the mails without blocking writers, and a write cancels those that still
-/// qualify. The `selection` for the log is told when the purge began, if mails remain for the next one.
-pub async fn purge(
-    database: &impl Database,
-    purge: &Purge<'_>,
-    selection: impl Fn(Option<Millis>) -> String,
-    by: &Attribution<'_>,
-) -> Result<Purged, DatabaseError> {
+/// qualify.
+pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution<'_>) -> Result<Purged, DatabaseError> {
     #[derive_with(row)]
     struct Found {
         id: String,
         matching: i64,
+        scheduled: i64,
     }
 
     let waiting = matches!(purge.scope, Scope::Pending | Scope::All);
@@ -101,6 +92,7 @@ pub async fn purge(
     let mut transaction = TransactionBuilder::read();
     let found = transaction.fetch::<Found>(query!(
         "operate/purge_chosen",
+        now = by.now,
         waiting = waiting,
         dead = dead,
         family = purge.family,
@@ -120,14 +112,7 @@ pub async fn purge(
         counted_max = COUNT_MAX,
         recorded_from = from
     ));
-    let last = transaction.fetch::<String>(query!(
-        "operate/last_purge",
-        operator = by.operator,
-        note = by.note,
-        lines_max = CONTINUED_LINES_MAX
-    ));
     let results = transaction.run(database).await?;
-    let began_at = results.first(&last)?.as_deref().and_then(began_at).unwrap_or(by.now);
     let found = results.all(&found)?;
     let passed_over = results.first(&passed_over)?.unwrap_or(0);
     let matching = found.first().map_or(0, |found| found.matching);
@@ -136,7 +121,6 @@ pub async fn purge(
     let mut transaction = TransactionBuilder::write();
     let kinds = transaction.fetch(query!(
         "operate/purge_kinds",
-        now = by.now,
         ids = &ids,
         waiting = waiting,
         dead = dead
@@ -149,7 +133,7 @@ pub async fn purge(
         now = by.now,
         operator = by.operator,
         note = by.note,
-        selection = selection((matching > purge.rows_max).then_some(began_at)).as_str()
+        selection = by.selection
     ));
     let taken = transaction.fetch::<String>(query!(
         "operate/purge",
@@ -161,16 +145,10 @@ pub async fn purge(
     let results = transaction.run(database).await?;
     let ids = results.all(&taken)?;
     Ok(Purged {
+        scheduled: found.first().map_or(0, |found| found.scheduled),
         remaining: matching.saturating_sub(ids.len().saturating_as::<i64>()),
         ids,
         kinds: results.all(&kinds)?,
         passed_over,
-        began_at,
     })
-}
-
-/// When the purge with this selection began, if it left mails remaining.
-fn began_at(selection: &str) -> Option<Millis> {
-    let selection: serde_json::Value = serde_json::from_str(selection).ok()?;
-    Millis::parse_rfc3339(selection.get("beganAt")?.as_str()?).ok()
 }

@@ -209,7 +209,7 @@ impl Why {
                 "The provider took it, and it did not reach its recipient: delivery says why. Once that is mended, its producer sends it again with a higher revision."
             }
             Self::Refused => {
-                "Nothing went out, and nothing will: cause says who refused it. Once that is mended, its producer sends it again with a higher revision."
+                "Nothing went out: cause says who refused it. Once that is mended, either an operator sends it again, or its producer does with a higher revision."
             }
             Self::Suppressed => {
                 "Nothing went out: its recipient must not be written to. If that is over, lift the suppression, or add the recipient to ALLOWED_RECIPIENTS if the cause is recipient_not_allowed; then its producer sends it again with a higher revision."

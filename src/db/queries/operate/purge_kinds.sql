@@ -1,7 +1,6 @@
 -- Counts, by family and state, those of these mails that may still be purged.
-SELECT family, iif(status = 'dead_letter', status, 'waiting') AS was, count(*) AS count,
-  count(*) FILTER (WHERE not_before > :now) AS scheduled
-FROM (SELECT o.id, o.status, o.family, o.not_before FROM json_each(:ids) j CROSS JOIN outbox o ON o.id = j.value
+SELECT family, iif(status = 'dead_letter', status, 'waiting') AS was, count(*) AS count
+FROM (SELECT o.id, o.status, o.family FROM json_each(:ids) j CROSS JOIN outbox o ON o.id = j.value
   WHERE status IN ('pending', 'enqueued', 'retry', 'dead_letter') AND doubts = 0
     AND {may_end_alone} AND iif(status = 'dead_letter', :dead, :waiting))
 GROUP BY 1, 2
