@@ -35,6 +35,8 @@ pub(super) fn meaning(step: Step, reply: &Reply) -> Answer {
             Answer::Declined {
                 code: Code::DeferredByServer,
             }
+        } else if reply.status().is_some_and(|status| status.starts_with("4.3.")) && !words.say(LIMIT) {
+            unexplained(Code::ServiceUnavailable)
         } else {
             unexplained(Code::RefusalUnexplained)
         };

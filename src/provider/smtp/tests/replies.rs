@@ -58,7 +58,7 @@ fn what_each_reply_means() {
         (END, "554 Access denied: User is not authorized to perform", "Misconfigured Unauthorized"),
         (END, "554 Message rejected: Sending paused for this account.", "Misconfigured AccountSuspended"),
         (END, "554 Email address is not verified. The following identities failed the check", "Misconfigured TestingRecipient"),
-        (END, "452 4.3.1 no room", "Unexplained RefusalUnexplained"),
+        (END, "452 4.3.1 no room", "Unexplained ServiceUnavailable"),
         (END, "554 5.7.1 spam", REFUSED),
         (END, "550 5.4.5 Daily user sending limit exceeded", "Throttled Day"),
         (END, "554 Message rejected: Email address is not verified.", KEPT),
