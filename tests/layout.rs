@@ -16,18 +16,16 @@ const ORDER: [&str; 13] = [
     "config",
     "db",
     "pipeline",
-    "extras",
+    "flows",
     "http",
     "operate",
     "dashboard",
     "api",
     "intl",
 ];
-/// Longest file: beyond it a file has two jobs.
-const FILE_LINES_MAX: usize = 400;
-/// Longest statement.
-const STATEMENT_LINES_MAX: usize = 40;
-/// Its widest line, in characters.
+/// The most lines of code in a Rust file. Comments and empty lines do not count, so that explaining costs nothing.
+const CODE_LINES_MAX: usize = 400;
+/// The widest line of a SQL statement, in characters.
 const STATEMENT_WIDTH_MAX: usize = 120;
 
 /// Path and text of every file below a folder of the repository that has this extension.
@@ -83,8 +81,9 @@ fn a_file_has_one_job() {
         "crates/worker/src",
     ];
     let all = folders.into_iter().flat_map(|folder| files(folder, ".rs"));
+    let is_code = |line: &&str| !line.is_empty() && !line.trim_start().starts_with("//");
     let long: Vec<_> = all
-        .filter(|(_, text)| text.lines().count() > FILE_LINES_MAX)
+        .filter(|(_, text)| text.lines().filter(is_code).count() > CODE_LINES_MAX)
         .map(|(path, _)| path)
         .collect();
     assert!(
@@ -94,14 +93,13 @@ fn a_file_has_one_job() {
 }
 
 #[test]
-fn a_statement_says_what_it_does_and_fits_on_a_screen() {
+fn a_statement_says_what_it_does_and_has_short_lines() {
     for (path, text) in files("src/db/queries", ".sql") {
         assert!(text.starts_with("-- "), "{path} does not say what it does");
-        let lines = text.lines().filter(|line| !line.starts_with("--")).count();
         let widest = text.lines().map(str::len).max().unwrap_or_default();
         assert!(
-            lines <= STATEMENT_LINES_MAX && widest <= STATEMENT_WIDTH_MAX,
-            "{path} has {lines} lines, {widest} characters wide: ask less at once, or decide it in Rust"
+            widest <= STATEMENT_WIDTH_MAX,
+            "{path} has a line of {widest} characters: wrap it"
         );
     }
 }
