@@ -9,7 +9,7 @@
 //! - [`config`]: the settings, read and checked as a whole.
 //! - [`db`]: every SQL statement, one named function for each question.
 //! - [`pipeline`]: a mail's way, one file a step.
-//! - [`extras`]: flows of several mails, and replays.
+//! - [`flows`]: ready-made endpoints that store a record together with its mails.
 //! - [`http`]: requests and answers as plain values, and who may ask.
 //! - [`operate`]: what operators read and change.
 //! - `dashboard`: the operations as pages.
@@ -36,7 +36,7 @@ pub mod api;
 pub mod config;
 mod dashboard;
 pub mod db;
-pub mod extras;
+pub mod flows;
 pub mod http;
 #[cfg(target_arch = "wasm32")]
 pub mod intl;

@@ -18,7 +18,7 @@ export type Ask = (method: string, path: string, headers?: string[], body?: stri
 
 interface Program {
   Provider: new (ratePerSecond: number, latencyMs: number, exampleDomains: boolean) => {
-    answer(method: string, url: string, headers: string[], body: Uint8Array): Promise<Answer>;
+    respond(method: string, url: string, headers: string[], body: Uint8Array): Promise<Answer>;
     takeChange(): string | undefined;
   };
 }

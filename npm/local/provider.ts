@@ -32,7 +32,7 @@ export interface RunningProvider extends Running {
 export async function startProvider({ listen, ratePerSecond, latencyMs, exampleDomains, file, project }: Options): Promise<RunningProvider> {
   const provider = new (program().Provider)(ratePerSecond, latencyMs, exampleDomains);
   const ask: Ask = async (method, path, headers = [], body = '') => {
-    const answer = await provider.answer(method, path, headers, Buffer.from(body));
+    const answer = await provider.respond(method, path, headers, Buffer.from(body));
     if (method === 'POST') inbox.keepUp();
     let status: number | undefined;
     try {
@@ -63,7 +63,7 @@ export async function startProvider({ listen, ratePerSecond, latencyMs, exampleD
     const body = await bodyOf(request);
     if (isForSite(request)) return answerSite(inbox, preview, request, response);
     if (request.url?.startsWith('/ses/')) return (await loadMime()).answer(request, body, response);
-    const answer = await provider.answer(request.method ?? '', request.url ?? '', request.rawHeaders, body);
+    const answer = await provider.respond(request.method ?? '', request.url ?? '', request.rawHeaders, body);
     if (request.url?.split('?')[0] === '/_/reset' && answer.status === 200) await inbox.delete({});
     inbox.keepUp();
     try {

@@ -81,7 +81,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   async function answer(request: Request, app: string | undefined): Promise<Response> {
     const { pathname, search } = new URL(request.url);
     const bytes = new Uint8Array(await request.arrayBuffer());
-    const text = await core.answer(request.method, pathname, search.slice(1) || undefined, [...request.headers].flat(), bytes, app);
+    const text = await core.respond(request.method, pathname, search.slice(1) || undefined, [...request.headers].flat(), bytes, app);
     const { status, headers, body } = JSON.parse(text) as { status: number; headers: [string, string][]; body: string };
     return new Response(body || null, { status, headers });
   }

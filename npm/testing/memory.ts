@@ -25,7 +25,7 @@ export interface Accepted {
 }
 
 interface Core {
-  answer(method: string, path: string, query: string | undefined, headers: string[], body: Uint8Array, boundApp?: string): Promise<string>;
+  respond(method: string, path: string, query: string | undefined, headers: string[], body: Uint8Array, boundApp?: string): Promise<string>;
   deliver(): Promise<void>;
 }
 

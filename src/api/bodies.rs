@@ -124,7 +124,7 @@ fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_
         }
         Endpoint::Emails(_) | Endpoint::PassOn(_) if is_producer => emails::BODY_BYTES_MAX,
         // These callers have no token: forms are checked by origin, events by signature, and the dashboard by its cookie.
-        Endpoint::Flow(_) | Endpoint::Receipts(_) | Endpoint::Unsubscribe(_) | Endpoint::Dashboard(_) => {
+        Endpoint::Flow(_) | Endpoint::ProviderEvents(_) | Endpoint::Unsubscribe(_) | Endpoint::Dashboard(_) => {
             SMALL_BYTES_MAX
         }
         Endpoint::Operation(operation, _) if is_operator || (is_producer && operation.for_producers) => SMALL_BYTES_MAX,

@@ -30,7 +30,7 @@ pub(super) enum Endpoint<'a> {
     PassOn(Target<'a>),
     Preflight,
     /// Signed events of this provider.
-    Receipts(&'static dyn Provider),
+    ProviderEvents(&'static dyn Provider),
     RecordIntents,
     RecordReplay,
     Resubscribe,
@@ -150,7 +150,7 @@ pub const ROUTES: &[Route] = &[
         "Records a pledge and owes its receipt."),
     route(Post, "/v1/flows/renewal-notices", Producer, 202, |_| Some(Endpoint::Flow(Flow::RenewalNotices)),
         "Owes renewal notices."),
-    route(Post, "/v1/receipts/{provider}", ByHandler, 200, |name| provider::named(name).map(Endpoint::Receipts),
+    route(Post, "/v1/receipts/{provider}", ByHandler, 200, |name| provider::named(name).map(Endpoint::ProviderEvents),
         "Takes an event of the provider."),
     route(Get, "/v1/unsubscribe/{token}", ByHandler, 200, |token| Some(Endpoint::Unsubscribe(token)),
         "Asks a recipient whether they want no more of these mails."),

@@ -2,16 +2,16 @@
 
 use crate::config::{App, Config};
 use crate::db::app_events::feed::{self, Feed, FeedRequest};
-use crate::http::answers::answers;
 use crate::http::lists::{Page, query_invalid};
 use crate::http::message::{Request, Response};
+use crate::http::responses::responses;
 use crate::mail::app_event::AppEvent;
 use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
 use crate::pipeline::app_events::app_event;
 use crate::ports::{Clock as _, World};
 
-answers! {
+responses! {
     /// A page of the feed.
     struct EventPage {
         /// The events in the order in which they were recorded.
@@ -23,7 +23,7 @@ answers! {
     }
 }
 
-pub(super) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
+pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
     let page = Page::of(request)?;
     let after = page
         .after

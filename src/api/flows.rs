@@ -5,17 +5,17 @@ use serde_json::Value;
 use super::endpoints::Flow;
 use super::forms::receive;
 use crate::config::{Config, Owners};
-use crate::db::extras::applications::{self, Application};
-use crate::db::extras::invitations::{self, Invitation};
-use crate::extras::flows::applications::{Outcome, apply, decide_application};
-use crate::extras::flows::demo_requests::request_demo;
-use crate::extras::flows::invitations::{Item, invite_colleagues};
-use crate::extras::flows::pledges::pledge;
-use crate::extras::flows::renewals::owe_notices;
-use crate::extras::flows::{Done, OwedMail};
-use crate::http::answers::{OrNull, ProblemDocument, Time, answers};
+use crate::db::flows::applications::{self, Application};
+use crate::db::flows::invitations::{self, Invitation};
+use crate::flows::applications::{Outcome, apply, decide_application};
+use crate::flows::demo_requests::request_demo;
+use crate::flows::invitations::{Item, invite_colleagues};
+use crate::flows::pledges::pledge;
+use crate::flows::renewals::owe_notices;
+use crate::flows::{Done, OwedMail};
 use crate::http::lists::{Page, query_invalid};
 use crate::http::message::{Request, Response, is_json};
+use crate::http::responses::{OrNull, ProblemDocument, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::status::Status;
 use crate::operate::failure::database_failed;
@@ -25,7 +25,7 @@ use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
 /// Answers a page, or the app behind it. The router has checked the producer token of every flow that is no public form.
-pub(super) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>, flow: Flow<'_>) -> Response {
+pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, flow: Flow<'_>) -> Response {
     let may_use = |family| config.caller.as_ref().is_none_or(|app| app.may_use(family));
     let done = match flow {
         // Applications come from public forms, and belong to no app.
@@ -47,7 +47,7 @@ pub(super) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
         Flow::RenewalNotices => with_json(request, async |body| renewal_notices(world, config, body).await).await,
     };
     match done {
-        Ok(answer) => answer.with_header("cache-control", "no-store"),
+        Ok(response) => response.with_header("cache-control", "no-store"),
         Err(IntakeError::Request(problem)) => Response::refused(&problem),
         Err(IntakeError::Database(error)) => database_failed(world, &error),
     }
@@ -63,7 +63,7 @@ async fn public_form<W: World>(
     match receive(world, config, request).await {
         Ok(form) => {
             let done = record(world, config, &form.fields).await;
-            form.answer(world, done)
+            form.respond(world, done)
         }
         Err(refusal) => refusal,
     }
@@ -92,7 +92,7 @@ async fn with_json(
 async fn invite<W: World>(world: &W, config: &Config, body: &Value) -> Result<Response, IntakeError> {
     let done = invite_colleagues(world, config, body).await?;
     let count = |wanted: fn(&Item) -> bool| done.items.iter().filter(|item| wanted(item)).count();
-    let answer = Invited {
+    let response = Invited {
         invited: count(|item| matches!(item, Item::Invited(_))),
         already_invited: count(|item| matches!(item, Item::AlreadyInvited(_))),
         refused: count(|item| matches!(item, Item::Refused { .. })),
@@ -100,7 +100,7 @@ async fn invite<W: World>(world: &W, config: &Config, body: &Value) -> Result<Re
     };
     Ok(Response {
         to_publish: done.to_publish,
-        ..Response::json(202, answer)
+        ..Response::json(202, response)
     })
 }
 
@@ -111,7 +111,7 @@ async fn renewal_notices<W: World>(world: &W, config: &Config, body: &Value) -> 
         ..Response::json(
             202,
             NoticesRecorded {
-                notices: &accepted.receipts,
+                notices: &accepted.provider_events,
             },
         )
     })
@@ -175,7 +175,7 @@ async fn list_applications<W: World>(world: &W, request: &Request<'_>) -> Result
         .map_err(IntakeError::Database)?;
     Ok(Response::json(
         200,
-        page.answer(&rows, |row| row.seq.to_string(), application),
+        page.respond(&rows, |row| row.seq.to_string(), application),
     ))
 }
 
@@ -226,7 +226,7 @@ async fn list_invitations<W: World>(
         .map_err(IntakeError::Database)?;
     Ok(Response::json(
         200,
-        page.answer(&rows, |row| row.seq.to_string(), invitation),
+        page.respond(&rows, |row| row.seq.to_string(), invitation),
     ))
 }
 
@@ -255,7 +255,7 @@ async fn show_invitation<W: World>(world: &W, config: &Config, id: &str) -> Resu
     })
 }
 
-answers! {
+responses! {
     /// What became of each colleague, in the order of the request.
     struct Invited<'a> {
         invited: usize,

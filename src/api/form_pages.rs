@@ -58,15 +58,15 @@ const TRY_AGAIN: &str = page!(
 );
 
 /// Turns a refusal into a page if a browser submitted the form directly.
-pub(crate) fn for_browser(request: &Request<'_>, answer: Response) -> Response {
+pub(crate) fn for_browser(request: &Request<'_>, response: Response) -> Response {
     let media = request.content_type.and_then(|text| text.split(';').next());
     let is_sent = |encoding: &&str| media.is_some_and(|media| media.trim().eq_ignore_ascii_case(encoding));
     let by_browser = ENCODINGS.iter().any(is_sent);
-    if answer.status < 400 || answer.content.is_some() || !by_browser {
-        return answer;
+    if response.status < 400 || response.content.is_some() || !by_browser {
+        return response;
     }
-    let page = match answer.code() {
-        _ if answer.status >= 500 => TRY_AGAIN,
+    let page = match response.code() {
+        _ if response.status >= 500 => TRY_AGAIN,
         Some(RefusalCode::FormInvalid) => NOT_RECEIVED,
         Some(RefusalCode::HiddenFieldFilled) => HIDDEN_FIELD,
         Some(RefusalCode::BodyTooLarge) => TOO_LONG,
@@ -77,8 +77,8 @@ pub(crate) fn for_browser(request: &Request<'_>, answer: Response) -> Response {
         _ => NOT_SET_UP,
     };
 
-    let page = page.replacen("</main>", &format!("{}</main>", reasons(answer.errors())), 1);
-    answer.with_page(page)
+    let page = page.replacen("</main>", &format!("{}</main>", reasons(response.errors())), 1);
+    response.with_page(page)
 }
 
 /// Lists each refused field with its advice.

@@ -5,7 +5,7 @@ use core::net::Ipv6Addr;
 use sha2::{Digest as _, Sha256};
 
 use crate::config::Config;
-use crate::db::extras::forms::is_recorded;
+use crate::db::flows::forms::is_recorded;
 use crate::http::message::Response;
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::ports::{Gate as _, Level, Log as _, Proof, World};

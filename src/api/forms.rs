@@ -12,11 +12,11 @@ use super::endpoints::is_public_form;
 use super::form_pages::{RECEIVED, for_browser};
 use super::form_users::check_sender;
 use crate::config::Config;
-use crate::extras::flows::request::PageMembers;
-use crate::extras::flows::{Done, OwedMail};
-use crate::http::answers::answers;
+use crate::flows::request::PageMembers;
+use crate::flows::{Done, OwedMail};
 use crate::http::auth;
 use crate::http::message::{Request, Response, is_json};
+use crate::http::responses::responses;
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::problem::Problem;
 use crate::operate::failure::database_failed;
@@ -26,7 +26,7 @@ use crate::ports::{Field, Level, Log as _, World};
 /// Bytes of a form: the longest message and the longest names fit several times.
 const FORM_BYTES_MAX: usize = 64 * 1024;
 /// The query parameters that a redirect adds.
-const ANSWERS: [&str; 3] = ["submitted", "problem", "fields"];
+const RESPONSES: [&str; 3] = ["submitted", "problem", "fields"];
 /// How long a browser may cache the preflight, in seconds.
 const PREFLIGHT_SECONDS: &str = "600";
 
@@ -49,17 +49,17 @@ enum Reply {
 
 /// Adapts the answer to a public form, success or not: adds CORS headers for an allowed origin, and renders a page for a browser
 /// that submitted the form directly.
-pub(crate) fn for_page(origins: &[String], request: &Request<'_>, answer: Response) -> Response {
+pub(crate) fn for_page(origins: &[String], request: &Request<'_>, response: Response) -> Response {
     if !is_public_form(request.path) {
-        return answer;
+        return response;
     }
-    let answer = for_browser(request, answer).with_header("vary", "origin");
+    let response = for_browser(request, response).with_header("vary", "origin");
     match allowed(origins, request) {
-        Some(origin) => answer
+        Some(origin) => response
             .with_header("access-control-allow-origin", origin)
             // Without this header, the page's script cannot read `Retry-After`.
             .with_header("access-control-expose-headers", "retry-after"),
-        None => answer,
+        None => response,
     }
 }
 
@@ -97,7 +97,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
     if !trusted {
         if config.forms.origins.is_empty() {
             return Err(Response::problem(
-                RefusalCode::DoorClosed,
+                RefusalCode::EndpointClosed,
                 "No page may send forms yet. Set FORM_ORIGINS, or send a producer token.",
             ));
         }
@@ -147,7 +147,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         }
     };
     match refused {
-        Some(answer) => Err(form.refuse(&[], answer)),
+        Some(response) => Err(form.refuse(&[], response)),
         None => Ok(form),
     }
 }
@@ -192,12 +192,12 @@ fn is_within_origins(origins: &[String], url: &str) -> bool {
 
 impl Form {
     /// Answers with what became of the form.
-    pub(crate) fn answer<W: World>(self, world: &W, done: Result<Done, IntakeError>) -> Response {
+    pub(crate) fn respond<W: World>(self, world: &W, done: Result<Done, IntakeError>) -> Response {
         let done = match done {
             Ok(done) => done,
             Err(IntakeError::Request(problem)) => {
                 let fields: Vec<&str> = problem.errors.iter().map(|error| error.path.as_str()).collect();
-                let answer = match problem.code.status() {
+                let response = match problem.code.status() {
                     409 => Response::problem(
                         problem.code,
                         "This form was sent before with other words. Nothing was written. Load the page again for a new one.",
@@ -209,7 +209,7 @@ impl Form {
                     .with_header("retry-after", "3600"),
                     _ => Response::refused(&problem),
                 };
-                return self.refuse(&fields, answer);
+                return self.refuse(&fields, response);
             }
             Err(IntakeError::Database(error)) => return self.refuse(&[], database_failed(world, &error)),
         };
@@ -218,7 +218,7 @@ impl Form {
             ("duplicate", Field::Number(i64::from(done.duplicate))),
         ];
         world.log().write(Level::Info, LogCode::FormRecorded, &fields);
-        let answer = match self.reply {
+        let response = match self.reply {
             Reply::Data { whole } => {
                 // A form user must not learn whether we know an address, or the state of its mail.
                 let mails = whole.then_some(done.mails.as_slice());
@@ -236,20 +236,20 @@ impl Form {
         };
         Response {
             to_publish: done.to_publish,
-            ..answer
+            ..response
         }
     }
 
     /// Returns the refusal as it is, or a redirect to the page with the code and the refused fields.
-    fn refuse(&self, fields: &[&str], answer: Response) -> Response {
+    fn refuse(&self, fields: &[&str], response: Response) -> Response {
         match &self.reply {
             // A server error is not redirected: the reloaded page would have a new id, and the same form would be recorded twice.
-            Reply::Redirect(url) if answer.status < 500 => {
-                let code = answer.code().map_or("", RefusalCode::as_str);
+            Reply::Redirect(url) if response.status < 500 => {
+                let code = response.code().map_or("", RefusalCode::as_str);
                 let fields: Vec<&str> = fields.iter().map(|path| path.trim_start_matches('/')).collect();
                 back_to(url, &[("problem", code), ("fields", &fields.join(" "))])
             }
-            Reply::Redirect(_) | Reply::Page | Reply::Data { .. } => answer,
+            Reply::Redirect(_) | Reply::Page | Reply::Data { .. } => response,
         }
     }
 }
@@ -260,9 +260,9 @@ fn back_to(url: &str, parameters: &[(&str, &str)]) -> Response {
     let (page, place) = url.find('#').map_or((url, ""), |at| url.split_at(at));
     // A page that names its own URL still has the parameters of our previous redirect in it.
     let (path, query) = page.split_once('?').unwrap_or((page, ""));
-    let is_answer = |pair: &str| pair.split_once('=').is_some_and(|(name, _)| ANSWERS.contains(&name));
+    let is_response = |pair: &str| pair.split_once('=').is_some_and(|(name, _)| RESPONSES.contains(&name));
     let mut location = path.to_owned();
-    for pair in query.split('&').filter(|pair| !pair.is_empty() && !is_answer(pair)) {
+    for pair in query.split('&').filter(|pair| !pair.is_empty() && !is_response(pair)) {
         location.push(if location.contains('?') { '&' } else { '?' });
         location.push_str(pair);
     }
@@ -276,7 +276,7 @@ fn back_to(url: &str, parameters: &[(&str, &str)]) -> Response {
     Response::page(303, RECEIVED).with_header("location", location)
 }
 
-answers! {
+responses! {
     /// A form that is recorded.
     struct FormRecorded<'a> {
         id: &'a str,
@@ -318,8 +318,8 @@ mod tests {
     #[test]
     fn the_result_goes_into_the_query() {
         let location = |url: &str, parameters: &[(&str, &str)]| {
-            let answer = back_to(url, parameters);
-            let header = answer.headers.iter().find(|(name, _)| *name == "location");
+            let response = back_to(url, parameters);
+            let header = response.headers.iter().find(|(name, _)| *name == "location");
             header.map(|(_, value)| value.clone()).unwrap()
         };
         assert_eq!(

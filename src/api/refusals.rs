@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::emails::translate::outline::recipients_of;
 use crate::config::Config;
-use crate::db::watch::refusals::{self, Refusal};
+use crate::db::monitoring::refusals::{self, Refusal};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::intent::{INTENTS_MAX, read_document};
@@ -24,7 +24,7 @@ const NOTED_RECIPIENTS_MAX: usize = 10 * INTENTS_MAX;
 /// The code under which a refusal is counted: that of its first wrong field, if it has one.
 pub(super) fn code_of(code: RefusalCode, errors: &[FieldError]) -> &'static str {
     match errors.first() {
-        Some(error) if code != RefusalCode::KeyKnownWithOtherMeaning => error.code.as_str(),
+        Some(error) if code != RefusalCode::KeyKnownWithOtherFingerprint => error.code.as_str(),
         _ => code.as_str(),
     }
 }
@@ -44,14 +44,14 @@ pub(super) async fn count_refused_mails<W: World>(
     config: &Config,
     request: &Request<'_>,
     shape: Shape,
-    answer: &Response,
+    response: &Response,
     left_out: &[(usize, &'static str)],
 ) {
     // After a 503 the mails may be recorded, or come again.
-    let of_all = answer
+    let of_all = response
         .code()
         .filter(|code| code.status() < 500)
-        .map(|code| code_of(code, answer.errors()));
+        .map(|code| code_of(code, response.errors()));
     if of_all.is_none() && left_out.is_empty() {
         return;
     }
@@ -59,13 +59,13 @@ pub(super) async fn count_refused_mails<W: World>(
     let list = document.pointer(shape.list).unwrap_or(&document);
     let mails = list.as_array().filter(|mails| !mails.is_empty());
     let mails = mails.map_or(core::slice::from_ref(list), Vec::as_slice);
-    let (mut refused, mut room) = (Vec::new(), NOTED_RECIPIENTS_MAX);
+    let (mut refused, mut capacity) = (Vec::new(), NOTED_RECIPIENTS_MAX);
     for (position, mail) in mails.iter().enumerate() {
         let own = left_out.iter().find(|(at, _)| *at == position).map(|(_, code)| *code);
         let Some(code) = own.or(of_all) else { continue };
-        let recipients = recipients_of(mail).into_iter().take(room);
+        let recipients = recipients_of(mail).into_iter().take(capacity);
         let hashes = Vec::from_iter(recipients.map(|address| recipient_hash(&config.recipient_secret, &address)));
-        room = room.saturating_sub(hashes.len());
+        capacity = capacity.saturating_sub(hashes.len());
         let family = config
             .policy
             .family(&(shape.family_of)(mail))

@@ -1,17 +1,17 @@
 //! `POST /v1/replays`: records a backlog again without repeating its known mails.
 
 use crate::config::Config;
-use crate::extras::replay::{Answered, Forecast, Item, Outcome, replay};
-use crate::http::answers::answers;
 use crate::http::message::{Request, Response, is_json};
+use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
 use crate::mail::intent::ReplayMode;
 use crate::operate::failure::database_failed;
 use crate::pipeline::intake::IntakeError;
+use crate::pipeline::replay::{Forecast, Item, Outcome, Responded, replay};
 use crate::ports::World;
 
 /// Answers a producer.
-pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
+pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     if !is_json(request.content_type) {
         return Response::problem(RefusalCode::JsonExpected, "Send the replay as application/json.");
     }
@@ -21,22 +21,22 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
             "Send fewer or smaller intents: a request holds 4 MiB, and 20 MiB of files beside that.",
         );
     };
-    let (batch, mode, answered) = match replay(world, config, body, request.uploads).await {
-        Ok(answer) => answer,
+    let (batch, mode, responded) = match replay(world, config, body, request.uploads).await {
+        Ok(response) => response,
         Err(IntakeError::Request(problem)) => return Response::refused(&problem),
         Err(IntakeError::Database(error)) => return database_failed(world, &error),
     };
-    match answered {
-        Answered::Forecast(forecast) => Response::json(
+    match responded {
+        Responded::Forecast(forecast) => Response::json(
             200,
-            ReplayAnswer::Forecast(ReplayForecast {
+            ReplayResponse::Forecast(ReplayForecast {
                 batch: &batch,
                 mode: mode.as_str(),
                 dry_run: true,
                 forecast: &forecast,
             }),
         ),
-        Answered::Done(done) => {
+        Responded::Done(done) => {
             // A backfill only records what another system sent, so no work is pending.
             let status = match mode {
                 ReplayMode::Send => 202,
@@ -52,7 +52,7 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
             };
             Response {
                 to_publish: done.to_publish,
-                ..Response::json(status, ReplayAnswer::Recorded(body))
+                ..Response::json(status, ReplayResponse::Recorded(body))
             }
         }
     }
@@ -62,12 +62,13 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
 #[derive(serde::Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(untagged)]
-pub(crate) enum ReplayAnswer<'a> {
+#[serde(rename = "ReplayAnswer")]
+pub(crate) enum ReplayResponse<'a> {
     Forecast(ReplayForecast<'a>),
     Recorded(ReplayRecorded<'a>),
 }
 
-answers! {
+responses! {
     /// What a replay would come to.
     struct ReplayForecast<'a> {
         batch: &'a str,

@@ -3,10 +3,10 @@
 use serde::Deserialize;
 
 use crate::config::Config;
-use crate::db::extras::resubscribe::{Subscriber, resubscribe};
 use crate::db::operate::suppressions::Subject;
-use crate::http::answers::answers;
+use crate::db::resubscribe::{Subscriber, resubscribe};
 use crate::http::message::{Request, Response};
+use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
@@ -23,7 +23,7 @@ pub(super) struct ResubscribeRequest {
 }
 
 /// Subscribes somebody again.
-pub(crate) async fn answer<W: World>(
+pub(crate) async fn respond<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
@@ -66,7 +66,7 @@ pub(crate) async fn answer<W: World>(
     ))
 }
 
-answers! {
+responses! {
     /// Whether the recipient gets the mails of this family again.
     struct Resubscribed<'a> {
         family: &'a str,

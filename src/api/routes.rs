@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::endpoints::{Access, Endpoint, endpoint, methods};
 use super::refusals::{Shape, count_refused_mails};
-use super::{backup, emails, events, flows, forms, letters, mcp, receipts, replays, resubscribe, unsubscribe};
+use super::{backup, emails, events, flows, forms, letterbox, mcp, provider_events, replays, resubscribe, unsubscribe};
 use crate::config::{Config, Forms, Lookup, Role, SettingError};
 use crate::dashboard;
 use crate::http::auth;
@@ -15,7 +15,7 @@ use crate::operate::failure::database_failed;
 use crate::operate::handler::Failure;
 use crate::operate::health;
 use crate::operate::metrics;
-use crate::operate::run::{for_producer, operate, respond};
+use crate::operate::run::{for_producer, operate, to_response};
 use crate::operate::story::no_such_intent;
 use crate::pipeline::intake::{IntakeError, record_intents};
 use crate::ports::World;
@@ -28,29 +28,29 @@ pub use crate::mail::intent::BODY_BYTES_MAX;
 const HEAD: &str = "HEAD";
 
 /// Answers a request. Every failure becomes a response.
-pub async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
+pub async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let is_head = request.method == HEAD;
     let asked = Request {
         method: if is_head { "GET" } else { request.method },
         ..request.clone()
     };
-    let answer = dispatch(world, config, &asked).await;
-    let answer = answer.unwrap_or_else(|failure| failure.answer(world));
-    forms::for_page(&config.forms.origins, request, for_caller(request, answer))
+    let response = dispatch(world, config, &asked).await;
+    let response = response.unwrap_or_else(|failure| failure.respond(world));
+    forms::for_page(&config.forms.origins, request, for_caller(request, response))
 }
 
 /// The answer in the form that the caller expects.
-pub(super) fn for_caller(request: &Request<'_>, answer: Response) -> Response {
-    let answer = if emails::is_resends(request) {
-        emails::in_resends_shape(request, answer)
+pub(super) fn for_caller(request: &Request<'_>, response: Response) -> Response {
+    let response = if emails::is_resends(request) {
+        emails::in_resends_shape(request, response)
     } else {
-        answer
+        response
     };
     // RFC 9110, section 9.3.2: HEAD as GET, without the body.
     if request.method == HEAD {
-        answer.without_body()
+        response.without_body()
     } else {
-        answer
+        response
     }
 }
 
@@ -94,60 +94,62 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
             (Err(refusal), Err(_)) => refusal,
             (Ok(()), _) if !is_outbox_id(id) => no_such_intent(),
             (Ok(()), _) => for_producer(world, of_app, request, operation, id).await?,
-            (Err(_), Ok(operator)) => respond(operate(world, config, request, &operator, operation, id).await, None),
+            (Err(_), Ok(operator)) => {
+                to_response(operate(world, config, request, &operator, operation, id).await, None)
+            }
         },
-        Endpoint::Operation(operation, value) => respond(
+        Endpoint::Operation(operation, value) => to_response(
             operate(world, config, request, &operator()?, operation, value).await,
             request.header("accept"),
         ),
         Endpoint::Backup(step) => {
-            backup::answer(world, config, request, operator()?.require(Role::Admin)?, step).await?
+            backup::respond(world, config, request, operator()?.require(Role::Admin)?, step).await?
         }
-        Endpoint::Dashboard(rest) => dashboard::answer(world, config, request, &rest).await,
-        Endpoint::Emails(endpoint) => emails::answer(world, of_app, request, endpoint).await?,
-        Endpoint::Events => events::answer(world, of_app, request).await?,
-        Endpoint::Flow(flow) => flows::answer(world, of_app, request, flow).await,
-        Endpoint::Health => health::answer(world, config, request).await,
-        Endpoint::Mcp => mcp::answer(world, config, request, &operator()?).await,
+        Endpoint::Dashboard(rest) => dashboard::respond(world, config, request, &rest).await,
+        Endpoint::Emails(endpoint) => emails::respond(world, of_app, request, endpoint).await?,
+        Endpoint::Events => events::respond(world, of_app, request).await?,
+        Endpoint::Flow(flow) => flows::respond(world, of_app, request, flow).await,
+        Endpoint::Health => health::respond(world, config, request).await,
+        Endpoint::Mcp => mcp::respond(world, config, request, &operator()?).await,
         Endpoint::Metrics => metrics::show(world, config).await?,
         Endpoint::PassOn(target) => emails::pass_on(world, of_app, request, target).await,
         Endpoint::Preflight => forms::preflight(config, request),
-        Endpoint::Receipts(provider) => receipts::answer(world, config, provider, request).await,
+        Endpoint::ProviderEvents(provider) => provider_events::respond(world, config, provider, request).await,
         Endpoint::RecordIntents => intents(world, of_app, request).await,
-        Endpoint::RecordReplay => replays::answer(world, of_app, request).await,
-        Endpoint::Resubscribe => resubscribe::answer(world, of_app, request).await?,
-        Endpoint::Statuses => letters::list(world, of_app, request).await?,
-        Endpoint::Unsubscribe(token) => unsubscribe::answer(world, config, request, token).await,
+        Endpoint::RecordReplay => replays::respond(world, of_app, request).await,
+        Endpoint::Resubscribe => resubscribe::respond(world, of_app, request).await?,
+        Endpoint::Statuses => letterbox::list(world, of_app, request).await?,
+        Endpoint::Unsubscribe(token) => unsubscribe::respond(world, config, request, token).await,
         Endpoint::Wake if config.database_url.is_none() => Response::problem(
             RefusalCode::NoLetterbox,
             "The letterbox needs Turso: no app can write into a Durable Object. Send the intents to /v1/intents.",
         ),
         // The letterbox is shared, and its mails name no app.
         Endpoint::Wake if of_app.owner().is_some() => Response::not_allowed(),
-        Endpoint::Wake => letters::wake(world, config, request).await?,
+        Endpoint::Wake => letterbox::wake(world, config, request).await?,
     })
 }
 
 /// The answer of every endpoint while the configuration is invalid. Pages that sent a form can read it too.
 pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Request<'_>) -> Response {
-    let mut answer = Response::problem(
+    let mut response = Response::problem(
         error.refusal(),
         "The configuration is incomplete. See /health for the setting.",
     )
     .with_header("retry-after", "60");
     if request.path == "/health" {
         // The error names a setting and its rule, never a value.
-        answer = answer.with_detail(error.to_string());
+        response = response.with_detail(error.to_string());
     }
     forms::for_page(
         &Forms::origins(settings).unwrap_or_default(),
         request,
-        for_caller(request, answer),
+        for_caller(request, response),
     )
 }
 
 async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
-    let answer = record(world, config, request).await;
+    let response = record(world, config, request).await;
     let shape = Shape {
         body_bytes_max: BODY_BYTES_MAX,
         list: "/intents",
@@ -159,8 +161,8 @@ async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) ->
                 .to_owned()
         },
     };
-    count_refused_mails(world, config, request, shape, &answer, &[]).await;
-    answer
+    count_refused_mails(world, config, request, shape, &response, &[]).await;
+    response
 }
 
 async fn record<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
@@ -178,8 +180,8 @@ async fn record<W: World>(world: &W, config: &Config, request: &Request<'_>) -> 
             to_publish: accepted.to_publish,
             ..Response::json(
                 202,
-                letters::Recorded {
-                    intents: &accepted.receipts,
+                letterbox::Recorded {
+                    intents: &accepted.provider_events,
                 },
             )
         },

@@ -6,22 +6,22 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde_json::{Map, Value};
 
 use super::emails::{errors, send, stored, translate};
-use super::{events, flows, forms, letters, receipts, replays, resubscribe};
-use crate::extras::flows::{applications, demo_requests, invitations, pledges, renewals};
-use crate::http::answers::{Paged, ProblemDocument};
+use super::{events, flows, forms, letterbox, provider_events, replays, resubscribe};
+use crate::flows::{applications, demo_requests, invitations, pledges, renewals};
+use crate::http::responses::{Paged, ProblemDocument};
 use crate::mail::intent;
-use crate::operate::catalogue::{Operation, answer_schema};
+use crate::operate::catalogue::{Operation, response_schema};
 use crate::operate::health;
 
 /// The bodies of a route or an operation, by its method and path. Those of an operation follow from its entry in the catalogue.
 #[rustfmt::skip]
 pub fn bodies(name: &str) -> Option<Bodies> {
     Some(match name {
-        "POST /v1/intents" => json::<letters::Recorded>().takes::<intent::IntentsRequest>(),
-        "GET /v1/intents" => json::<letters::Standings>(),
+        "POST /v1/intents" => json::<letterbox::Recorded>().takes::<intent::IntentsRequest>(),
+        "GET /v1/intents" => json::<letterbox::IntentStates>(),
         "GET /v1/events" => json::<events::EventPage>(),
-        "POST /v1/replays" => json::<replays::ReplayAnswer>().also(200).takes::<intent::replay::ReplayBody>(),
-        "POST /v1/wake" => json::<letters::Standings>().takes::<letters::WakeRequest>(),
+        "POST /v1/replays" => json::<replays::ReplayResponse>().also(200).takes::<intent::replay::ReplayBody>(),
+        "POST /v1/wake" => json::<letterbox::IntentStates>().takes::<letterbox::WakeRequest>(),
         "POST /v1/resubscribe" => json::<resubscribe::Resubscribed>().takes::<resubscribe::ResubscribeRequest>(),
 
         "POST /emails" => json::<send::EmailId>().takes::<translate::EmailRequest>(),
@@ -42,7 +42,7 @@ pub fn bodies(name: &str) -> Option<Bodies> {
         "GET /v1/flows/invitations/{id}" => json::<flows::ShownInvitation>(),
         "POST /v1/flows/renewal-notices" => json::<flows::NoticesRecorded>().takes::<renewals::NoticesRequest>(),
 
-        "POST /v1/receipts/{provider}" => json::<receipts::Received>().takes::<Foreign>(),
+        "POST /v1/receipts/{provider}" => json::<provider_events::Received>().takes::<Foreign>(),
         "POST /mcp" => json::<Foreign>().also(202).also(400).also(403).also(404).takes::<Foreign>(),
         "GET /health" => json::<health::Health>().also(503),
         "GET /metrics" => text("text/plain"),
@@ -52,7 +52,7 @@ pub fn bodies(name: &str) -> Option<Bodies> {
         _ => {
             let (method, path) = name.split_once(' ')?;
             let (operation, _) = Operation::at(method, path)?;
-            let bodies = Bodies { answer: answer_schema(operation)?, ..json::<Foreign>() };
+            let bodies = Bodies { response: response_schema(operation)?, ..json::<Foreign>() };
             // These may record a new mail.
             if matches!(operation.name, "send_again" | "resolve") { bodies.also(202) } else { bodies }
         }
@@ -79,7 +79,7 @@ pub struct Bodies {
     /// The media type of its answer.
     pub media_type: &'static str,
     /// Its answer.
-    pub answer: ToSchema,
+    pub response: ToSchema,
     /// The statuses that this answer may have beside the usual one.
     pub other_statuses: Vec<u16>,
 }
@@ -88,7 +88,7 @@ fn json<T: JsonSchema>() -> Bodies {
     Bodies {
         request: None,
         media_type: "application/json",
-        answer: SchemaGenerator::subschema_for::<T>,
+        response: SchemaGenerator::subschema_for::<T>,
         other_statuses: Vec::new(),
     }
 }

@@ -6,9 +6,9 @@
 
 use super::unsubscribe_page::{Step, page};
 use crate::config::Config;
-use crate::db::extras::resubscribe::{Subscriber, resubscribe};
-use crate::db::extras::unsubscribe::{family_of, unsubscribe};
 use crate::db::operate::suppressions::Subject;
+use crate::db::resubscribe::{Subscriber, resubscribe};
+use crate::db::unsubscribe::{family_of, unsubscribe};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::LogCode;
 use crate::mail::family;
@@ -18,7 +18,7 @@ use crate::operate::failure::database_failed;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// Answers a recipient or their mail program. Every answer is a page without personal data.
-pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>, token: &str) -> Response {
+pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, token: &str) -> Response {
     let outbox_id = verify(&config.recipient_secret, token);
     let subject = request.parameter(SUBJECT_PARAMETER).unwrap_or_default();
     let subject = outbox_id.and_then(|id| verify_subject(&config.recipient_secret, id, &subject));

@@ -9,7 +9,7 @@ use futures_util::future::{Either, select};
 use super::bodies::{Body, BodyReader};
 use super::routes::for_caller;
 use crate::config::Config;
-use crate::db::watch::metrics::count_refusal;
+use crate::db::monitoring::metrics::count_refusal;
 use crate::http::auth;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
@@ -188,8 +188,8 @@ impl<W: World> Upload<'_, W> {
             let fields = [("error", Field::Code(error.code()))];
             log.write(Level::Warn, LogCode::DatabaseFailed, &fields);
         }
-        let answer = Response::problem(code, detail).with_header("retry-after", "5");
-        for_caller(self.request, answer)
+        let response = Response::problem(code, detail).with_header("retry-after", "5");
+        for_caller(self.request, response)
     }
 }
 

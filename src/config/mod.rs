@@ -103,7 +103,7 @@ pub struct Config {
     /// The secrets that sign the provider's events. An invalid setting closes only that endpoint, and mail still goes out.
     pub webhooks: WebhookSecrets,
     /// `PARKED_ALARM_AT`: how many parked inputs make `/health` report a trouble; 0 turns that off.
-    pub parked_alarm_at: u32,
+    pub quarantined_alarm_at: u32,
     /// `ALARM_URL`: where alarms are sent to, beside the log.
     pub alarm_url: Option<String>,
     /// What the flows and the public forms need.
@@ -147,7 +147,7 @@ const ENVIRONMENT_BYTES_MAX: usize = 64;
 /// Longest public address: with path and token it has to fit a header line of 998 bytes.
 const PUBLIC_URL_BYTES_MAX: usize = 512;
 /// The highest `PARKED_ALARM_AT`: `/health` counts no further.
-const PARKED_ALARM_AT_MAX: u64 = 1_000;
+const QUARANTINED_ALARM_AT_MAX: u64 = 1_000;
 /// The highest `DATABASE_EPOCH`, which JavaScript still reads exactly.
 const EPOCH_MS_MAX: u64 = 1 << 52;
 /// How `AWAITED_BACKUP` begins after `sealpost deploy --leave-mails`.
@@ -198,7 +198,7 @@ impl Config {
             producers,
             operators: Operators::read(lookup)?,
             webhooks: WebhookSecrets::parse(read::list(lookup, "WEBHOOK_SECRETS").as_deref()),
-            parked_alarm_at: read::number(lookup, "PARKED_ALARM_AT", 1, (0, PARKED_ALARM_AT_MAX))?
+            quarantined_alarm_at: read::number(lookup, "PARKED_ALARM_AT", 1, (0, QUARANTINED_ALARM_AT_MAX))?
                 .saturating_as::<u32>(),
             alarm_url: read::hook(lookup, "ALARM_URL")?,
             timing,
@@ -270,10 +270,10 @@ impl Config {
         match self
             .providers
             .account(provider)
-            .and_then(|account| account.pace_per_second)
+            .and_then(|account| account.calls_per_second)
         {
-            Some(pace_per_second) => Timing {
-                pace_per_second,
+            Some(calls_per_second) => Timing {
+                calls_per_second,
                 ..timing
             }
             .for_families(self.policy),

@@ -7,8 +7,8 @@ use serde_json::json;
 use crate::config::timing::interval_ms;
 pub use crate::mail::family::FamilyVersion;
 use crate::mail::family::{Family, Mode, families};
-use crate::mail::message::letter::Letter;
-use crate::mail::order::Gather;
+use crate::mail::message::content::MailContent;
+use crate::mail::sorting::Gather;
 use crate::render::template;
 
 /// What this version of the program can send. It is constant within an instance, but two versions that run at once may differ.
@@ -93,8 +93,8 @@ impl Policy {
     }
 
     /// Whether something in this letter of this family is secret.
-    pub fn has_secrets(&self, family: &str, letter: &Letter) -> bool {
-        self.is_sensitive(family) || !letter.secrets().is_empty()
+    pub fn has_secrets(&self, family: &str, content: &MailContent) -> bool {
+        self.is_sensitive(family) || !content.secrets().is_empty()
     }
 
     /// JSON array of the names of the families that are not [sensitive](Self::is_sensitive).
@@ -135,6 +135,6 @@ impl Policy {
     /// Time between two mails of this family, in ms; 0 where it has no pace of its own.
     pub(crate) fn interval_ms(&self, family: &str) -> i64 {
         self.family(family)
-            .map_or(0, |family| interval_ms(60_000, family.pace_per_minute))
+            .map_or(0, |family| interval_ms(60_000, family.rate_per_minute))
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::policy::Policy;
 use super::read::{self, Lookup, SettingError};
-use super::timing::{PACE_PER_SECOND_MAX, Timing};
+use super::timing::{CALLS_PER_SECOND_MAX, Timing};
 use crate::mail::providers::{Account, Providers};
 use crate::provider::settings::{BadSetting, Settings};
 use crate::provider::{self, Access, Provider};
@@ -70,8 +70,9 @@ pub(super) fn read(
             }
             access => access.ok(),
         };
-        let pace = provider.pace_setting();
-        let pace = read::optional(lookup, pace).map(|_| read::number(lookup, pace, 0, (0, PACE_PER_SECOND_MAX)));
+        let rate_limit = provider.rate_limit_setting();
+        let rate_limit =
+            read::optional(lookup, rate_limit).map(|_| read::number(lookup, rate_limit, 0, (0, CALLS_PER_SECOND_MAX)));
         providers.accounts.push(Account {
             provider: name,
             is_open: access.is_some(),
@@ -79,7 +80,7 @@ pub(super) fn read(
             takes_batches: provider.takes_batches(),
             reports_delivery: provider.reports_delivery(),
             has_dialogue: provider.has_dialogue(),
-            pace_per_second: pace.transpose()?.map(az::saturating_cast),
+            calls_per_second: rate_limit.transpose()?.map(az::saturating_cast),
         });
         ways.extend(access.map(|access| (name, access)));
     }

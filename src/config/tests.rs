@@ -193,7 +193,7 @@ fn only_a_database_on_this_machine_goes_without_a_token() {
 }
 
 #[test]
-fn a_wrong_signing_secret_closes_its_door_and_stops_no_mail() {
+fn a_wrong_signing_secret_closes_its_endpoint_and_stops_no_mail() {
     let webhooks = |value| read(&[("WEBHOOK_SECRETS", value)]).unwrap().webhooks;
     assert!(matches!(webhooks(" "), WebhookSecrets::Closed));
     assert!(matches!(webhooks("whsec_no secret"), WebhookSecrets::Malformed));

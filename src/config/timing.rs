@@ -6,7 +6,7 @@ use az::SaturatingAs;
 
 use super::policy::Policy;
 use super::read::{Lookup, SettingError, TimingError, number};
-use crate::mail::time::pace::Lane;
+use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::window::ProviderWindow;
 use crate::ports::subrequests::{CONSUMER, Subrequests};
 
@@ -22,14 +22,14 @@ const LEASE_MS_DEFAULT: u64 = 300_000;
 const CONNECTIONS_MAX: usize = 6;
 /// Slots are planned farther apart than the pace requires, by the interval divided by this. A timer always fires a little late,
 /// and a late call must not come too close to the next worker's first.
-const PACE_MARGIN_SHARE: i64 = 50;
+const RATE_LIMIT_MARGIN_SHARE: i64 = 50;
 /// A mail server's last reply may take this many times `PROVIDER_TIMEOUT_MS`.
 const LAST_REPLY_TIMEOUTS: u32 = 3;
 /// A claim's reserve for scheduling and rendering, beyond calls, pace and database.
 const CLAIM_MARGIN: Duration = Duration::from_secs(1);
 
 /// The highest pace, in calls a second.
-pub(super) const PACE_PER_SECOND_MAX: u64 = 10_000;
+pub(super) const CALLS_PER_SECOND_MAX: u64 = 10_000;
 /// The calls that are kept for urgent mails are the pace divided by this: four of eight, so a code waits a quarter of a second.
 const URGENT_SHARE: u32 = 2;
 
@@ -51,13 +51,13 @@ pub struct Timing {
     /// `CALLS_AT_ONCE`: provider calls side by side.
     pub calls_at_once: usize,
     /// `PACE_PER_SECOND`: provider calls a second over all consumers; 0 for no limit of ours.
-    pub pace_per_second: u32,
+    pub calls_per_second: u32,
     /// How many of these are kept for urgent mails; see [`Timing::for_families`].
     pub urgent_per_second: u32,
     /// `PACE_PER_DOMAIN_PER_MINUTE`: mails a minute to the recipients of one domain; 0 for no limit.
-    pub pace_per_domain: u32,
+    pub rate_per_domain: u32,
     /// `PACE_WAIT_MS`: the longest a claimed row waits for its slot.
-    pub pace_wait: Duration,
+    pub rate_limit_wait: Duration,
     /// How long a claim lasts: until its last slot of the pace, one call and the settle. If the provider is so slow that calls are
     /// left by then, their mails are released. The mails of a dead Worker wait this long.
     pub claim_time: Duration,
@@ -98,10 +98,10 @@ impl Timing {
             provider_timeout: ms("PROVIDER_TIMEOUT_MS", 10_000, (100, 60_000))?,
             database_timeout: ms("DATABASE_TIMEOUT_MS", 10_000, (100, 60_000))?,
             calls_at_once: count("CALLS_AT_ONCE", 5, (1, 100))?.saturating_as(),
-            pace_per_second: count("PACE_PER_SECOND", 8, (0, PACE_PER_SECOND_MAX))?,
+            calls_per_second: count("PACE_PER_SECOND", 8, (0, CALLS_PER_SECOND_MAX))?,
             urgent_per_second: 0,
-            pace_per_domain: count("PACE_PER_DOMAIN_PER_MINUTE", 300, (0, 60_000))?,
-            pace_wait: ms("PACE_WAIT_MS", 30_000, (0, 300_000))?,
+            rate_per_domain: count("PACE_PER_DOMAIN_PER_MINUTE", 300, (0, 60_000))?,
+            rate_limit_wait: ms("PACE_WAIT_MS", 30_000, (0, 300_000))?,
             claim_time: Duration::ZERO,
             lease: Duration::ZERO,
             skew: ms("CLOCK_SKEW_MS", 2_000, (0, 60_000))?,
@@ -120,7 +120,7 @@ impl Timing {
             pause: ms("PAUSE_MS", 60_000, (10, 3_600_000))?,
         };
         let parts = [
-            timing.pace_wait.max(timing.database_timeout),
+            timing.rate_limit_wait.max(timing.database_timeout),
             timing.provider_timeout,
             timing.database_timeout,
             timing.skew,
@@ -138,7 +138,7 @@ impl Timing {
     /// half a minute ahead in one round trip, so a slot that an urgent mail can get at once must be one that they cannot take.
     #[must_use]
     pub fn for_families(self, policy: &Policy) -> Self {
-        let share = self.pace_per_second / URGENT_SHARE;
+        let share = self.calls_per_second / URGENT_SHARE;
         Self {
             urgent_per_second: if policy.has_urgent_mails() { share } else { 0 },
             ..self
@@ -161,7 +161,7 @@ impl Timing {
 
     /// The least margin of a provider window, so that a call that begins within the window also ends within it.
     fn margin_min(&self) -> Duration {
-        let call = self.provider_timeout.saturating_add(self.pace_wait);
+        let call = self.provider_timeout.saturating_add(self.rate_limit_wait);
         call.saturating_add(self.skew)
     }
 
@@ -199,14 +199,14 @@ impl Timing {
     }
 
     /// Time between the slots of two ordinary calls to the provider, in ms; 0 for no limit.
-    pub fn pace_interval_ms(&self) -> i64 {
+    pub fn call_interval_ms(&self) -> i64 {
         self.slot_interval_ms(Lane::Ordinary)
     }
 
     /// Time between two slots of a lane, in ms; 0 for no limit.
     pub fn slot_interval_ms(&self, lane: Lane) -> i64 {
         let distance = interval_ms(1_000, self.per_second(lane));
-        distance.saturating_add(distance / PACE_MARGIN_SHARE)
+        distance.saturating_add(distance / RATE_LIMIT_MARGIN_SHARE)
     }
 
     /// The least time between two calls that one worker makes in a lane.
@@ -216,14 +216,14 @@ impl Timing {
 
     const fn per_second(&self, lane: Lane) -> u32 {
         match lane {
-            Lane::Ordinary => self.pace_per_second.saturating_sub(self.urgent_per_second),
+            Lane::Ordinary => self.calls_per_second.saturating_sub(self.urgent_per_second),
             Lane::Urgent => self.urgent_per_second,
         }
     }
 
     /// Time between two mails to one domain, in ms; 0 for no limit.
     pub fn domain_interval_ms(&self) -> i64 {
-        interval_ms(60_000, self.pace_per_domain)
+        interval_ms(60_000, self.rate_per_domain)
     }
 }
 

@@ -8,7 +8,7 @@ use subtle::ConstantTimeEq;
 
 use super::apps::{self, App};
 use super::read::{self, Lookup, SettingError};
-use crate::mail::order::Order as _;
+use crate::mail::sorting::StableSort as _;
 
 /// Tokens of one list.
 const TOKENS_MAX: usize = 16;

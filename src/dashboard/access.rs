@@ -15,7 +15,7 @@ use sha2::{Digest as _, Sha256};
 use crate::config::AccessApplication;
 use crate::mail::json;
 use crate::mail::time::Millis;
-use crate::ports::{Clock as _, MailAnswer, Mailer as _, World};
+use crate::ports::{CallResult, Clock as _, Mailer as _, World};
 
 /// The header that has the token.
 pub(super) const HEADER: &str = "cf-access-jwt-assertion";
@@ -61,7 +61,7 @@ pub(super) async fn person<W: World>(
 }
 
 async fn published<W: World>(world: &W, url: &str) -> Option<Vec<Value>> {
-    let MailAnswer::Response {
+    let CallResult::Response {
         status: 200,
         body: Some(body),
         ..

@@ -14,17 +14,17 @@ use super::parts::{
 use super::words::{counted, grouped, or_empty, phrase, size, when};
 use super::{personal, troubles};
 use crate::db::operate::unreadable::State;
-use crate::http::answers::{Paged, Time};
 use crate::http::message::Response;
+use crate::http::responses::{Paged, Time};
 use crate::mail::app_event::AppEventType;
 use crate::mail::explain::INVALID_DATA_CAUSES;
 use crate::mail::wait::can_be_tried_now;
 use crate::operate::catalogue::Need;
 use crate::operate::mails::Mail;
+use crate::operate::monitoring::UndeliveredMail;
 use crate::operate::queues::{DeadMail, QueueStats};
 use crate::operate::unknown::UnknownMail;
-use crate::operate::unreadable::{Parked, ParkedWithBody};
-use crate::operate::watch::UndeliveredMail;
+use crate::operate::unreadable::{Quarantined, QuarantinedWithBody};
 use crate::operate::webhook::UndeliveredEvent;
 use crate::ports::World;
 
@@ -43,14 +43,14 @@ pub(super) fn tiles(
     undelivered: Option<Paged<UndeliveredMail>>,
     events: Option<Paged<UndeliveredEvent>>,
 ) -> Markup {
-    let view = |name, path: &str, meaning: &str, figure: String, tone| {
+    let view = |name, path: &str, explanation: &str, figure: String, tone| {
         let tone = if figure == "0" { Tone::Plain } else { tone };
-        tile(name, &format!("/dashboard/{path}"), &figure, meaning, tone)
+        tile(name, &format!("/dashboard/{path}"), &figure, explanation, tone)
     };
     let has_more = undelivered.iter().any(|page| page.next.is_some()) || events.iter().any(|page| page.next.is_some());
     let more = if has_more { "+" } else { "" };
     let set_up = [
-        stats.map(|stats| ("parking", stats.parked, "unreadable input")),
+        stats.map(|stats| ("parking", stats.quarantined, "unreadable input")),
         events.map(|page| {
             (
                 "undelivered_events",
@@ -70,8 +70,8 @@ pub(super) fn tiles(
     let found = set_up
         .iter()
         .filter(|(_, count, _)| *count > 0)
-        .map(|(.., meaning)| *meaning);
-    let meaning = match Vec::from_iter(found).join(", ") {
+        .map(|(.., explanation)| *explanation);
+    let explanation = match Vec::from_iter(found).join(", ") {
         none if none.is_empty() => "reports, input and events".to_owned(),
         some => some,
     };
@@ -85,7 +85,7 @@ pub(super) fn tiles(
             @if let Some((path, ..)) = set_up.iter().find(|(_, count, _)| *count > 0).or(set_up.first()) {
                 @let total = set_up.iter().fold(0i64, |total, (_, count, _)| total.saturating_add(*count));
                 @let tone = if *path == "undelivered" { Tone::Warn } else { Tone::Bad };
-                (view("Check the set-up", path, &meaning, grouped(total) + more, tone))
+                (view("Check the set-up", path, &explanation, grouped(total) + more, tone))
             }
         }
     }
@@ -247,44 +247,44 @@ pub(super) const SOURCES: [(&str, &str); 6] = [
     ("outbox", "Dead letter"),
 ];
 
-fn source(entry: &Parked) -> &str {
+fn source(entry: &Quarantined) -> &str {
     let known = SOURCES.iter().find(|(source, _)| *source == entry.source);
     known.map_or(&entry.source, |(_, name)| name)
 }
 
 /// The buttons of an unreadable input. A dead letter has its own on its page.
-fn parked_actions(listed: &Listed<'_>, entry: &Parked) -> Markup {
+fn quarantined_actions(listed: &Listed<'_>, entry: &Quarantined) -> Markup {
     let hash = [("hash", entry.hash.as_str())];
     html! {
         @if entry.source == "outbox" {
             (listed.visit.button(&mail_url(or_empty(&entry.origin)), "Open the mail"))
-        } @else if entry.state == State::Parked {
+        } @else if entry.state == State::Quarantined {
             (listed.tried("replay_parked", Fields::of(&hash), "Read again"))
             (listed.visit.button(&url("discard_parked", &hash), "Discard"))
         }
     }
 }
 
-pub(super) fn parking(listed: &Listed<'_>, items: &[Parked]) -> Markup {
+pub(super) fn quarantine(listed: &Listed<'_>, items: &[Quarantined]) -> Markup {
     let visit = listed.visit;
     let states = [
         ("parked", "Open"),
         ("replayed", "Processed"),
         ("discarded", "Discarded"),
     ];
-    let cells = |entry: &Parked| {
+    let cells = |entry: &Quarantined| {
         vec![
             visit.link(&url("parked", &[("hash", &entry.hash)]), &plain(source(entry))),
             plain(&phrase(&entry.reason)),
             plain(&counted(entry.times, "time")),
             when(entry.last_seen_at, visit.now),
-            parked_actions(listed, entry),
+            quarantined_actions(listed, entry),
         ]
     };
     html! {
         div.tools {
             (switch("parking", &visit.given, "state", &states))
-            @if items.len() > 1 && items.iter().any(|entry| entry.state == State::Parked) {
+            @if items.len() > 1 && items.iter().any(|entry| entry.state == State::Quarantined) {
                 (buttons(&[listed.visit.button("/dashboard/discard_many", "Discard all of one kind")]))
             }
         }
@@ -292,11 +292,11 @@ pub(super) fn parking(listed: &Listed<'_>, items: &[Parked]) -> Markup {
     }
 }
 
-pub(super) fn parked(listed: &Listed<'_>, input: Option<&ParkedWithBody>) -> Markup {
+pub(super) fn quarantined(listed: &Listed<'_>, input: Option<&QuarantinedWithBody>) -> Markup {
     let visit = listed.visit;
     html! {
         (personal::offer(visit, "The input is hidden, because it may hold personal data.", "Show the input"))
-        @if let Some(ParkedWithBody { entry, body }) = input {
+        @if let Some(QuarantinedWithBody { entry, body }) = input {
             div.card {
                 (facts(&[
                     ("Input", plain(source(entry))),
@@ -310,7 +310,7 @@ pub(super) fn parked(listed: &Listed<'_>, input: Option<&ParkedWithBody>) -> Mar
                     pre { (body) }
                 }
             }
-            (buttons(&[parked_actions(listed, entry)]))
+            (buttons(&[quarantined_actions(listed, entry)]))
         }
     }
 }

@@ -182,7 +182,7 @@ pub(super) fn families(queues: &[Queue]) -> Markup {
             badge(&phrase(mode), if mode == "live" { Tone::Good } else { Tone::Warn }),
             html! { (family.priority) @if family.bulk { ", bulk" } },
             html! { (family.retry_limit) },
-            limit(family.pace_per_minute, " a minute"),
+            limit(family.rate_per_minute, " a minute"),
         ]
     };
     let columns = ["Family", "Mode", "Priority", "Tries", "Rate limit"];
@@ -191,7 +191,7 @@ pub(super) fn families(queues: &[Queue]) -> Markup {
         h2 { "Settings for all families" }
         div.card {
             (facts(&[
-                ("Rate limit", limit(queue.pace_per_second, " calls a second")),
+                ("Rate limit", limit(queue.calls_per_second, " calls a second")),
                 ("Calls at once", html! { (queue.calls_at_once) }),
                 ("First retry after", html! { "up to " (duration(queue.backoff_base_ms.saturating_as())) }),
                 ("Queue", plain(&queue.name)),

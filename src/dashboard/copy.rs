@@ -7,7 +7,7 @@ use super::frame::PageContext;
 use super::mail::{Again, again};
 use super::parts::{buttons, mailboxes};
 use super::states::state_badge;
-use crate::operate::catalogue::Answer;
+use crate::operate::catalogue::OperationResponse;
 use crate::operate::send_again::NewCopy;
 use crate::ports::World;
 
@@ -15,11 +15,13 @@ use crate::ports::World;
 pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &NewCopy) -> Markup {
     let (visit, mail) = (&context.visit, Fields::of(&[("id", &copy.resend_of)]));
     let mut each = match context.run("timeline", &mail).await {
-        Ok(Answer::Timeline(course)) if course.recipients.len() > 1 && !visit.given.has("to") => course.recipients,
+        Ok(OperationResponse::Timeline(course)) if course.recipients.len() > 1 && !visit.given.has("to") => {
+            course.recipients
+        }
         _ => return html! {},
     };
     if let Some(note) = &visit.reveals
-        && let Ok(Answer::Message(message)) = context.run("message", &mail.with("note", note)).await
+        && let Ok(OperationResponse::Message(message)) = context.run("message", &mail.with("note", note)).await
     {
         each = message.course.recipients;
     }

@@ -9,7 +9,7 @@ use crate::operate::download::download;
 use crate::ports::World;
 
 /// Answers with the file, or leads to its mail while personal data is hidden.
-pub(super) async fn answer<W: World>(context: &PageContext<'_, W>) -> Response {
+pub(super) async fn respond<W: World>(context: &PageContext<'_, W>) -> Response {
     let (visit, id) = (&context.visit, context.visit.given.get("id"));
     let Some(note) = visit
         .reveals

@@ -9,8 +9,8 @@ use super::personal::{self, Revealed};
 use super::search::filters;
 use super::troubles::refused_mails;
 use super::words::{moment, refusal};
-use crate::http::answers::Time;
 use crate::http::message::Response;
+use crate::http::responses::Time;
 use crate::operate::find::FoundByParts;
 use crate::ports::World;
 

@@ -13,11 +13,11 @@ use super::outcomes::{Tense, describe, has_effect, has_more, has_warning};
 use super::parts::{alert, families, hidden, input, link, mail_url, plain, select};
 use super::personal::Revealed;
 use super::words::refusal;
-use crate::http::answers::OrNull;
 use crate::http::lists::{note, query_invalid, required_note};
 use crate::http::message::Response;
+use crate::http::responses::OrNull;
 use crate::mail::id::is_outbox_id;
-use crate::operate::catalogue::{Answer, Need, Operation};
+use crate::operate::catalogue::{Need, Operation, OperationResponse};
 use crate::operate::confirm::{CONFIRM, Step, step};
 use crate::operate::search::FoundMails;
 use crate::ports::World;
@@ -112,7 +112,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         form.mail = html! { @if let Some(address) = address_of(visit, &revealed.mails, hash) { h2 { (address) } } };
     }
     if let Some(Step::DryRun(done, _) | Step::Changed(done, _)) = &stepped
-        && let Answer::SendAgain(copy) = &done.answer
+        && let OperationResponse::SendAgain(copy) = &done.response
     {
         form.recipients = super::copy::recipients(context, copy).await;
     }
@@ -130,17 +130,17 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         Some(Step::Done(done)) => Response {
             to_publish: done.to_publish,
             sweeps: done.sweeps,
-            ..form.page(200, &form.done(&done.answer))
+            ..form.page(200, &form.done(&done.response))
         },
         Some(Step::Changed(dry_run, proof)) => {
             let warning =
                 "Nothing was changed, because this page was too old or the result would differ by now. Check it again.";
-            form.page(200, &form.review(&dry_run.answer, &proof, Some(warning)))
+            form.page(200, &form.review(&dry_run.response, &proof, Some(warning)))
         }
         Some(Step::DryRun(dry_run, proof)) => {
             let warning = wrong_note.as_ref().map(refusal);
             let status = if warning.is_some() { refused } else { 200 };
-            form.page(status, &form.review(&dry_run.answer, &proof, warning))
+            form.page(status, &form.review(&dry_run.response, &proof, warning))
         }
     }
 }
@@ -247,27 +247,27 @@ impl Form<'_> {
     }
 
     /// Shows the result of the dry run, with the button that carries it out unless that would change nothing.
-    fn review(&self, answer: &Answer, proof: &str, warning: Option<&str>) -> Markup {
+    fn review(&self, response: &OperationResponse, proof: &str, warning: Option<&str>) -> Markup {
         html! {
             @if let Some(warning) = warning { (alert(warning)) }
-            p.outcome { (describe(&self.visit.given, answer, Tense::Future)) }
+            p.outcome { (describe(&self.visit.given, response, Tense::Future)) }
             (self.recipients)
-            @if has_effect(answer) {
-                @if has_more(answer) {
+            @if has_effect(response) {
+                @if has_more(response) {
                     p { "More match than one step takes. You can go on with the rest afterwards." }
                 }
-                (self.pledges(answer))
+                (self.pledges(response))
                 (self.confirmation(proof))
             } @else {
-                (self.onward(answer))
+                (self.onward(response))
             }
             @if !self.asked().is_empty() { details { summary { "Change the details" } (self.fields()) } }
         }
     }
 
     /// Asks whether a person's pledges stay, if they have any. The answer leads to a new dry run.
-    fn pledges(&self, answer: &Answer) -> Markup {
-        let (text, value, button) = if matches!(answer, Answer::Forget(done) if done.removed.pledges > 0) {
+    fn pledges(&self, response: &OperationResponse) -> Markup {
+        let (text, value, button) = if matches!(response, OperationResponse::Forget(done) if done.removed.pledges > 0) {
             (
                 "You may have to keep pledges for your bookkeeping.",
                 "true",
@@ -300,28 +300,28 @@ impl Form<'_> {
         self.visit.form(self.action.name, "stack", &content)
     }
 
-    fn done(&self, answer: &Answer) -> Markup {
-        let tone = if has_warning(answer) { "warn" } else { "good" };
+    fn done(&self, response: &OperationResponse) -> Markup {
+        let tone = if has_warning(response) { "warn" } else { "good" };
         html! {
-            p.note.(tone) role="status" { (describe(&self.visit.given, answer, Tense::Past)) }
-            (self.onward(answer))
+            p.note.(tone) role="status" { (describe(&self.visit.given, response, Tense::Past)) }
+            (self.onward(response))
         }
     }
 
     /// Leads to the dry run for the rows that were left, if there are any, and back.
-    fn onward(&self, answer: &Answer) -> Markup {
+    fn onward(&self, response: &OperationResponse) -> Markup {
         let mut next = Fields::default();
         for argument in self.operation.arguments.iter().filter(|argument| argument.name != NOTE) {
             next = next.with(argument.name, self.visit.given.get(argument.name));
         }
-        if let Answer::RetryDead(retried) = answer
+        if let OperationResponse::RetryDead(retried) = response
             && let Some(OrNull(Some(after))) = retried.next
         {
             next = next.with("after", &after.to_string());
         }
         html! {
             p.buttons {
-                @if has_more(answer) { (self.visit.button(&next.url(self.action.name), "Go on with the rest")) }
+                @if has_more(response) { (self.visit.button(&next.url(self.action.name), "Go on with the rest")) }
                 (link(&self.back(), if self.mail_id().is_some() { "Back to the mail" } else { "Back to the list" }))
             }
         }

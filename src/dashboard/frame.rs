@@ -14,9 +14,9 @@ use super::parts::{hidden, link};
 use super::session::Session;
 use crate::config::Config;
 use crate::http::lists::query_invalid;
-use crate::http::message::{Content, Response};
+use crate::http::message::{RawBody, Response};
 use crate::mail::time::Millis;
-use crate::operate::catalogue::{Answer, DRY_RUN, Effect, Operation, Shown};
+use crate::operate::catalogue::{DRY_RUN, Effect, Operation, OperationResponse, Shown};
 use crate::operate::run::run_call;
 use crate::ports::World;
 
@@ -57,7 +57,7 @@ pub(super) struct PageContext<'a, W: World> {
 
 impl<W: World> PageContext<'_, W> {
     /// Returns what an operation answers to these fields. Of an operation that changes something, it is the dry run.
-    pub(super) async fn run(&self, name: &str, fields: &Fields) -> Result<Answer, Response> {
+    pub(super) async fn run(&self, name: &str, fields: &Fields) -> Result<OperationResponse, Response> {
         let call = Operation::named(name).and_then(|operation| {
             let mut arguments = fields.arguments(operation);
             if operation.effect == Effect::Changes {
@@ -67,7 +67,7 @@ impl<W: World> PageContext<'_, W> {
         });
         let call = call.ok_or_else(query_invalid)?;
         let done = Box::pin(run_call(self.world, self.visit.config, &self.session.operator, &call)).await?;
-        Ok(done.answer)
+        Ok(done.response)
     }
 
     /// Runs the operation that answers with this type.
@@ -77,8 +77,8 @@ impl<W: World> PageContext<'_, W> {
 
     /// Whether the dry run of an operation changes anything.
     pub(super) async fn would_work(&self, name: &str, fields: &Fields) -> bool {
-        let answer = self.run(name, &fields.with("note", TRIAL_NOTE)).await;
-        answer.is_ok_and(|answer| has_effect(&answer))
+        let response = self.run(name, &fields.with("note", TRIAL_NOTE)).await;
+        response.is_ok_and(|response| has_effect(&response))
     }
 }
 
@@ -231,7 +231,7 @@ fn document(status: u16, title: &str, header: &Markup, main: &Markup) -> Respons
     };
     Response {
         content_type: "text/html; charset=utf-8",
-        content: Some(Content::Text(page.into_string()).into()),
+        content: Some(RawBody::Text(page.into_string()).into()),
         ..Response::json(status, Value::Null)
     }
     .with_header("content-security-policy", POLICY)

@@ -39,15 +39,15 @@ pub(super) async fn illustrated<W: World>(
         .files
         .iter()
         .filter(|file| has_links && file.inline && file.can_be_downloaded);
-    let (mut images, mut room) = (Vec::new(), DATABASE_BYTES_MAX);
+    let (mut images, mut capacity) = (Vec::new(), DATABASE_BYTES_MAX);
     for file in files.take(IMAGES_MAX) {
         let Some(rest) = file
             .bytes
-            .and_then(|bytes| room.checked_sub(az::saturating_cast(bytes)))
+            .and_then(|bytes| capacity.checked_sub(az::saturating_cast(bytes)))
         else {
             continue;
         };
-        room = rest;
+        capacity = rest;
         if let Ok(MailFile { file, .. }) = context.read(&mail.with("position", &file.position.to_string())).await
             && let (Some(id), FileContent::Bytes(_), Some(base64)) =
                 (&file.content_id, &file.content, file.content.base64())
@@ -68,7 +68,7 @@ pub(super) async fn illustrated<W: World>(
 
 /// Replaces each `cid:` link in an attribute or a style by the URL of the image with that id.
 fn with_images(html: &str, images: &[(String, String)]) -> Illustrated {
-    let (mut page, mut done, mut room) = (Illustrated::default(), 0, URLS_BYTES_MAX);
+    let (mut page, mut done, mut capacity) = (Illustrated::default(), 0, URLS_BYTES_MAX);
     for (at, _) in html.to_ascii_lowercase().match_indices(SCHEME) {
         let Some(before) = html.get(done..at) else { continue };
         let ends: &[char] = match before.trim_end().chars().next_back() {
@@ -89,8 +89,8 @@ fn with_images(html: &str, images: &[(String, String)]) -> Illustrated {
         let names = [&*percent_decode_str(&written).decode_utf8_lossy(), &written].map(plain);
         let image = images
             .iter()
-            .find(|(id, url)| names.contains(&plain(id)) && url.len() <= room);
-        room = room.saturating_sub(image.map_or(0, |(_, url)| url.len()));
+            .find(|(id, url)| names.contains(&plain(id)) && url.len() <= capacity);
+        capacity = capacity.saturating_sub(image.map_or(0, |(_, url)| url.len()));
         page.lacks_images |= image.is_none();
         page.html.extend([before, image.map_or(link, |(_, url)| url)]);
         done = at.saturating_add(link.len());

@@ -11,7 +11,7 @@ use super::personal::Revealed;
 use super::words::refusal;
 use super::{attention, controls, logs, rates};
 use crate::http::message::Response;
-use crate::operate::catalogue::Answer;
+use crate::operate::catalogue::OperationResponse;
 use crate::ports::World;
 
 /// The most dry runs for the buttons of one page. Each costs a round trip or two.
@@ -122,24 +122,26 @@ impl List {
 /// Shows a list.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) -> Response {
     let visit = &context.visit;
-    let answer = match list.name {
+    let response = match list.name {
         "parked" if visit.reveals.is_none() => Ok(None),
         name => context.run(name, &visit.given).await.map(Some),
     };
-    let answer = match answer {
-        Ok(answer) => answer,
+    let response = match response {
+        Ok(response) => response,
         Err(refused) => {
             let whole = link(&format!("/dashboard{}", list.tab), "Show the whole list");
             let body = html! { p.lead { (list.about) } (alert(refusal(&refused))) p { (whole) } };
             return visit.page(refused.status, list.tab, &plain(list.title), &body);
         }
     };
-    let ids: Vec<&str> = match &answer {
-        Some(Answer::Mails(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
-        Some(Answer::Unknown(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
-        Some(Answer::DeadLetters(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
-        Some(Answer::Undelivered(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
-        Some(Answer::Suppressions(page)) => page.items.iter().filter_map(|one| one.outbox_id.as_deref()).collect(),
+    let ids: Vec<&str> = match &response {
+        Some(OperationResponse::Mails(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
+        Some(OperationResponse::Unknown(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
+        Some(OperationResponse::DeadLetters(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
+        Some(OperationResponse::Undelivered(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
+        Some(OperationResponse::Suppressions(page)) => {
+            page.items.iter().filter_map(|one| one.outbox_id.as_deref()).collect()
+        }
         _ => Vec::new(),
     };
     let mut listed = Listed {
@@ -148,7 +150,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
         wanted: RefCell::default(),
         working: Vec::new(),
     };
-    let mut shown = render(&listed, answer.as_ref());
+    let mut shown = render(&listed, response.as_ref());
     for (name, fields) in listed.wanted.take().into_iter().take(TRIALS_MAX) {
         // A purge would cancel a thousand mails only to roll that back.
         let trial = fields.with("limit", if name == "purge" { "1" } else { "" });
@@ -157,7 +159,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
         }
     }
     if !listed.working.is_empty() {
-        shown = render(&listed, answer.as_ref());
+        shown = render(&listed, response.as_ref());
     }
     let (content, next) = shown;
     // Without the search, these lists are the way through the mails.
@@ -168,42 +170,42 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
 }
 
 /// Returns the content of a list, and the cursor of its next page. An unreadable input has no answer while it is hidden.
-fn render<'a>(listed: &Listed<'_>, answer: Option<&'a Answer>) -> (Markup, &'a Option<String>) {
+fn render<'a>(listed: &Listed<'_>, response: Option<&'a OperationResponse>) -> (Markup, &'a Option<String>) {
     let has_ended = matches!(listed.visit.given.get("which"), "sent" | "unreached");
-    match answer {
-        Some(Answer::Mails(page)) if has_ended => (attention::ended(listed, &page.items), &page.next),
-        Some(Answer::Mails(page)) => (attention::waiting(listed, &page.items), &page.next),
-        Some(Answer::Unknown(page)) => (attention::unknown(listed, &page.items), &page.next),
-        Some(Answer::DeadLetters(page)) => (attention::dead_letters(listed, &page.items), &page.next),
-        Some(Answer::Undelivered(page)) => (attention::undelivered(listed, &page.items), &page.next),
-        Some(Answer::Parking(page)) => (attention::parking(listed, &page.items), &page.next),
-        Some(Answer::Parked(input)) => (attention::parked(listed, Some(input)), &None),
-        None => (attention::parked(listed, None), &None),
-        Some(Answer::UndeliveredEvents(page)) => (attention::events(listed, &page.items), &page.next),
-        Some(Answer::Rates(rates)) => (rates::render(listed.visit, rates), &None),
-        Some(Answer::Suppressions(page)) => (controls::suppressions(listed, &page.items), &page.next),
-        Some(Answer::Pauses(pauses)) => (controls::pauses(listed, &pauses.items), &None),
-        Some(Answer::Queues(queues)) => (controls::families(&queues.items), &None),
-        Some(Answer::Audit(page)) => (logs::audit(listed, &page.items), &page.next),
-        Some(Answer::Reconciliation(days)) => (logs::days(listed, &days.items), &None),
-        Some(Answer::Differences(day)) => (logs::differences(listed, day), &None),
-        Some(Answer::Replays(all)) => {
+    match response {
+        Some(OperationResponse::Mails(page)) if has_ended => (attention::ended(listed, &page.items), &page.next),
+        Some(OperationResponse::Mails(page)) => (attention::waiting(listed, &page.items), &page.next),
+        Some(OperationResponse::Unknown(page)) => (attention::unknown(listed, &page.items), &page.next),
+        Some(OperationResponse::DeadLetters(page)) => (attention::dead_letters(listed, &page.items), &page.next),
+        Some(OperationResponse::Undelivered(page)) => (attention::undelivered(listed, &page.items), &page.next),
+        Some(OperationResponse::Quarantine(page)) => (attention::quarantine(listed, &page.items), &page.next),
+        Some(OperationResponse::Quarantined(input)) => (attention::quarantined(listed, Some(input)), &None),
+        None => (attention::quarantined(listed, None), &None),
+        Some(OperationResponse::UndeliveredEvents(page)) => (attention::events(listed, &page.items), &page.next),
+        Some(OperationResponse::Rates(rates)) => (rates::render(listed.visit, rates), &None),
+        Some(OperationResponse::Suppressions(page)) => (controls::suppressions(listed, &page.items), &page.next),
+        Some(OperationResponse::Pauses(pauses)) => (controls::pauses(listed, &pauses.items), &None),
+        Some(OperationResponse::Queues(queues)) => (controls::families(&queues.items), &None),
+        Some(OperationResponse::Audit(page)) => (logs::audit(listed, &page.items), &page.next),
+        Some(OperationResponse::Reconciliation(days)) => (logs::days(listed, &days.items), &None),
+        Some(OperationResponse::Differences(day)) => (logs::differences(listed, day), &None),
+        Some(OperationResponse::Replays(all)) => {
             let entries: Vec<_> = all.items.iter().map(|one| (&one.batch, &one.totals)).collect();
             (logs::replays(listed, &entries), &None)
         }
-        Some(Answer::Replay(one)) => {
+        Some(OperationResponse::Replay(one)) => {
             let entries: Vec<_> = one.modes.iter().map(|totals| (&one.batch, totals)).collect();
             (logs::replays(listed, &entries), &None)
         }
-        Some(Answer::Tokens(tokens)) => (controls::tokens(tokens), &None),
+        Some(OperationResponse::Tokens(tokens)) => (controls::tokens(tokens), &None),
         // These have no list.
         #[rustfmt::skip]
-        Some(Answer::Alarms(_) | Answer::Causes(_) | Answer::Stats(_) | Answer::Search(_) | Answer::RevealMails(_)
-             | Answer::RetryDead(_) | Answer::TryNow(_) | Answer::Purge(_) | Answer::Explain(_) | Answer::Intent(_)
-             | Answer::Cancel(_) | Answer::Reveal(_) | Answer::Timeline(_) | Answer::Message(_) | Answer::SendAgain(_)
-             | Answer::Resolve(_) | Answer::LookUp(_) | Answer::Suppress(_) | Answer::LiftSuppression(_)
-             | Answer::Recipient(_) | Answer::Forget(_) | Answer::ReplayParked(_) | Answer::DiscardParked(_)
-             | Answer::DiscardMany(_) | Answer::Pause(_) | Answer::LiftPause(_) | Answer::RetryEvents(_)
-             | Answer::AcceptMissing(_) | Answer::Find(_) | Answer::File(_) | Answer::ImportSuppressions(_)) => (html! {}, &None),
+        Some(OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Stats(_) | OperationResponse::Search(_) | OperationResponse::RevealMails(_)
+             | OperationResponse::RetryDead(_) | OperationResponse::TryNow(_) | OperationResponse::Purge(_) | OperationResponse::Explain(_) | OperationResponse::Intent(_)
+             | OperationResponse::Cancel(_) | OperationResponse::Reveal(_) | OperationResponse::Timeline(_) | OperationResponse::Message(_) | OperationResponse::SendAgain(_)
+             | OperationResponse::Resolve(_) | OperationResponse::LookUp(_) | OperationResponse::Suppress(_) | OperationResponse::LiftSuppression(_)
+             | OperationResponse::Recipient(_) | OperationResponse::Forget(_) | OperationResponse::ReplayQuarantined(_) | OperationResponse::DiscardQuarantined(_)
+             | OperationResponse::DiscardMany(_) | OperationResponse::Pause(_) | OperationResponse::LiftPause(_) | OperationResponse::RetryEvents(_)
+             | OperationResponse::AcceptMissing(_) | OperationResponse::Find(_) | OperationResponse::File(_) | OperationResponse::ImportSuppressions(_)) => (html! {}, &None),
     }
 }

@@ -8,8 +8,8 @@ use super::lists::Listed;
 use super::mails::{MailRow, mail_table};
 use super::parts::{Tone, badge, buttons, foreign, link, mail_link, plain, recipient_link, switch, table};
 use super::words::{counted, date, grouped, or_empty, phrase, scope, short, when};
+use crate::operate::monitoring::{Differences, LogEntry, ReconciledDay, StrayEvent};
 use crate::operate::replays::ReplayTotals;
-use crate::operate::watch::{Differences, LogEntry, ReconciledDay, StrayNews};
 
 pub(super) fn audit(listed: &Listed<'_>, items: &[LogEntry]) -> Markup {
     let visit = listed.visit;
@@ -103,7 +103,7 @@ pub(super) fn days(listed: &Listed<'_>, items: &[ReconciledDay]) -> Markup {
         let findings = [
             (day.owed, "mail", " not finished"),
             (day.not_heard_of, "mail", " without a report"),
-            (day.news_without_mail, "report", " without a mail"),
+            (day.events_without_mail, "report", " without a mail"),
         ];
         let is_clean = missing == 0 && findings.iter().all(|(count, ..)| *count == 0);
         vec![
@@ -127,17 +127,17 @@ pub(super) fn days(listed: &Listed<'_>, items: &[ReconciledDay]) -> Markup {
 
 pub(super) fn differences(listed: &Listed<'_>, day: &Differences) -> Markup {
     let visit = listed.visit;
-    let stray = |news: &StrayNews| {
+    let stray = |event_type: &StrayEvent| {
         vec![
-            plain(&phrase(&news.news)),
-            foreign(or_empty(&news.message_id)),
-            when(news.at, visit.now),
+            plain(&phrase(&event_type.event_type)),
+            foreign(or_empty(&event_type.message_id)),
+            when(event_type.at, visit.now),
         ]
     };
     let is_clean = day.missing.is_empty()
         && day.owed.is_empty()
         && day.not_heard_of.is_empty()
-        && day.news_without_mail.is_empty();
+        && day.events_without_mail.is_empty();
     html! {
         p { b { (date(&day.day)) } }
         @if is_clean { p.empty { "Nothing is left of this day's findings." } }
@@ -158,9 +158,9 @@ pub(super) fn differences(listed: &Listed<'_>, day: &Differences) -> Markup {
             @let rows: Vec<_> = part.iter().map(MailRow::from).collect();
             @if !rows.is_empty() { h2 { (title) } (mail_table(visit, &rows, &listed.revealed, "Recorded", "")) }
         }
-        @if !day.news_without_mail.is_empty() {
+        @if !day.events_without_mail.is_empty() {
             h2 { "Reports that belong to no mail" }
-            (table(&["Report", "Provider's id", "When"], &day.news_without_mail, "", &stray))
+            (table(&["Report", "Provider's id", "When"], &day.events_without_mail, "", &stray))
         }
         @if day.more { p { "There are more findings than this page shows." } }
     }

@@ -7,18 +7,18 @@ use super::fields::{Fields, url};
 use super::frame::{PageContext, Visit, redirect};
 use super::images::{Illustrated, illustrated};
 use super::parts::{Tone, alert, badge, buttons, facts, foreign, link, mail_link, mailboxes, plain};
-use super::states::{UNCLEAR, standing, state_badge, step_tone};
+use super::states::{UNCLEAR, state_badge, state_text, step_tone};
 use super::words::{moment, or_empty, phrase, refusal, when};
 use super::{message, personal};
 use crate::db::operate::send_again::original;
-use crate::http::answers::Time;
 use crate::http::message::Response;
+use crate::http::responses::Time;
 use crate::mail::attempt::Outcome;
 use crate::mail::explain::{May, Why};
 use crate::mail::id::is_outbox_id;
 use crate::mail::rates::is_rate_reason;
 use crate::mail::status::Status;
-use crate::operate::catalogue::Answer;
+use crate::operate::catalogue::OperationResponse;
 use crate::operate::explain::Explained;
 use crate::operate::message::ShownMessage;
 use crate::operate::send_again::sendable;
@@ -42,7 +42,7 @@ pub(super) async fn again<W: World>(context: &PageContext<'_, W>, id: &str) -> A
         return Again::No("");
     };
     match sendable(context.world, context.visit.config, &mail, context.visit.now) {
-        Ok((family, letter)) if !context.visit.config.policy.has_secrets(family.name, &letter) => Again::ToAnybody,
+        Ok((family, content)) if !context.visit.config.policy.has_secrets(family.name, &content) => Again::ToAnybody,
         Ok(_) => Again::ToItsRecipients,
         Err((_, why)) => Again::No(why),
     }
@@ -58,10 +58,12 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     }
     let fields = Fields::of(&[("id", id), ("note", visit.reveals.as_deref().unwrap_or_default())]);
     let told = if visit.reveals.is_some() { "message" } else { "timeline" };
-    let answers = join3(context.read(&fields), context.read(&fields), context.run(told, &fields)).await;
-    let (explained, story, course, message) = match &answers {
-        (Ok(explained), Ok(story), Ok(Answer::Message(message))) => (explained, story, &message.course, Some(message)),
-        (Ok(explained), Ok(story), Ok(Answer::Timeline(course))) => (explained, story, course, None),
+    let responses = join3(context.read(&fields), context.read(&fields), context.run(told, &fields)).await;
+    let (explained, story, course, message) = match &responses {
+        (Ok(explained), Ok(story), Ok(OperationResponse::Message(message))) => {
+            (explained, story, &message.course, Some(message))
+        }
+        (Ok(explained), Ok(story), Ok(OperationResponse::Timeline(course))) => (explained, story, course, None),
         (Err(refused), _, _) | (_, Err(refused), _) | (_, _, Err(refused)) => {
             let body = html! { (alert(refusal(refused))) p { (link("/dashboard/mails", "See all mails")) } };
             return visit.page(refused.status, "/mails", &plain("This mail cannot be shown"), &body);
@@ -181,7 +183,7 @@ fn render(
     let each = &course.recipients;
     let body = html! {
         div.card {
-            p.standing { (state_badge(state)) " " (standing(explained, each)) }
+            p.state_text { (state_badge(state)) " " (state_text(explained, each)) }
             @if let Some(copy) = &story.second_copy { p.note.warn { (copy.text) } }
             (recipients(visit, each))
             (facts(&[
@@ -277,7 +279,7 @@ fn goes_out(visit: &Visit<'_>, explained: &Explained) -> Markup {
     let texts = [
         (Why::Queued, "Within seconds"),
         (Why::ToBePublished, "Within a minute"),
-        (Why::WaitsForPace, "When the mails before it have gone out"),
+        (Why::WaitsForRateLimit, "When the mails before it have gone out"),
         (Why::AppLimit, "When its app has room again"),
         (Why::OnHold, "When its family is no longer on hold"),
     ];

@@ -7,7 +7,7 @@ use super::parts::{foreign, mail_link, mail_url, plain, split_mailbox, table};
 use super::personal::Revealed;
 use super::states::{UNCLEAR, state_badge};
 use super::words::{or_empty, phrase, when};
-use crate::http::answers::Time;
+use crate::http::responses::Time;
 use crate::mail::reach::state_of;
 use crate::operate::mails::Mail;
 use crate::operate::search::FoundMail;

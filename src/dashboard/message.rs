@@ -66,16 +66,16 @@ pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
                     " · " small { (when(report.at, now)) }
                 }
                 pre { (foreign(&report.text)) }
-                @if let Some(meaning) = meaning(&report.text) { p { (meaning) } }
+                @if let Some(explanation) = explanation(&report.text) { p { (explanation) } }
             }
         }
     }
 }
 
 /// Explains the common enhanced status codes (RFC 3463) of a text, unless they differ by recipient.
-fn meaning(text: &str) -> Option<&'static str> {
-    let words = text.split(|letter: char| !letter.is_ascii_digit() && letter != '.');
-    let mut meanings = words.filter_map(|word| {
+fn explanation(text: &str) -> Option<&'static str> {
+    let words = text.split(|content: char| !content.is_ascii_digit() && content != '.');
+    let mut explanations = words.filter_map(|word| {
         Some(Some(match Vec::from_iter(word.trim_end_matches('.').split('.')).as_slice() {
             ["5", "1", "1" | "2" | "6" | "10"] => "The recipient's address does not exist. Check its spelling.",
             ["5", "2", "1"] => "The recipient's mailbox is disabled.",
@@ -87,16 +87,21 @@ fn meaning(text: &str) -> Option<&'static str> {
             _ => return None,
         }))
     });
-    meanings.next().filter(|first| meanings.all(|other| other == *first))?
+    explanations
+        .next()
+        .filter(|first| explanations.all(|other| other == *first))?
 }
 
 #[cfg(test)]
 mod tests {
-    use super::meaning;
+    use super::explanation;
 
     #[test]
     fn a_meaning_is_given_only_if_it_fits_every_code() {
-        assert!(meaning("5.0.0 smtp; 550 5.1.1 User unknown at 5.6.7.8").is_some());
-        assert_eq!(meaning("a: 550 5.4.1 Access denied\nb: 550 5.1.1 User unknown"), None);
+        assert!(explanation("5.0.0 smtp; 550 5.1.1 User unknown at 5.6.7.8").is_some());
+        assert_eq!(
+            explanation("a: 550 5.4.1 Access denied\nb: 550 5.1.1 User unknown"),
+            None
+        );
     }
 }

@@ -40,7 +40,7 @@ use serde_json::Value;
 
 use crate::config::{Config, Role};
 use crate::db::operate::once;
-use crate::http::message::{Content, Request, Response};
+use crate::http::message::{RawBody, Request, Response};
 use crate::ports::{Clock as _, World};
 use fields::{Fields, url};
 use frame::{CSRF_FIELD, PageContext, Visit, notice, redirect};
@@ -50,7 +50,7 @@ const STYLE: &str = include_str!("style.css");
 const SCRIPT: &str = include_str!("live.js");
 
 /// Answers a browser.
-pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>, rest: &[&str]) -> Response {
+pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, rest: &[&str]) -> Response {
     match rest {
         ["style.css"] => return asset("text/css; charset=utf-8", STYLE),
         ["live.js"] => return asset("text/javascript; charset=utf-8", SCRIPT),
@@ -146,7 +146,7 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
         "attention" => attention::summary(context).await,
         "search" | "recipient" | "reveal_mails" => search::from_box(context).await,
         "find" => find::show(context).await,
-        "file" => download::answer(context).await,
+        "file" => download::respond(context).await,
         "mails" if !visit.given.has("which") && !visit.given.has("cause") => search::show(context).await,
         "mail" | "explain" | "intent" | "timeline" | "reveal" | "message" => mail::show(context).await,
         _ => match (
@@ -167,7 +167,7 @@ fn not_found() -> Response {
 fn asset(content_type: &'static str, text: &'static str) -> Response {
     Response {
         content_type,
-        content: Some(Content::Text(text.to_owned()).into()),
+        content: Some(RawBody::Text(text.to_owned()).into()),
         ..Response::json(200, Value::Null)
     }
     .with_header("cache-control", "public, max-age=300")

@@ -7,9 +7,9 @@ use super::fields::Fields;
 use super::parts::{foreign, link, mail_url, recipient_link};
 use super::words::{counted, grouped, moment, or_empty, phrase};
 use crate::db::operate::forget::Removed;
-use crate::http::answers::{OrNull, Time};
-use crate::mail::status::Standing;
-use crate::operate::catalogue::Answer;
+use crate::http::responses::{OrNull, Time};
+use crate::mail::status::Phase;
+use crate::operate::catalogue::OperationResponse;
 use crate::operate::retry_dead::RetriedMails;
 use crate::operate::unknown::Resolved;
 
@@ -21,31 +21,31 @@ pub(super) enum Tense {
 }
 
 /// Whether the operation that gave this answer changes anything.
-pub(super) fn has_effect(answer: &Answer) -> bool {
-    let is_idle = matches!(answer, Answer::Purge(done) if done.purged == 0)
-        || matches!(answer, Answer::TryNow(done) if done.woken == 0)
-        || matches!(answer, Answer::DiscardMany(done) if done.discarded == 0)
-        || matches!(answer, Answer::ImportSuppressions(done) if done.suppressed == 0)
-        || matches!(answer, Answer::RetryEvents(done) if done.retried == 0)
-        || matches!(answer, Answer::RetryDead(done) if matches!(retried(done), [0, 0, _]))
-        || matches!(answer, Answer::Resolve(done) if is_duplicate(done));
+pub(super) fn has_effect(response: &OperationResponse) -> bool {
+    let is_idle = matches!(response, OperationResponse::Purge(done) if done.purged == 0)
+        || matches!(response, OperationResponse::TryNow(done) if done.woken == 0)
+        || matches!(response, OperationResponse::DiscardMany(done) if done.discarded == 0)
+        || matches!(response, OperationResponse::ImportSuppressions(done) if done.suppressed == 0)
+        || matches!(response, OperationResponse::RetryEvents(done) if done.retried == 0)
+        || matches!(response, OperationResponse::RetryDead(done) if matches!(retried(done), [0, 0, _]))
+        || matches!(response, OperationResponse::Resolve(done) if is_duplicate(done));
     !is_idle
 }
 
 /// Whether more matches than one run of the operation takes.
-pub(super) fn has_more(answer: &Answer) -> bool {
-    matches!(answer, Answer::Purge(done) if done.remaining > 0)
-        || matches!(answer, Answer::TryNow(done) if done.remaining > 0)
-        || matches!(answer, Answer::DiscardMany(done) if done.more)
-        || matches!(answer, Answer::RetryEvents(done) if done.has_more)
-        || matches!(answer, Answer::RetryDead(done) if matches!(done.next, Some(OrNull(Some(_)))))
+pub(super) fn has_more(response: &OperationResponse) -> bool {
+    matches!(response, OperationResponse::Purge(done) if done.remaining > 0)
+        || matches!(response, OperationResponse::TryNow(done) if done.remaining > 0)
+        || matches!(response, OperationResponse::DiscardMany(done) if done.more)
+        || matches!(response, OperationResponse::RetryEvents(done) if done.has_more)
+        || matches!(response, OperationResponse::RetryDead(done) if matches!(done.next, Some(OrNull(Some(_)))))
 }
 
 /// Whether the operation leaves something undone.
-pub(super) fn has_warning(answer: &Answer) -> bool {
-    matches!(answer, Answer::Purge(done) if done.warning.is_some())
-        || matches!(answer, Answer::SendAgain(copy) if copy.recipients.iter().flatten().any(|one| one.left_out))
-        || matches!(answer, Answer::Forget(done) if done.warning.is_some())
+pub(super) fn has_warning(response: &OperationResponse) -> bool {
+    matches!(response, OperationResponse::Purge(done) if done.warning.is_some())
+        || matches!(response, OperationResponse::SendAgain(copy) if copy.recipients.iter().flatten().any(|one| one.left_out))
+        || matches!(response, OperationResponse::Forget(done) if done.warning.is_some())
 }
 
 const fn is_duplicate(resolved: &Resolved) -> bool {
@@ -58,9 +58,9 @@ const fn is_duplicate(resolved: &Resolved) -> bool {
 /// Names what `forget` removes, kind by kind.
 fn erased(removed: &Removed) -> Vec<String> {
     let kinds = [
-        (removed.letters, "mail text"),
+        (removed.contents, "mail text"),
         (removed.attachments, "attachment"),
-        (removed.parked, "unreadable input"),
+        (removed.quarantined, "unreadable input"),
         (removed.letterbox, "letter"),
         (removed.leads, "lead"),
         (removed.applications, "application"),
@@ -75,10 +75,10 @@ fn erased(removed: &Removed) -> Vec<String> {
 }
 
 /// Counts the dead letters that go on, those that end because they must not be sent any more, and those that stay.
-fn retried(answer: &RetriedMails) -> [i64; 3] {
+fn retried(response: &RetriedMails) -> [i64; 3] {
     let mut counts = [0_i64; 3];
     let [retried, ended, stay] = &mut counts;
-    for mail in &answer.items {
+    for mail in &response.items {
         let count = match mail.result {
             "retried" => &mut *retried,
             "still_unreadable" => &mut *stay,
@@ -91,7 +91,7 @@ fn retried(answer: &RetriedMails) -> [i64; 3] {
 }
 
 /// Describes the answer of an operation, or of its dry run.
-pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup {
+pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tense) -> Markup {
     let be = |count: i64| match (tense, count) {
         (Tense::Future, _) => "will be",
         (Tense::Past, 1) => "was",
@@ -114,8 +114,8 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
     let until = |Time(end): Time| format!(", until {}", moment(&end.to_string()));
     let be = be(1);
     html! {
-        @match answer {
-            Answer::SendAgain(copy) => {
+        @match response {
+            OperationResponse::SendAgain(copy) => {
                 "A new mail " (be) " queued for "
                 @let named = copy.recipients.as_deref().unwrap_or_default();
                 @let reached = named.iter().filter(|one| !one.left_out).count();
@@ -130,11 +130,11 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
                 @if copy.replaces_dead_letter { " It takes the place of the dead letter, which goes to nobody any more." }
                 (new_mail(&copy.id))
             }
-            Answer::Cancel(done) if done.canceled => { "The mail " (be) " canceled." }
-            Answer::Cancel(done) if done.status.standing() == Standing::Open => { "Its copy goes on. Cancel that by its own id." }
-            Answer::Cancel(_) => { "The mail " (be) " stopped, but an earlier try may have gone out already." }
-            Answer::TryNow(done) => (some(done.woken.saturating_as(), "mail", "queued for another try")),
-            Answer::Purge(done) => {
+            OperationResponse::Cancel(done) if done.canceled => { "The mail " (be) " canceled." }
+            OperationResponse::Cancel(done) if done.status.phase() == Phase::Open => { "Its copy goes on. Cancel that by its own id." }
+            OperationResponse::Cancel(_) => { "The mail " (be) " stopped, but an earlier try may have gone out already." }
+            OperationResponse::TryNow(done) => (some(done.woken.saturating_as(), "mail", "queued for another try")),
+            OperationResponse::Purge(done) => {
                 (some(done.purged.saturating_as(), "mail", "canceled"))
                 @for (place, kind) in done.items.iter().enumerate() {
                     (if place == 0 { " By family: " } else { ", " })
@@ -147,39 +147,39 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
                 }
                 @if let Some(undo) = &done.undo { " To undo it, add your --env to: " code { (undo) } }
             }
-            Answer::RetryDead(done) => {
+            OperationResponse::RetryDead(done) => {
                 @let [retried, ended, stay] = retried(done);
                 (some(retried, "mail", "retried"))
                 @if ended > 0 { " " (some(ended, "expired, suppressed or replaced mail", "closed")) }
                 @if stay > 0 { " This version still cannot send " (counted(stay, "mail")) "." }
             }
-            Answer::LookUp(found) => @match found.result {
+            OperationResponse::LookUp(found) => @match found.result {
                 "not_asked" => "Sealpost will look for this mail in the provider's list.",
                 "sent" => "The provider has this mail, so it is marked as sent.",
                 _ => (found.why),
             },
-            Answer::Resolve(done) if is_duplicate(done) => "This decision was recorded before.",
-            Answer::Resolve(Resolved::SentAgain(mail)) => {
+            OperationResponse::Resolve(done) if is_duplicate(done) => "This decision was recorded before.",
+            OperationResponse::Resolve(Resolved::SentAgain(mail)) => {
                 "A new mail " (be) " queued for the same recipients. Anybody who is suppressed is left out." (new_mail(&mail.id))
             }
-            Answer::Resolve(_) if given.get("verdict") == "sent" => { "The mail " (be) " marked as sent." }
-            Answer::Resolve(_) => { "The mail " (be) " marked as not sent, and counts as failed." }
-            Answer::Suppress(entry) => {
+            OperationResponse::Resolve(_) if given.get("verdict") == "sent" => { "The mail " (be) " marked as sent." }
+            OperationResponse::Resolve(_) => { "The mail " (be) " marked as not sent, and counts as failed." }
+            OperationResponse::Suppress(entry) => {
                 (recipient(&entry.recipient_hash)) " " (be) " suppressed for " (covered(&entry.family))
                 (entry.until.map(until).unwrap_or_default()) "."
             }
-            Answer::ImportSuppressions(done) => {
+            OperationResponse::ImportSuppressions(done) => {
                 (some(done.suppressed, "new recipient", "suppressed"))
                 " This applies to " (done.families.iter().map(|name| covered(name)).collect::<Vec<_>>().join(", ")) "."
                 @if given.get("reason") == "complained" && done.families == ["*"] { " Requested families are exempt." }
                 @for place in &done.invalid { " Entry " (place.saturating_add(1)) " is not an address." }
                 @for place in &done.lifted { " The suppression of entry " (place.saturating_add(1)) " stays lifted." }
             }
-            Answer::LiftSuppression(entry) => {
+            OperationResponse::LiftSuppression(entry) => {
                 (recipient(&entry.recipient_hash)) ": the suppression for " (covered(&entry.family))
                 " " (be) " lifted. Its reason: " (phrase(&entry.reason)) "."
             }
-            Answer::Forget(done) => {
+            OperationResponse::Forget(done) => {
                 @let kinds = erased(&done.removed);
                 @if done.canceled > 0 { (some(done.canceled.saturating_as(), "waiting mail", "canceled")) " " }
                 "Of the data about "
@@ -195,29 +195,29 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
                 }
                 ". " (or_empty(&done.warning))
             }
-            Answer::ReplayParked(_) => { "This version understands the input. It " (be) " processed." }
-            Answer::DiscardParked(_) => { "The input " (be) " discarded." }
-            Answer::DiscardMany(done) => (some(done.discarded.saturating_as(), "input", "discarded")),
-            Answer::Pause(set) => {
+            OperationResponse::ReplayQuarantined(_) => { "This version understands the input. It " (be) " processed." }
+            OperationResponse::DiscardQuarantined(_) => { "The input " (be) " discarded." }
+            OperationResponse::DiscardMany(done) => (some(done.discarded.saturating_as(), "input", "discarded")),
+            OperationResponse::Pause(set) => {
                 "Sending " (be) " paused for " (covered(&set.pause.scope)) (until(set.pause.until)) "."
                 @if set.longer_one_stays { " That is the end of a longer pause, which stays. To shorten it, lift it first." }
                 @if set.under_way > 0 { " " (counted(set.under_way, "mail")) " may still go out in the next half minute." }
             }
-            Answer::LiftPause(done) => {
+            OperationResponse::LiftPause(done) => {
                 "The pause for " (covered(&done.scope)) " " (be) " lifted."
                 @let waiting = done.remaining.saturating_add(done.woken.saturating_as());
                 @if waiting > 0 { " " (some(waiting, "waiting mail", "released")) }
             }
-            Answer::RetryEvents(done) => (some(done.retried.saturating_as(), "event", "queued for another try")),
-            Answer::AcceptMissing(done) => { "The loss of " (counted(done.accepted, "mail")) " " (be) " accepted." }
+            OperationResponse::RetryEvents(done) => (some(done.retried.saturating_as(), "event", "queued for another try")),
+            OperationResponse::AcceptMissing(done) => { "The loss of " (counted(done.accepted, "mail")) " " (be) " accepted." }
             // These change nothing.
-            Answer::Alarms(_) | Answer::Causes(_) | Answer::Queues(_) | Answer::Stats(_) | Answer::Mails(_)
-            | Answer::Search(_) | Answer::RevealMails(_) | Answer::Rates(_) | Answer::DeadLetters(_)
-            | Answer::Explain(_) | Answer::Intent(_) | Answer::Reveal(_) | Answer::Timeline(_) | Answer::Message(_)
-            | Answer::Unknown(_) | Answer::Suppressions(_) | Answer::Recipient(_) | Answer::Parking(_)
-            | Answer::Parked(_) | Answer::Pauses(_) | Answer::Undelivered(_) | Answer::UndeliveredEvents(_)
-            | Answer::Reconciliation(_) | Answer::Differences(_) | Answer::Audit(_) | Answer::Replays(_)
-            | Answer::Replay(_) | Answer::Find(_) | Answer::File(_) | Answer::Tokens(_) => {}
+            OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Queues(_) | OperationResponse::Stats(_) | OperationResponse::Mails(_)
+            | OperationResponse::Search(_) | OperationResponse::RevealMails(_) | OperationResponse::Rates(_) | OperationResponse::DeadLetters(_)
+            | OperationResponse::Explain(_) | OperationResponse::Intent(_) | OperationResponse::Reveal(_) | OperationResponse::Timeline(_) | OperationResponse::Message(_)
+            | OperationResponse::Unknown(_) | OperationResponse::Suppressions(_) | OperationResponse::Recipient(_) | OperationResponse::Quarantine(_)
+            | OperationResponse::Quarantined(_) | OperationResponse::Pauses(_) | OperationResponse::Undelivered(_) | OperationResponse::UndeliveredEvents(_)
+            | OperationResponse::Reconciliation(_) | OperationResponse::Differences(_) | OperationResponse::Audit(_) | OperationResponse::Replays(_)
+            | OperationResponse::Replay(_) | OperationResponse::Find(_) | OperationResponse::File(_) | OperationResponse::Tokens(_) => {}
         }
     }
 }

@@ -10,14 +10,14 @@ use super::frame::PageContext;
 use super::parts::{Tone, link, plain, table, tile};
 use super::words::{counted, date, duration, grouped, moment};
 use super::{attention, rates, troubles};
-use crate::db::watch::samples::{SAMPLE_MS, Sample};
-use crate::http::answers::Items;
+use crate::db::monitoring::samples::{SAMPLE_MS, Sample};
 use crate::http::message::Response;
+use crate::http::responses::Items;
 use crate::mail::time::Millis;
+use crate::operate::monitoring::ReconciledDay;
 use crate::operate::queues::FamilyStats;
-use crate::operate::watch::ReconciledDay;
 use crate::ports::World;
-use crate::ports::database::Room;
+use crate::ports::database::SpaceReport;
 
 /// Samples of a day.
 const BARS: i64 = 144;
@@ -99,7 +99,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
                 }
             }
             @if let Some(object) = context.world.database_object().filter(|_| stats.is_some()) {
-                p { small { (room(object.room())) } }
+                p { small { (space(object.space())) } }
             }
             @if let Some(day) = days.iter().flat_map(|days| &days.items).next() {
                 p { small {
@@ -116,16 +116,16 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
 fn cost_ms(troubles: &troubles::Troubles, families: usize) -> i64 {
     let counted = troubles.stats.as_ref().map_or(0, |stats| {
         let open = stats.ready + stats.in_flight + stats.delayed;
-        let ended = stats.dead.pipeline + stats.dead.recipient + stats.unknown + stats.parked + stats.unreached;
+        let ended = stats.dead.pipeline + stats.dead.recipient + stats.unknown + stats.quarantined + stats.unreached;
         open * ROWS_PER_MAIL + ended + (stats.ready + troubles.mails) * ROWS_PER_CAUSE
     });
     (ROWS_PER_REFRESH + families.saturating_as::<i64>() * ROWS_PER_FAMILY + counted) * MS_PER_ROW
 }
 
 /// Says how full the Durable Object is, and how long its room lasts.
-fn room(room: Room) -> String {
-    let outlook = match room.days_left {
-        _ if room.is_full => "The rest is kept for accepted and more urgent mails".to_owned(),
+fn space(space: SpaceReport) -> String {
+    let outlook = match space.days_left {
+        _ if space.is_full => "The rest is kept for accepted and more urgent mails".to_owned(),
         None => "It has not grown lately".to_owned(),
         Some(0) => "At its recent growth, the room lasts less than a day".to_owned(),
         Some(DAYS_SHOWN_MAX..) => format!(
@@ -134,7 +134,7 @@ fn room(room: Room) -> String {
         ),
         Some(days) => format!("At its recent growth, the room lasts {}", counted(days, "day")),
     };
-    let [used, limit] = [room.bytes, room.limit_bytes].map(|bytes| grouped(bytes.div_ceil(1_000_000)));
+    let [used, limit] = [space.bytes, space.limit_bytes].map(|bytes| grouped(bytes.div_ceil(1_000_000)));
     format!("The database uses {used} of {limit} MB. {outlook}.")
 }
 

@@ -7,9 +7,9 @@ use super::frame::{PageContext, Visit, redirect};
 use super::parts::{alert, hidden, link, plain};
 use super::session::{REVEAL, Session};
 use super::words::refusal;
-use crate::http::answers::Items;
 use crate::http::lists::note;
 use crate::http::message::Response;
+use crate::http::responses::Items;
 use crate::operate::reveal::RevealedMail;
 use crate::ports::World;
 

@@ -15,8 +15,8 @@ use super::states::STATES;
 use super::troubles;
 use super::words::{or_empty, refusal, short};
 use crate::http::message::Response;
-use crate::mail::order::Gather as _;
 use crate::mail::search::query::bare;
+use crate::mail::sorting::Gather as _;
 use crate::operate::catalogue::Need;
 use crate::operate::find::FoundByParts;
 use crate::operate::forget::address_of;
@@ -34,11 +34,11 @@ const SEND_AGAIN_ROWS_MAX: usize = 10;
 /// Answers the search box, which can also ask to show personal data.
 pub(super) async fn from_box<W: World>(context: &PageContext<'_, W>) -> Response {
     let PageContext { session, visit, .. } = context;
-    let answer = find(context).await;
-    if answer.status == 303 && visit.is_posted && visit.given.has("reveal") {
-        return answer.with_header("set-cookie", session.reveal(visit.config, "", visit.now));
+    let response = find(context).await;
+    if response.status == 303 && visit.is_posted && visit.given.has("reveal") {
+        return response.with_header("set-cookie", session.reveal(visit.config, "", visit.now));
     }
-    answer
+    response
 }
 
 /// Redirects to what a search finds. An address is replaced by its hash, so that it gets into no URL.

@@ -47,7 +47,7 @@ pub(super) fn step_tone(step: &str) -> Tone {
 }
 
 /// Says where a mail stands, from the answer of `explain`. Its own text is replaced where it refers to members of the API.
-pub(super) fn standing(explained: &Explained, recipients: &[RecipientState]) -> &'static str {
+pub(super) fn state_text(explained: &Explained, recipients: &[RecipientState]) -> &'static str {
     match explained.why {
         _ if explained.state_of.is_some() => explained.text,
         why if explained.doubts > 0 && why.text_in_doubt().is_some() => explained.text,
@@ -61,7 +61,7 @@ pub(super) fn standing(explained: &Explained, recipients: &[RecipientState]) -> 
         Why::WaitsForTry => "It has not gone out yet. Sealpost tries again by itself.",
         Why::WillExpire => "It is held back for longer than it may wait, so it will expire unless that changes.",
         Why::Paused => "Sending is paused. It goes out when the pause ends or is lifted.",
-        Why::WaitsForPace => "It is due, and waits for its turn under the rate limit.",
+        Why::WaitsForRateLimit => "It is due, and waits for its turn under the rate limit.",
         Why::ToBePublished | Why::Queued => "It is due, and about to be sent.",
         Why::Taken => "The provider has accepted it, and has not reported a delivery yet.",
         Why::Delivered => "The recipient's mail server has accepted it.",

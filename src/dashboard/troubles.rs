@@ -9,10 +9,10 @@ use super::fields::{Fields, url};
 use super::frame::{PageContext, Visit};
 use super::parts::{Tone, alert, badge, buttons, link, mail_url};
 use super::words::{counted, duration, or_empty, phrase, when};
-use crate::db::watch::causes::CAUSE_ROWS_MAX;
-use crate::db::watch::figures::Counted;
-use crate::db::watch::samples::{self, Sample};
-use crate::http::answers::{Items, Time};
+use crate::db::monitoring::causes::CAUSE_ROWS_MAX;
+use crate::db::monitoring::figures::Counted;
+use crate::db::monitoring::samples::{self, Sample};
+use crate::http::responses::{Items, Time};
 use crate::mail::alarm::{Alarm, UNHEARD, UNHEARD_TEXT};
 use crate::mail::explain::May;
 use crate::mail::providers::PAUSE_PREFIX;
@@ -21,8 +21,8 @@ use crate::mail::time::{Millis, whole_ms};
 use crate::operate::causes::refused::RefusedMail;
 use crate::operate::causes::{Class, Holdup};
 use crate::operate::health::health;
+use crate::operate::monitoring::RaisedAlarm;
 use crate::operate::queues::{self, QueueStats};
-use crate::operate::watch::RaisedAlarm;
 use crate::ports::World;
 
 /// The period of the samples that are read.
@@ -85,8 +85,11 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     let alarms = alarms.map(|all| all.items).unwrap_or_default();
     let raised = alarms.iter().map(|raised| raised.alarm);
     // Parked input is shown even below the alarm's threshold.
-    let is_parked = stats.as_ref().is_some_and(|stats| stats.parked > 0);
-    for code in raised.chain(is_parked.then_some(Alarm::InputParked)).map(Alarm::as_str) {
+    let is_quarantined = stats.as_ref().is_some_and(|stats| stats.quarantined > 0);
+    for code in raised
+        .chain(is_quarantined.then_some(Alarm::InputQuarantined))
+        .map(Alarm::as_str)
+    {
         if !codes.contains(&code) {
             codes.push(code);
         }
@@ -370,13 +373,13 @@ const fn about(alarm: Alarm) -> (&'static str, &'static str) {
     const WAITING: &str = "mails?which=waiting";
     match alarm {
         Alarm::RowsLate => ("Mails are late", WAITING),
-        Alarm::LettersLate => ("Letters in the letterbox are late", ""),
+        Alarm::LetterboxLate => ("Letters in the letterbox are late", ""),
         Alarm::QueueStuck => ("The queue is stuck", WAITING),
         Alarm::QueueRefuses => ("The queue refuses messages", WAITING),
         Alarm::ProviderFails => ("The provider fails", WAITING),
         Alarm::SendingPaused => ("Sending is paused", "pauses"),
         Alarm::OutcomesUnknown => ("Some mails have an unknown outcome", "unknown"),
-        Alarm::InputParked => ("Some input could not be read", "parking"),
+        Alarm::InputQuarantined => ("Some input could not be read", "parking"),
         Alarm::DeadLetters => ("Some mails cannot be sent", "dead_letters"),
         Alarm::MailsDropped => ("The provider dropped mails", "mails?which=unreached"),
         Alarm::MailsExpired => ("Mails expired after a failed try", "mails?which=unreached"),

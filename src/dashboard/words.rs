@@ -3,8 +3,8 @@
 use az::SaturatingCast;
 use maud::{Markup, html};
 
-use crate::http::answers::Time;
 use crate::http::message::Response;
+use crate::http::responses::Time;
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::{Millis, whole_ms};
 use crate::mail::wait::Wait;
@@ -182,7 +182,7 @@ pub(super) fn refusal(refused: &Response) -> &str {
             "Leave email addresses out of the reason: the operator log is kept for ever."
         }
         Some(RefusalCode::FamilyUnknown) => "There is no family of this name. Choose one from the list.",
-        Some(RefusalCode::QueryInvalid | RefusalCode::SelectionInvalid | RefusalCode::OrderInvalid) => {
+        Some(RefusalCode::QueryInvalid | RefusalCode::SelectionInvalid | RefusalCode::OperationInvalid) => {
             "This selection is not valid. Choose again."
         }
         Some(RefusalCode::NotFinished) => {
@@ -194,7 +194,7 @@ pub(super) fn refusal(refused: &Response) -> &str {
         Some(RefusalCode::TooLate) => {
             "It is too late: the mail has ended, or is part of a call to the provider with other mails."
         }
-        Some(RefusalCode::OrderKnown) => {
+        Some(RefusalCode::OperationKnown) => {
             "This was done before, and nothing was changed now. The operator log has the details."
         }
         Some(code) if code.as_str().starts_with("database_") && code != RefusalCode::DatabaseAmbiguous => {

@@ -57,14 +57,7 @@ pub(super) fn allowances(
     token: &str,
     now: Millis,
 ) -> Option<Handle<Allowance>> {
-    let statement = || {
-        query!(
-            "daily/standing",
-            limits = json(&limits),
-            day = day_of(now),
-            token = token
-        )
-    };
+    let statement = || query!("daily/usage", limits = json(&limits), day = day_of(now), token = token);
     (!limits.is_empty()).then(|| transaction.fetch(statement()))
 }
 

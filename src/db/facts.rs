@@ -4,7 +4,7 @@ use crate::db::query::json;
 use crate::db::row::{json_lists, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::attempt::Refusals;
-use crate::mail::facts::{Mail, Pause, Program, Recipient, Suppression, Surroundings};
+use crate::mail::facts::{Conditions, Mail, Pause, Program, Recipient, Suppression};
 use crate::ports::database::{Database, DatabaseError};
 
 row!(Mail {
@@ -75,8 +75,8 @@ pub struct Holds {
 
 impl Holds {
     /// With the settings, they are everything outside the mails' rows that decides their next step.
-    pub fn with(self, program: Program<'_>) -> Surroundings<'_> {
-        Surroundings {
+    pub fn with(self, program: Program<'_>) -> Conditions<'_> {
+        Conditions {
             pauses: self.pauses,
             suppressions: self.suppressions,
             program,
@@ -125,9 +125,9 @@ impl Facts {
         &self,
         results: &Results,
         program: Program<'a>,
-    ) -> Result<(Vec<Mail>, Surroundings<'a>), DatabaseError> {
-        let surroundings = self.holds.read(results)?.with(program);
-        Ok((results.all(&self.mails)?, surroundings))
+    ) -> Result<(Vec<Mail>, Conditions<'a>), DatabaseError> {
+        let conditions = self.holds.read(results)?.with(program);
+        Ok((results.all(&self.mails)?, conditions))
     }
 }
 
@@ -136,7 +136,7 @@ pub async fn about<'a>(
     database: &impl Database,
     ids: &[&str],
     program: Program<'a>,
-) -> Result<(Vec<Mail>, Surroundings<'a>), DatabaseError> {
+) -> Result<(Vec<Mail>, Conditions<'a>), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let facts = Facts::fetch(&mut transaction, ids, None);
     facts.read(&transaction.run(database).await?, program)

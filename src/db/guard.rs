@@ -21,8 +21,8 @@ pub(super) async fn guarded(database: &impl Database, error: DatabaseError) -> D
     let guard = Some(SCHEMA);
     if error == (DatabaseError::Constraint { guard }) {
         let question = Transaction::read(vec![query!("backup/is_closed", closed = CLOSED)]);
-        let answer = database.run(question).await.unwrap_or_default();
-        if answer.iter().any(|found| !found.rows.is_empty()) {
+        let response = database.run(question).await.unwrap_or_default();
+        if response.iter().any(|found| !found.rows.is_empty()) {
             return DatabaseError::Closed;
         }
     } else if error != (DatabaseError::Failed { guard }) {

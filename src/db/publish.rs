@@ -11,7 +11,7 @@ use crate::db::shared::{Item, share};
 use crate::db::transaction::TransactionBuilder;
 use crate::db::waits::doubling_waits;
 use crate::mail::facts::Pause;
-use crate::mail::order::Order;
+use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 use crate::ports::{Clock as _, World};
@@ -31,18 +31,18 @@ pub struct Reservation {
     pub admitted: bool,
     /// Whether it goes out without waiting for its message.
     #[serde(skip)]
-    pub haste: Haste,
+    pub inline_send: InlineSend,
 }
 
 /// Whether a new mail is sent by the invocation that recorded it, from the least haste to the most.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Haste {
+pub enum InlineSend {
     /// No: it waits for its message.
     None,
     /// No, but only because the settings leave no time or no subrequest for a call after the answer.
     OverLimits,
     /// If the pace has a slot for it now. Otherwise it waits, and may share a call.
-    IfRoom,
+    IfSlotFree,
     /// Yes.
     Urgent,
 }
@@ -163,7 +163,7 @@ pub struct Page {
     /// How many dead letters this page has put back to `retry`.
     pub moved: usize,
     /// Whether letters wait in the letterbox.
-    pub letters: bool,
+    pub letterbox_rows: bool,
     /// Bulk mails that may be admitted, the most urgent first.
     pub waiting: Vec<Waiting>,
     /// Those that were admitted.
@@ -212,8 +212,8 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         rows_max = request.rows_max,
         waits = doubling_waits(request.republish_base_ms, request.republish_cap_ms)
     ));
-    transaction.add(crate::db::extras::letterbox::reopened(request.known_templates, now));
-    let letters = transaction.fetch(crate::db::extras::letterbox::any());
+    transaction.add(crate::db::letterbox::reopened(request.known_templates, now));
+    let letterbox_rows = transaction.fetch(crate::db::letterbox::any());
     let waiting = transaction.fetch(query!(
         "publish/bulk_waiting",
         now = now,
@@ -233,12 +233,12 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         claim_count: mail.claim_count,
         due_at: mail.due_at,
         admitted: false,
-        haste: Haste::None,
+        inline_send: InlineSend::None,
     });
     Ok(Page {
         reserved: reserved.collect(),
         moved: results.count(&moved)?,
-        letters: results.count(&letters)? > 0,
+        letterbox_rows: results.count(&letterbox_rows)? > 0,
         waiting: results.all(&waiting)?,
         admitted: results.all(&admitted)?,
         full: results.all(&full)?,

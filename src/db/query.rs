@@ -64,11 +64,11 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "lacks_mails",
     "known_mail",
     "known_mails",
-    "letter_size",
+    "content_size",
     "limit_of_mail",
     "limited_families",
     "limited_people",
-    "listed_letter",
+    "listed_content",
     "live_copies",
     "mail_and_resends",
     "mail_of_event",
@@ -82,8 +82,8 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "oldest_owed",
     "other_fingerprint",
     "other_grounds",
-    "other_meaning",
-    "pace_has_room",
+    "fingerprint_conflict",
+    "rate_limit_has_room",
     "passes_filter",
     "people_of_mail",
     "rate_reasons",
@@ -210,7 +210,7 @@ mod tests {
             statement_text("-- {none}\nSELECT {suppression_in_force} AS a"),
             "SELECT (lifted_at IS NULL AND (until IS NULL OR until > :now)) AS a"
         );
-        let nested = statement_text("{other_meaning}");
+        let nested = statement_text("{fingerprint_conflict}");
         assert!(nested.contains("before.fingerprint_version") && !nested.contains(['{', '}']));
     }
 

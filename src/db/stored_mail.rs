@@ -3,7 +3,7 @@
 use crate::db::query::json;
 use crate::db::row::{derive_with, json_lists, parts, row};
 use crate::db::transaction::read_first;
-use crate::mail::reach::{Reach, RecipientNews};
+use crate::mail::reach::{Reach, RecipientEvent};
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider;
 
@@ -15,10 +15,10 @@ row!(Reach {
     left_out,
     limited,
     has_only_refusals,
-    news
+    provider_events
 });
 
-json_lists!(String, RecipientNews);
+json_lists!(String, RecipientEvent);
 
 /// A mail with its letter. It has no `Debug`, because it is personal data.
 #[derive(Clone, Default)]
@@ -32,7 +32,7 @@ pub struct StoredMail {
     pub revision: u32,
     pub left_out: Vec<usize>,
     /// The letter as JSON, unless it is gone. A list reads it without HTML and text.
-    pub letter: Option<String>,
+    pub content: Option<String>,
 }
 
 /// Reads a mail that has one of these texts as its id, or as its id at a provider.

@@ -16,7 +16,7 @@ pub(crate) const STRAY_RULE: &str = "OPERATOR_RULES names a token that does not 
 fn require<'a>(tokens: &'a TokenList, request: &Request<'_>) -> Result<&'a Token, Response> {
     if tokens.is_closed() {
         return Err(Response::problem(
-            RefusalCode::DoorClosed,
+            RefusalCode::EndpointClosed,
             "No token is configured for this endpoint. Make one with sealpost token add.",
         ));
     }
@@ -41,7 +41,7 @@ pub(crate) fn app<'a>(producers: &'a TokenList, request: &Request<'_>) -> Result
         } else {
             r#"The service binding names no app. Give it "props": { "app": "my-app" }, with a name from Sealpost's BINDING_APPS."#
         };
-        Response::problem(RefusalCode::DoorClosed, detail)
+        Response::problem(RefusalCode::EndpointClosed, detail)
     })
 }
 

@@ -6,8 +6,8 @@ use sha2::{Digest as _, Sha256};
 
 use crate::config::Config;
 use crate::db::operate::operator_log::NOTE_CHARS_MAX;
-use crate::http::answers::Paged;
 use crate::http::message::{Request, Response};
+use crate::http::responses::Paged;
 use crate::mail::codes::RefusalCode;
 
 /// Entries of a page where the request names no number.
@@ -77,7 +77,7 @@ impl Page {
     }
 
     /// The answer: `{"items": [...], "next": "..." or null}`.
-    pub(crate) fn answer<'a, T, S>(
+    pub(crate) fn respond<'a, T, S>(
         &self,
         rows: &'a [T],
         cursor: impl Fn(&T) -> String,
@@ -194,7 +194,7 @@ mod tests {
     #[test]
     fn says_whether_there_is_more() {
         let page = Page { after: None, limit: 2 };
-        let shown = |rows: &[u8]| json!(page.answer(rows, u8::to_string, |row| *row));
+        let shown = |rows: &[u8]| json!(page.respond(rows, u8::to_string, |row| *row));
         assert_eq!(page.rows_max(), 3);
         assert_eq!(shown(&[]), json!({ "items": [], "next": null }));
         assert_eq!(shown(&[1, 2]), json!({ "items": [1, 2], "next": null }));

@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::answers::ProblemDocument;
+use super::responses::ProblemDocument;
 use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::attachment::{Attachment, FileContent, Upload};
@@ -90,7 +90,7 @@ impl<'a> Request<'a> {
             .then(|| serde_json::from_slice(body).ok());
         parsed.flatten().ok_or_else(|| {
             Response::problem(
-                RefusalCode::OrderInvalid,
+                RefusalCode::OperationInvalid,
                 "Send the members that this endpoint names, each with its type, and no others.",
             )
         })
@@ -118,7 +118,7 @@ pub struct Response {
     /// Of a refusal: what `body` was made of. Code that needs to know more than the status reads this.
     pub(crate) problem: Option<Box<ProblemDocument>>,
     /// The body, where it is not that JSON.
-    pub content: Option<Box<Content>>,
+    pub content: Option<Box<RawBody>>,
     /// Rows to publish after the answer.
     pub to_publish: Vec<Reservation>,
     /// Whether the request made mails due. The relay's sweep then runs after the answer, without waiting for a tick.
@@ -127,7 +127,7 @@ pub struct Response {
 
 /// A body that is not our own JSON.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Content {
+pub enum RawBody {
     /// A page, or an answer of Resend.
     Text(String),
     /// A download. The platform streams one that is in the file store.
@@ -165,7 +165,7 @@ impl Response {
         let headers = PAGE_HEADERS.iter().map(|&(name, value)| (name, value.to_owned()));
         self.headers.extend(headers);
         self.content_type = "text/html; charset=utf-8";
-        self.content = Some(Content::Text(page.into()).into());
+        self.content = Some(RawBody::Text(page.into()).into());
         self
     }
 
@@ -173,7 +173,7 @@ impl Response {
     pub(crate) fn without_body(self) -> Self {
         Self {
             body: Value::Null,
-            content: Some(Content::Text(String::new()).into()),
+            content: Some(RawBody::Text(String::new()).into()),
             ..self
         }
     }
@@ -181,12 +181,12 @@ impl Response {
     /// The bytes that go out.
     pub fn bytes(&self) -> Vec<u8> {
         match self.content.as_deref() {
-            Some(Content::Text(text)) => text.as_bytes().to_vec(),
-            Some(Content::File(Attachment {
+            Some(RawBody::Text(text)) => text.as_bytes().to_vec(),
+            Some(RawBody::File(Attachment {
                 content: FileContent::Bytes(bytes),
                 ..
             })) => Vec::from_iter(bytes.pieces()).concat(),
-            Some(Content::File(_)) => Vec::new(),
+            Some(RawBody::File(_)) => Vec::new(),
             None => self.body.to_string().into_bytes(),
         }
     }
@@ -198,7 +198,10 @@ impl Response {
 
     /// The answer for an unknown path.
     pub(crate) fn no_such_endpoint() -> Self {
-        Self::problem(RefusalCode::NoSuchDoor, "See docs/api.md for the endpoints there are.")
+        Self::problem(
+            RefusalCode::NoSuchEndpoint,
+            "See docs/api.md for the endpoints there are.",
+        )
     }
 
     /// The answer where the rules of the caller's token forbid an endpoint.

@@ -1,8 +1,8 @@
 //! Requests and answers as plain values, and authentication.
 
-pub(crate) mod answers;
 pub(crate) mod auth;
 pub(crate) mod lists;
 pub(crate) mod message;
+pub(crate) mod responses;
 
-pub use message::{Content, Request, Response};
+pub use message::{RawBody, Request, Response};

@@ -27,7 +27,8 @@ pub enum Alarm {
     /// Mails have been owed for too long.
     RowsLate,
     /// Letters have waited in the letterbox for too long.
-    LettersLate,
+    #[serde(rename = "letters_late")]
+    LetterboxLate,
     /// The queue holds messages that nobody takes.
     QueueStuck,
     /// The queue has refused messages for too long.
@@ -41,7 +42,8 @@ pub enum Alarm {
     /// Nobody knows whether these mails went out.
     OutcomesUnknown,
     /// Unreadable input is parked.
-    InputParked,
+    #[serde(rename = "input_parked")]
+    InputQuarantined,
     /// Some mails are dead letters: no deployed version can send them, or the provider refused them until their tries were used up.
     DeadLetters,
     /// The provider accepted these mails and then did not send them.
@@ -74,14 +76,14 @@ impl Alarm {
     /// Every alarm.
     pub const ALL: [Self; 22] = [
         Self::RowsLate,
-        Self::LettersLate,
+        Self::LetterboxLate,
         Self::QueueStuck,
         Self::QueueRefuses,
         Self::ProviderFails,
         Self::SendingPaused,
         Self::ProviderDown,
         Self::OutcomesUnknown,
-        Self::InputParked,
+        Self::InputQuarantined,
         Self::DeadLetters,
         Self::MailsDropped,
         Self::MailsExpired,
@@ -106,14 +108,14 @@ impl Alarm {
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::RowsLate => "rows_late",
-            Self::LettersLate => "letters_late",
+            Self::LetterboxLate => "letters_late",
             Self::QueueStuck => "queue_stuck",
             Self::QueueRefuses => "queue_refuses",
             Self::ProviderFails => "provider_fails",
             Self::SendingPaused => "sending_paused",
             Self::ProviderDown => "provider_down",
             Self::OutcomesUnknown => "outcomes_unknown",
-            Self::InputParked => "input_parked",
+            Self::InputQuarantined => "input_parked",
             Self::DeadLetters => "dead_letters",
             Self::MailsDropped => "mails_dropped",
             Self::MailsExpired => "mails_expired",
@@ -136,7 +138,7 @@ impl Alarm {
             Self::RowsLate => {
                 "Mails have been owed for more than ten minutes. Explain says of one why: the relay, the queue, its consumer or the provider."
             }
-            Self::LettersLate => {
+            Self::LetterboxLate => {
                 "Letters have waited in the letterbox for more than ten minutes. The log says why as letters_not_adopted."
             }
             Self::QueueStuck => {
@@ -157,7 +159,7 @@ impl Alarm {
             Self::OutcomesUnknown => {
                 "Nobody knows whether these mails went out. Look each up at the provider, and decide."
             }
-            Self::InputParked => {
+            Self::InputQuarantined => {
                 "Input arrived that nobody understood. Look at it in the parking, and replay or discard it."
             }
             Self::DeadLetters => {

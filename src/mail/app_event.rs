@@ -55,8 +55,8 @@ codes! {
 
 impl AppEventType {
     /// The type for a row of `events`: `word` is its `news` if it has one, and otherwise the mail's new state.
-    pub fn of(word: &str, is_news: bool) -> Option<Self> {
-        if !is_news {
+    pub fn of(word: &str, is_provider_event: bool) -> Option<Self> {
+        if !is_provider_event {
             return Self::of_status(Status::of(word)?);
         }
         Some(match EventKind::of(word) {

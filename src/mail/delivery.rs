@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::time::Millis;
 use crate::mail::message::address::Address;
-use crate::mail::order::Gather;
+use crate::mail::sorting::Gather;
 
 /// What an event says about a mail. The words are those of the database column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,7 +101,7 @@ impl EventKind {
     }
 
     /// Whether it is a failure, which outranks even later successes. Only a bounce that is not permanent may give way
-    /// (`receipts/delivery.sql`).
+    /// (`provider_events/delivery.sql`).
     pub const fn is_worse(self) -> bool {
         self.rank() >= WORSE_FROM
     }

@@ -11,9 +11,9 @@ use super::codes::provider::ProviderCode;
 use super::delivery::EventKind;
 use super::family::{FamilyVersion, Mode};
 use super::providers::Providers;
-use super::status::{Standing, Status};
+use super::status::{Phase, Status};
 use super::time::Millis;
-use crate::mail::order::Gather;
+use crate::mail::sorting::Gather;
 
 /// A mail as the database has it. The fields are the columns of its row, with times in Unix ms.
 #[derive(Clone, Debug, Default)]
@@ -175,7 +175,7 @@ pub struct Program<'a> {
 
 /// What decides about a mail beside its own row.
 #[derive(Clone, Debug)]
-pub struct Surroundings<'a> {
+pub struct Conditions<'a> {
     /// All pauses, including those that have run out.
     pub pauses: Vec<Pause>,
     /// The suppressions of the recipients.
@@ -302,14 +302,14 @@ impl Program<'_> {
 
     /// Until when a mail that may have been accepted can be repeated without becoming a second one.
     pub fn repeated_until(&self, mail: &Mail) -> Option<Millis> {
-        let is_repeated = mail.may_have_been_accepted() && mail.status.standing() == Standing::Open;
+        let is_repeated = mail.may_have_been_accepted() && mail.status.phase() == Phase::Open;
         let anchor = mail.window_anchor_at.filter(|_| is_repeated)?;
         let window = self.providers.window(mail.provider.as_deref()?);
         Some(Millis::new(anchor).plus(window.usable()))
     }
 }
 
-impl Surroundings<'_> {
+impl Conditions<'_> {
     /// The pause of this scope, even if it has run out.
     pub fn pause(&self, scope: &str) -> Option<&Pause> {
         self.pauses.iter().find(|pause| pause.scope == scope)

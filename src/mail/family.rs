@@ -78,7 +78,8 @@ pub struct Family {
     /// For how many seconds a mail without a deadline of its own may still go out once it is due.
     pub expires_after_s: Option<u32>,
     /// Mails a minute at most; 0 for no limit of the family's own.
-    pub pace_per_minute: u32,
+    #[serde(rename = "pace_per_minute")]
+    pub rate_per_minute: u32,
     /// The most mails that one person gets in some time.
     #[serde(default)]
     pub max_per_recipient: Option<RecipientLimit>,
@@ -141,7 +142,7 @@ pub const EMAILS: Family = Family {
     time_zone: "UTC",
     window_hours: None,
     expires_after_s: None,
-    pace_per_minute: 0,
+    rate_per_minute: 0,
     max_per_recipient: None,
     pause_on_bounces: false,
     batch: true,

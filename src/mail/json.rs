@@ -79,7 +79,7 @@ pub fn read(bytes: &[u8]) -> Result<Value, ReadError> {
     let bytes = bytes.strip_prefix(BYTE_ORDER_MARK).unwrap_or(bytes);
     match read_as_written(bytes) {
         Err(ReadError::Syntax { line, column }) => match without_halves(bytes) {
-            Some(mended) => read_as_written(&mended),
+            Some(normalised) => read_as_written(&normalised),
             None => Err(ReadError::Syntax { line, column }),
         },
         read => read,
@@ -94,13 +94,13 @@ fn without_halves(bytes: &[u8]) -> Option<Vec<u8>> {
         let digits = core::str::from_utf8(escape.strip_prefix(b"\\u")?).ok()?;
         u16::from_str_radix(digits, 16).ok()
     };
-    let (mut mended, mut at) = (None, 0_usize);
+    let (mut normalised, mut at) = (None, 0_usize);
     while let Some(byte) = bytes.get(at) {
         let next = at.saturating_add(ESCAPE_BYTES);
         at = match (*byte, unit(at), unit(next)) {
             (b'\\', Some(0xd800..=0xdbff), Some(0xdc00..=0xdfff)) => next.saturating_add(ESCAPE_BYTES),
             (b'\\', Some(0xd800..=0xdfff), _) => {
-                let text = mended.get_or_insert_with(|| bytes.to_vec());
+                let text = normalised.get_or_insert_with(|| bytes.to_vec());
                 if let Some(escape) = text.get_mut(at..next) {
                     escape.copy_from_slice(b"\\ufffd");
                 }
@@ -110,7 +110,7 @@ fn without_halves(bytes: &[u8]) -> Option<Vec<u8>> {
             _ => at.saturating_add(1),
         };
     }
-    mended
+    normalised
 }
 
 fn read_as_written(bytes: &[u8]) -> Result<Value, ReadError> {

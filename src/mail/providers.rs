@@ -31,7 +31,7 @@ pub struct Account {
     /// Whether it is a mail server, which shows an outage before it has the mail.
     pub has_dialogue: bool,
     /// Its calls a second, if it has a pace of its own.
-    pub pace_per_second: Option<u32>,
+    pub calls_per_second: Option<u32>,
 }
 
 /// Every provider that the program knows, and which of them sends what.

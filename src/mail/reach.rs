@@ -22,14 +22,15 @@ pub struct Reach {
     /// Whether its provider has no events, so that a bounce is that of somebody who was left out. Lists do not read it.
     pub has_only_refusals: Option<bool>,
     /// The newest event of each kind for each recipient. A mail with one recipient needs none.
-    pub news: Vec<RecipientNews>,
+    pub provider_events: Vec<RecipientEvent>,
 }
 
 /// An event that can only be about one recipient.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-pub struct RecipientNews {
+pub struct RecipientEvent {
     hash: String,
-    news: String,
+    #[serde(rename = "news")]
+    event_type: String,
     detail: Option<String>,
     is_refusal: u8,
     at: i64,
@@ -96,15 +97,15 @@ impl Reach {
         self.hashes.len() > 1 || !self.left_out.is_empty()
     }
 
-    /// Weighs one recipient's events as `receipts/delivery.sql` weighs those of a mail.
+    /// Weighs one recipient's events as `provider_events/delivery.sql` weighs those of a mail.
     fn delivery_to(&self, hash: &str) -> Option<EventKind> {
-        let own = self.news.iter().filter(|one| one.hash == hash);
-        let own = own.filter_map(|one| Some((EventKind::of(&one.news)?, one)));
+        let own = self.provider_events.iter().filter(|one| one.hash == hash);
+        let own = own.filter_map(|one| Some((EventKind::of(&one.event_type)?, one)));
         let has = |kind| own.clone().any(|(other, _)| other == kind);
         let was_read = has(EventKind::Opened) || has(EventKind::Clicked);
         // The mail's delivery is the worst that counts, also by events that are about everybody.
         let none_counts = self.delivery.is_some_and(|delivery| !delivery.is_worse());
-        let is_void = |one: &RecipientNews| match one.detail.as_deref().and_then(BounceKind::of) {
+        let is_void = |one: &RecipientEvent| match one.detail.as_deref().and_then(BounceKind::of) {
             Some(BounceKind::Transient | BounceKind::Undetermined) if none_counts => true,
             Some(BounceKind::Transient) if one.is_refusal == 0 => was_read || has(EventKind::Delivered),
             Some(BounceKind::Transient | BounceKind::Undetermined) => was_read,

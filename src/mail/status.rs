@@ -56,7 +56,7 @@ pub const STATES: &[&str] = &[
 
 /// What a state means for the work that is left.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum Phase {
     /// The pipeline still owes something.
     Open,
     /// Nothing is owed any more.
@@ -113,17 +113,17 @@ impl Status {
     }
 
     /// Whether the state is open, settled, or waits for an operator.
-    pub const fn standing(self) -> Standing {
+    pub const fn phase(self) -> Phase {
         match self {
-            Self::Pending | Self::Enqueued | Self::Processing | Self::Retry => Standing::Open,
+            Self::Pending | Self::Enqueued | Self::Processing | Self::Retry => Phase::Open,
             Self::Sent
             | Self::Failed
             | Self::Suppressed
             | Self::Expired
             | Self::Canceled
             | Self::External
-            | Self::Shadowed => Standing::Settled,
-            Self::DeadLetter | Self::Unknown => Standing::AsksForAPerson,
+            | Self::Shadowed => Phase::Settled,
+            Self::DeadLetter | Self::Unknown => Phase::AsksForAPerson,
         }
     }
 }

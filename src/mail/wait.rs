@@ -100,8 +100,8 @@ waits! {
         label: "Quiet hours of the recipient", history: "It waited for the end of the recipient's quiet hours.",
     }
     /// The rate limit has no slot for it.
-    Paced {
-        cause: Cause::Paced, why: Why::WaitsForTry, ends: Ends::Time, is_late: true, backs_off: true,
+    RateLimited {
+        cause: Cause::RateLimited, why: Why::WaitsForTry, ends: Ends::Time, is_late: true, backs_off: true,
         label: "Waits for the rate limit", history: "It waited for its turn under the rate limit.",
     }
     /// Other large files hold the Worker's memory.

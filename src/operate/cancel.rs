@@ -9,14 +9,14 @@ use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent};
 use crate::db::operate::cancel::{cancel as cancel_rows, is_called_off};
 use crate::db::operate::operator_log::Attribution;
-use crate::http::answers::{ProblemDocument, answers};
 use crate::http::lists::note;
+use crate::http::responses::{ProblemDocument, responses};
 use crate::mail::codes::{LogCode, RefusalCode};
-use crate::mail::status::{Standing, Status};
+use crate::mail::status::{Phase, Status};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// Cancels for an operator, who is named in the operator log.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Canceled, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Canceled, Failure> {
     let id = intent_id(context.value)?;
     let note = note(context.only_note()?)?;
     let attribution = context
@@ -47,17 +47,17 @@ pub(crate) async fn cancel<W: World>(
     if newest.status == Status::Canceled || (newest.status == Status::Unknown && is_called_off(&newest.cause)) {
         return Ok(Canceled {
             id: id.to_owned(),
-            canceled: newest.id_status.standing() == Standing::Settled
+            canceled: newest.id_status.phase() == Phase::Settled
                 && !matches!(newest.id_status, Status::Sent | Status::External),
             status: newest.id_status,
         });
     }
-    let problem = match newest.status.standing() {
-        Standing::Open if !newest.together => ProblemDocument::new(
+    let problem = match newest.status.phase() {
+        Phase::Open if !newest.together => ProblemDocument::new(
             RefusalCode::BeingSent,
             "The mail is being sent at this moment. Ask again in a few minutes: it is sent by then, or can be canceled.",
         ),
-        Standing::Open | Standing::Settled | Standing::AsksForAPerson => ProblemDocument::new(
+        Phase::Open | Phase::Settled | Phase::AsksForAPerson => ProblemDocument::new(
             RefusalCode::TooLate,
             "The mail has come to its end, or is frozen in one request with others; see its status.",
         ),
@@ -65,7 +65,7 @@ pub(crate) async fn cancel<W: World>(
     Err(problem.of_mail(newest.id_status, &newest.id_cause).into())
 }
 
-answers! {
+responses! {
     /// A mail that is not tried again.
     struct Canceled {
         id: String,

@@ -6,7 +6,7 @@
 
 use serde_json::{Map, Value};
 
-use super::catalogue::{Answer, ArgumentError, DRY_RUN, ORDER_ID, Operation};
+use super::catalogue::{ArgumentError, DRY_RUN, ORDER_ID, Operation, OperationResponse};
 use super::dry_run::is_operation_id;
 use super::failure::operation_known;
 use super::handler::Done;
@@ -15,8 +15,8 @@ use crate::config::Config;
 use crate::db::operate::once;
 use crate::http::auth::Operator;
 use crate::http::message::Response;
-use crate::mail::order::Gather;
 use crate::mail::proof::confirmation::{ConfirmedRequest, GOOD_FOR, confirmation, is_confirmed};
+use crate::mail::sorting::Gather;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
@@ -39,10 +39,10 @@ const VOLATILE: [&str; 9] = [
 /// The result of one step.
 pub(crate) enum Step {
     /// The answer of the dry run, and the confirmation token.
-    DryRun(Done<Answer>, String),
+    DryRun(Done<OperationResponse>, String),
     /// The token has expired or is for another result. Holds the answer of a new dry run, and the new token.
-    Changed(Done<Answer>, String),
-    Done(Done<Answer>),
+    Changed(Done<OperationResponse>, String),
+    Done(Done<OperationResponse>),
     /// The operation or its dry run was refused.
     Refused(Response),
 }
@@ -107,8 +107,8 @@ pub(crate) async fn step<W: World>(
 
 /// Returns the part of a dry run's answer that a person confirms: everything but its times and volatile figures. It drops all
 /// times, because the command calls it on a machine with another clock.
-pub fn confirmed_part(answer: &Value) -> Value {
-    stable_part(answer, Millis::new(i64::MIN), Millis::new(i64::MAX))
+pub fn confirmed_part(response: &Value) -> Value {
+    stable_part(response, Millis::new(i64::MIN), Millis::new(i64::MAX))
 }
 
 /// Removes from an answer what differs between equal runs: the times from `began` to `ended`, and the volatile figures.

@@ -5,9 +5,9 @@ use crate::db::facts;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::queues::{Retried, retry_dead};
 use crate::mail::codes::Cause;
-use crate::mail::facts::{Mail, Surroundings};
+use crate::mail::facts::{Conditions, Mail};
 use crate::mail::next_step::{NextStep, next_step};
-use crate::mail::order::Order;
+use crate::mail::sorting::StableSort;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::World;
@@ -30,10 +30,10 @@ pub(crate) async fn retry<W: World>(
     let mut retried: Vec<Retried> = Vec::new();
     let mut ids = ids.to_vec();
     for _ in 0..ROUNDS_MAX {
-        let (mails, around) = facts::about(world.database(), &ids, config.program()).await?;
+        let (mails, conditions) = facts::about(world.database(), &ids, config.program()).await?;
         let decisions: Vec<Retried> = mails
             .iter()
-            .map(|mail| decide(mail, was, unsendable, around.clone(), attribution.now))
+            .map(|mail| decide(mail, was, unsendable, conditions.clone(), attribution.now))
             .collect();
         if decisions.iter().all(|one| one.result == "not_dead") {
             retried.extend(decisions);
@@ -54,16 +54,16 @@ pub(crate) async fn retry<W: World>(
 }
 
 /// Works out a mail's new state from the step that it would take if it were dequeued now.
-fn decide(mail: &Mail, was: Status, unsendable: &[i64], mut around: Surroundings<'_>, now: Millis) -> Retried {
+fn decide(mail: &Mail, was: Status, unsendable: &[i64], mut conditions: Conditions<'_>, now: Millis) -> Retried {
     let (result, why, status) = if mail.status == was {
-        around.is_dequeued = true;
+        conditions.is_dequeued = true;
         // Its count of crashes in isolation is reset, as its tries are.
         let anew = Mail {
             status: Status::Retry,
             isolated_crashes: 0,
             ..mail.clone()
         };
-        match next_step(&anew, &around, now) {
+        match next_step(&anew, &conditions, now) {
             NextStep::Stop(_, cause) if was != Status::DeadLetter => ("stays", cause.as_str(), None),
             NextStep::Stop(Status::DeadLetter, cause) => ("still_unreadable", cause.as_str(), None),
             NextStep::Stop(status, cause) => (status.as_str(), cause.as_str(), Some(status)),
@@ -73,7 +73,7 @@ fn decide(mail: &Mail, was: Status, unsendable: &[i64], mut around: Surroundings
                 let cause = Cause::ALL.iter().find(|cause| **cause == mail.cause.as_str());
                 (
                     "still_unreadable",
-                    cause.unwrap_or(&Cause::LetterMissing).as_str(),
+                    cause.unwrap_or(&Cause::ContentMissing).as_str(),
                     None,
                 )
             }

@@ -4,7 +4,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::Value;
 
 use super::file::MailFile;
-use crate::http::message::{Content, Response};
+use crate::http::message::{RawBody, Response};
 use crate::mail::message::invisible::is_direction_control;
 
 /// The type of a download. A caller of the API asks for it with `Accept`.
@@ -20,7 +20,7 @@ pub(crate) fn download(MailFile { name, file, .. }: MailFile) -> Response {
     );
     Response {
         content_type: BYTES,
-        content: Some(Content::File(file).into()),
+        content: Some(RawBody::File(file).into()),
         ..Response::json(200, Value::Null)
     }
     .with_header("content-disposition", disposition)

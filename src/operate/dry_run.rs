@@ -155,7 +155,7 @@ impl Options {
         if self.dry {
             Done {
                 is_dry_run: true,
-                ..done.answer.into()
+                ..done.response.into()
             }
         } else {
             done
@@ -205,7 +205,7 @@ pub(crate) fn is_operation_id(text: &str) -> bool {
 
 fn invalid() -> Response {
     Response::problem(
-        RefusalCode::OrderInvalid,
+        RefusalCode::OperationInvalid,
         "Send the members that this endpoint names, each with its type, and no others.",
     )
 }

@@ -4,11 +4,11 @@ use super::handler::{Context, Failure};
 use super::story::{SecondCopy, intent_id, no_such_intent, second_copy, time};
 use crate::db::operate::explain::known;
 use crate::db::operate::inspect::in_its_place;
-use crate::http::answers::{Time, answers};
+use crate::http::responses::{Time, responses};
 use crate::mail::attempt::Outcome;
 use crate::mail::explain::{May, SOME_LIMITED, Why, explain};
 use crate::mail::intent::FamilyLookup as _;
-use crate::mail::message::letter::Letter;
+use crate::mail::message::content::MailContent;
 use crate::mail::next_step::StopCause;
 use crate::mail::problem::FieldError;
 use crate::mail::status::Status;
@@ -22,21 +22,21 @@ const NOT_ADMITTED: &str = "It was a bulk mail, and a pause, a hold or the rate 
 const SENT_AGAIN: &str = "An operator sent it again. Its id now has the state of the new mail, so look at that one.";
 
 /// Explains one intent.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explained, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explained, Failure> {
     let Context { world, config, .. } = context;
     let id = intent_id(context.value)?;
     let now = world.clock().now();
     let known = known(world.database(), id, config.program())
         .await?
         .ok_or_else(no_such_intent)?;
-    let (mail, around) = (known.mail, known.surroundings);
+    let (mail, conditions) = (known.mail, known.conditions);
     // The data are checked against this version's template. The version that gave up may have had another.
-    let invalid_data = known.letter.and_then(|text| {
+    let invalid_data = known.content.and_then(|text| {
         let families = Families::of(world, config);
-        let letter = Letter::from_json(&text).ok()?;
-        families.invalid_data(families.shape(&mail.family)?, &letter, &[])
+        let content = MailContent::from_json(&text).ok()?;
+        families.invalid_data(families.shape(&mail.family)?, &content, &[])
     });
-    let explanation = explain(&mail, &around, now);
+    let explanation = explain(&mail, &conditions, now);
     let attempts: Vec<_> = known
         .attempts
         .iter()
@@ -83,9 +83,9 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explaine
         paused_for: explanation.pause.map(|pause| pause.scope.clone()),
         pause_reason: explanation.pause.map(|pause| pause.reason.clone()),
         doubts: known.row.doubts,
-        repeated_until: around.program.repeated_until(&mail).map(Time),
+        repeated_until: conditions.program.repeated_until(&mail).map(Time),
         recipient_hash: mail.recipient_hash.clone(),
-        suppressed_for: around
+        suppressed_for: conditions
             .suppression_of(&mail, now)
             .map(|suppression| suppression.family.clone()),
         may: explanation.may,
@@ -94,7 +94,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explaine
     })
 }
 
-answers! {
+responses! {
     /// One call to the provider.
     struct ExplainedAttempt {
         opened_at: Time,

@@ -49,7 +49,7 @@ pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Res
 /// The answer to an operation whose id has run before.
 pub(crate) fn operation_known() -> Response {
     Response::problem(
-        RefusalCode::OrderKnown,
+        RefusalCode::OperationKnown,
         "An operation with this orderId or confirmation was carried out before. Nothing was changed now; the operator log has what it did.",
     )
 }

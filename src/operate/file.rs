@@ -5,8 +5,8 @@ use serde::Deserialize;
 use super::handler::{Context, Failure};
 use super::story::intent_id;
 use crate::db::operate::message::file;
-use crate::http::answers::answers;
 use crate::http::lists::note;
+use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::attachment::{Attachment, DATABASE_BYTES_MAX, FileContent};
 use crate::pipeline::view::MailView;
@@ -21,13 +21,18 @@ struct FileArguments {
 }
 
 /// Logs the access, and answers with the file.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<MailFile, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailFile, Failure> {
     let Context { world, config, .. } = context;
     let id = intent_id(context.value)?;
     let FileArguments { position, note: text } = context.request.json_body()?;
     let note = note(text)?;
     let by = context.operator.attribution(note.as_deref(), world.clock().now());
-    let gone = || Failure::refused(RefusalCode::NoSuchLetter, "This file is not stored, or not any more.");
+    let gone = || {
+        Failure::refused(
+            RefusalCode::NoSuchLetterboxRow,
+            "This file is not stored, or not any more.",
+        )
+    };
     let (mail, json) = file(world.database(), id, position, &by).await?.ok_or_else(gone)?;
     if MailView::of(&mail, config).ok_or_else(gone)?.has_secrets() {
         let detail = "This mail has one-time codes or links, which its files may contain. Send it again instead.";
@@ -59,7 +64,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<MailFile
     })
 }
 
-answers! {
+responses! {
     /// One file of a mail.
     struct MailFile {
         name: String,

@@ -8,14 +8,14 @@ use super::causes::refused::RefusedMail;
 use super::handler::{Context, Failure};
 use super::search::{FoundMail, SearchArguments, filter, named, shown};
 use super::story::time;
+use crate::db::monitoring::refusals;
 use crate::db::operate::find::{Candidate, begin, candidates, found, keep};
 use crate::db::operate::search::Filter;
-use crate::db::watch::refusals;
-use crate::http::answers::{Time, answers};
 use crate::http::lists::{Page, note, query_invalid};
+use crate::http::responses::{Time, responses};
 use crate::mail::codes::RefusalCode;
-use crate::mail::order::Order as _;
 use crate::mail::search::query::words_of;
+use crate::mail::sorting::StableSort as _;
 use crate::pipeline::view::MailView;
 use crate::ports::{Clock as _, World};
 
@@ -25,7 +25,7 @@ const ROUND_ROWS: u8 = 101;
 const ROUNDS_MAX: usize = 10;
 
 /// Logs the search, and answers with a page of mails.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<FoundByParts, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundByParts, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
     let (after, listed_from) = cursor(arguments.after.as_deref()).ok_or_else(query_invalid)?;
@@ -121,7 +121,7 @@ fn cursor(after: Option<&str>) -> Option<(Option<String>, Option<i64>)> {
     }
 }
 
-answers! {
+responses! {
     /// One page of a search, the newest mail first. Parts of a text find only mails within their retention.
     #[derive(Default)]
     struct FoundByParts {

@@ -6,10 +6,10 @@ use serde::Deserialize;
 use super::failure::operation_known;
 use super::handler::{Context, Failure};
 use crate::config::Config;
-use crate::db::operate::forget::{Person, Removed, forget, newest_letter};
+use crate::db::operate::forget::{Person, Removed, forget, newest_content};
 use crate::db::operate::once;
-use crate::http::answers::answers;
 use crate::http::lists::note;
+use crate::http::responses::responses;
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::message::address::{self, Address};
 use crate::mail::proof::keys::recipient_hash;
@@ -55,7 +55,7 @@ struct ForgetArguments {
 }
 
 /// Removes a person's data.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Forgotten, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgotten, Failure> {
     let Context { world, config, .. } = context;
     let arguments: ForgetArguments = context.request.json_body()?;
     let address = match (&arguments.address, &arguments.recipient_hash) {
@@ -70,13 +70,13 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Forgotte
         }
         (None, Some(hash)) => address_of(world, config, hash).await?.ok_or_else(|| {
             Failure::refused(
-                RefusalCode::NoSuchLetter,
+                RefusalCode::NoSuchLetterboxRow,
                 "No mail to this person is stored, or they are erased already. To look for their other data, give their address.",
             )
         })?,
         _ => {
             return Err(Failure::refused(
-                RefusalCode::OrderInvalid,
+                RefusalCode::OperationInvalid,
                 "Send either address or recipientHash.",
             ));
         }
@@ -147,7 +147,7 @@ pub(crate) async fn address_of<W: World>(
     hash: &str,
 ) -> Result<Option<Address>, DatabaseError> {
     let hash = hash.to_ascii_lowercase();
-    let mail = newest_letter(world.database(), &hash).await?;
+    let mail = newest_content(world.database(), &hash).await?;
     let view = mail.as_ref().and_then(|mail| MailView::of(mail, config));
     let mut named = view.iter().flat_map(MailView::named).map(|(_, address)| address);
     Ok(named
@@ -155,7 +155,7 @@ pub(crate) async fn address_of<W: World>(
         .cloned())
 }
 
-answers! {
+responses! {
     /// What was removed of one person's data.
     struct Forgotten {
         recipient_hash: String,

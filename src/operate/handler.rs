@@ -3,9 +3,9 @@
 use super::failure::database_failed;
 use crate::config::Config;
 use crate::db::publish::Reservation;
-use crate::http::answers::ProblemDocument;
 use crate::http::auth::Operator;
 use crate::http::message::{Request, Response};
+use crate::http::responses::ProblemDocument;
 use crate::mail::codes::RefusalCode;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
@@ -36,7 +36,7 @@ impl<W> Context<'_, W> {
 
 /// An operation's answer with what goes with it. A handler that has nothing to add returns the answer alone.
 pub(crate) struct Done<T> {
-    pub(crate) answer: T,
+    pub(crate) response: T,
     pub(crate) status: u16,
     /// As in a [`Response`].
     pub(crate) to_publish: Vec<Reservation>,
@@ -45,9 +45,9 @@ pub(crate) struct Done<T> {
 }
 
 impl<T> From<T> for Done<T> {
-    fn from(answer: T) -> Self {
+    fn from(response: T) -> Self {
         Self {
-            answer,
+            response,
             status: 200,
             to_publish: Vec::new(),
             sweeps: false,
@@ -59,7 +59,7 @@ impl<T> From<T> for Done<T> {
 impl<T> Done<T> {
     pub(crate) fn map<U>(self, wrap: fn(T) -> U) -> Done<U> {
         Done {
-            answer: wrap(self.answer),
+            response: wrap(self.response),
             status: self.status,
             to_publish: self.to_publish,
             sweeps: self.sweeps,
@@ -87,9 +87,9 @@ impl Failure {
     }
 
     /// The answer to a request that is no operation.
-    pub(crate) fn answer<W: World>(self, world: &W) -> Response {
+    pub(crate) fn respond<W: World>(self, world: &W) -> Response {
         match self {
-            Self::Refused(answer) => answer,
+            Self::Refused(response) => response,
             Self::Database(error) => database_failed(world, &error),
         }
     }

@@ -7,9 +7,9 @@ use crate::db::backup::CLOSED;
 use crate::db::guard::SCHEMA_VERSION;
 use crate::db::operate::inspect;
 use crate::db::operate::pauses::Pause;
-use crate::http::answers::{Time, answers};
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
+use crate::http::responses::{Time, responses};
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::provider::alarms_at_once;
 use crate::mail::codes::{Cause, Trouble};
@@ -71,7 +71,7 @@ const fn trouble_of(error: &DatabaseError) -> Trouble {
 }
 
 /// 200 where intake and pipeline work, 503 otherwise; details for operators only.
-pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
+pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let mut health = health(world, config).await;
     let is_operator = bearer(request).is_some_and(|token| config.operators.tokens.admits(token));
     health.details = health.details.filter(|_| is_operator);
@@ -113,8 +113,11 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         {
             troubles.push(Trouble::RowsLate);
         }
-        if health.letter_at.is_some_and(|at| now.since(Millis::new(at)) > LATE_MAX) {
-            troubles.push(Trouble::LettersLate);
+        if health
+            .letterbox_at
+            .is_some_and(|at| now.since(Millis::new(at)) > LATE_MAX)
+        {
+            troubles.push(Trouble::LetterboxLate);
         }
         if health.broker_error.is_some() {
             troubles.push(Trouble::QueueRefuses);
@@ -123,15 +126,15 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
             troubles.push(Trouble::SendingPaused);
         }
         troubles.extend(health.holds_urgent_mail.then_some(Trouble::UrgentMailHeld));
-        if config.parked_alarm_at > 0 && health.parked >= i64::from(config.parked_alarm_at) {
-            troubles.push(Trouble::InputParked);
+        if config.quarantined_alarm_at > 0 && health.quarantined >= i64::from(config.quarantined_alarm_at) {
+            troubles.push(Trouble::InputQuarantined);
         }
         // Without `ALARM_URL`, alarms go only to the log and cannot fail to be posted.
         if config.alarm_url.is_some() && health.alarms_unheard > 0 {
             troubles.push(Trouble::AlarmsUnheard);
         }
         if config.producers.names().next().is_none() {
-            troubles.push(Trouble::ProducerDoorClosed);
+            troubles.push(Trouble::ProducerEndpointClosed);
         }
         if config.names_an_app_without_token() {
             troubles.push(Trouble::AppWithoutToken);
@@ -140,13 +143,13 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
             troubles.push(Trouble::OperatorRuleWithoutToken);
         }
         match &config.webhooks {
-            WebhookSecrets::Malformed => troubles.push(Trouble::ReceiptSecretInvalid),
+            WebhookSecrets::Malformed => troubles.push(Trouble::ProviderEventSecretInvalid),
             WebhookSecrets::Closed | WebhookSecrets::Open(_) if config.gets_events() => {}
-            WebhookSecrets::Closed | WebhookSecrets::Open(_) => troubles.push(Trouble::ReceiptDoorClosed),
+            WebhookSecrets::Closed | WebhookSecrets::Open(_) => troubles.push(Trouble::ProviderEventEndpointClosed),
         }
     }
-    let room = world.database_object().map(DatabaseObject::room);
-    if room.is_some_and(|room| room.is_full) && !troubles.contains(&Trouble::DatabaseFull) {
+    let space = world.database_object().map(DatabaseObject::space);
+    if space.is_some_and(|space| space.is_full) && !troubles.contains(&Trouble::DatabaseFull) {
         troubles.push(Trouble::DatabaseFull);
     }
     let memory = world.memory().map(|memory| memory.usage(now)).unwrap_or_default();
@@ -174,13 +177,13 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
             waiting: memory.waiting,
             stalled_uploads: memory.stalled,
         },
-        database: room.map(|room| DatabaseRoom {
-            bytes: room.bytes,
-            limit_bytes: room.limit_bytes,
-            days_left: room.days_left,
+        database: space.map(|space| DatabaseSpace {
+            bytes: space.bytes,
+            limit_bytes: space.limit_bytes,
+            days_left: space.days_left,
         }),
         queue_error: health.broker_error.clone(),
-        parked: health.parked,
+        quarantined: health.quarantined,
         unknown: health.unknown,
     });
     Health {
@@ -192,7 +195,7 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
     }
 }
 
-answers! {
+responses! {
     /// Whether the pipeline moves. Only an operator gets more than `status`, `troubles`, `version` and `deployment`.
     struct Health {
         /// `ok` or `troubled`.
@@ -228,7 +231,8 @@ answers! {
     }
 
     /// How full the Durable Object is.
-    struct DatabaseRoom {
+    #[serde(rename = "DatabaseRoom")]
+    struct DatabaseSpace {
         bytes: u64,
         /// `DATABASE_LIMIT_MB`, or the lower limit that the object has found.
         limit_bytes: u64,
@@ -246,9 +250,10 @@ answers! {
         bulk: BulkBacklog,
         memory: InstanceMemory,
         /// Null on Turso.
-        database: Option<DatabaseRoom>,
+        database: Option<DatabaseSpace>,
         queue_error: Option<String>,
-        parked: i64,
+        #[serde(rename = "parked")]
+        quarantined: i64,
         unknown: i64,
     }
 }

@@ -3,14 +3,14 @@
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::operate::mails::{ListedMail, Of, Which, beginning, mails};
-use crate::http::answers::{Paged, Time, answers};
 use crate::http::lists::{Page, query_invalid, refuse_unknown_family};
+use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::World;
 
 /// Lists mails.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Paged<Mail>, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<Mail>, Failure> {
     let Context {
         world, config, request, ..
     } = context;
@@ -56,7 +56,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Paged<Ma
     };
     let rows = mails(world.database(), which, of, after, page.rows_max()).await?;
     refuse_unknown_family(config, family.as_deref(), rows.len())?;
-    Ok(page.answer(&rows, |mail| format!("{}.{}", mail.place, mail.seq), shown))
+    Ok(page.respond(&rows, |mail| format!("{}.{}", mail.place, mail.seq), shown))
 }
 
 /// One mail, as lists have it.
@@ -74,7 +74,7 @@ pub(crate) fn shown(mail: &ListedMail) -> Mail {
     }
 }
 
-answers! {
+responses! {
     /// One mail, as lists have it.
     struct Mail {
         id: String,

@@ -10,8 +10,8 @@ use super::story::{intent_id, no_such_intent, time};
 use super::timeline::{Timeline, timeline};
 use crate::db::operate::message::{FileRow, ReportRow, message};
 use crate::db::stored_mail::StoredMail;
-use crate::http::answers::{Time, answers};
 use crate::http::lists::note;
+use crate::http::responses::{Time, responses};
 use crate::mail::delivery::Details;
 use crate::pipeline::view::{MailView, ShownHead, Wording, mailbox};
 use crate::ports::{Clock as _, World};
@@ -38,7 +38,7 @@ pub(crate) enum TextSource {
 impl TextSource {
     fn of(mail: &StoredMail, view: Option<&MailView<'_>>, wording: &Wording) -> Self {
         match view {
-            None if mail.letter.is_none() => Self::Gone,
+            None if mail.content.is_none() => Self::Gone,
             None => Self::Unreadable,
             Some(view) if view.is_withheld() => Self::Sensitive,
             Some(_) if wording.html.is_none() && wording.text.is_none() => Self::Unreadable,
@@ -68,7 +68,7 @@ impl TextSource {
 }
 
 /// Logs the access, and answers with the mail.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<ShownMessage, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMessage, Failure> {
     let Context { world, config, .. } = context;
     let id = intent_id(context.value)?;
     let (note, now) = (note(context.only_note()?)?, world.clock().now());
@@ -77,7 +77,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<ShownMes
         .await?
         .ok_or_else(no_such_intent)?;
     let again =
-        sendable(world, config, &mail, now).map(|(family, letter)| !config.policy.has_secrets(family.name, &letter));
+        sendable(world, config, &mail, now).map(|(family, stored)| !config.policy.has_secrets(family.name, &stored));
     let mail = mail.into_stored();
     let view = MailView::of(&mail, config);
     let view = view.as_ref();
@@ -151,7 +151,7 @@ fn file(row: &FileRow, view: Option<&MailView<'_>>) -> ShownFile {
     }
 }
 
-answers! {
+responses! {
     /// A file of a mail, without its content.
     struct ShownFile {
         position: usize,

@@ -4,9 +4,9 @@ use core::fmt::Write as _;
 use std::collections::BTreeMap;
 
 use crate::config::Config;
-use crate::db::watch::metrics::{Figures, Tally, metrics};
-use crate::db::watch::rates::RateRow;
-use crate::http::message::{Content, Response};
+use crate::db::monitoring::metrics::{Counter, Figures, metrics};
+use crate::db::monitoring::rates::RateRow;
+use crate::http::message::{RawBody, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::rates::{Counts, WAIT_BOUNDS_MS};
 use crate::ports::database::DatabaseError;
@@ -21,17 +21,17 @@ const MS: i64 = 1_000;
 /// Answers with the metrics.
 pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Response, DatabaseError> {
     let now = world.clock().now();
-    let (figures, tallies, rates, claims_ms) = metrics(world.database(), now, config.policy.held_families()).await?;
+    let (figures, counters, rates, claims_ms) = metrics(world.database(), now, config.policy.held_families()).await?;
     let age_of = |since: Option<i64>| since.map_or(0, |at| now.get().saturating_sub(at).max(0));
     let ages_ms = [age_of(figures.waiting_since), age_of(figures.bulk_waiting_since)];
     Ok(Response {
         content_type: CONTENT_TYPE,
-        content: Some(Content::Text(text(&figures, &tallies, &claims_ms, ages_ms) + &rates_text(&rates)).into()),
+        content: Some(RawBody::Text(text(&figures, &counters, &claims_ms, ages_ms) + &rates_text(&rates)).into()),
         ..Response::json(200, serde_json::Value::Null).with_header("cache-control", "no-store")
     })
 }
 
-fn text(figures: &Figures, tallies: &[Tally], claims_ms: &[i64], [age_ms, bulk_age_ms]: [i64; 2]) -> String {
+fn text(figures: &Figures, counters: &[Counter], claims_ms: &[i64], [age_ms, bulk_age_ms]: [i64; 2]) -> String {
     let mut text = Exposition(String::new());
     text.metric(
         "sealpost_claims_minted_total",
@@ -44,10 +44,10 @@ fn text(figures: &Figures, tallies: &[Tally], claims_ms: &[i64], [age_ms, bulk_a
         "counter",
         "Intents that were told again and made no mail, by what found the first one.",
     );
-    text.tallies("sealpost_duplicates_suppressed_total", "by", &DUPLICATES, tallies);
+    text.counters("sealpost_duplicates_suppressed_total", "by", &DUPLICATES, counters);
     for (metric, name, help) in KEPT_BACK {
         text.metric(metric, "counter", help);
-        text.families(metric, name, None, tallies);
+        text.families(metric, name, None, counters);
     }
     text.metric(
         "sealpost_quarantine",
@@ -86,15 +86,15 @@ fn text(figures: &Figures, tallies: &[Tally], claims_ms: &[i64], [age_ms, bulk_a
         "counter",
         "Mails of families in shadow mode that would not have gone out, by the reason.",
     );
-    text.tallies("sealpost_shadow_would_suppress_total", "reason", &SHADOW, tallies);
+    text.counters("sealpost_shadow_would_suppress_total", "reason", &SHADOW, counters);
     text.metric(
         "sealpost_large_requests_refused_total",
         "counter",
         "Large requests that arrived too slowly, or got no memory in time, by the code of the refusal.",
     );
     for code in [RefusalCode::UploadTooSlow, RefusalCode::WorkerBusy].map(RefusalCode::as_str) {
-        let tally = tallies.iter().find(|tally| tally.name == code);
-        let count = tally.map_or(0, |tally| tally.value).to_string();
+        let counter = counters.iter().find(|counter| counter.name == code);
+        let count = counter.map_or(0, |counter| counter.value).to_string();
         text.sample("sealpost_large_requests_refused_total", &[("code", code)], &count);
     }
     text.0
@@ -209,17 +209,17 @@ impl Exposition {
         let _ = writeln!(self.0, "{close} {value}");
     }
 
-    fn tallies(&mut self, metric: &str, label: &str, names: &[(&str, &str)], tallies: &[Tally]) {
+    fn counters(&mut self, metric: &str, label: &str, names: &[(&str, &str)], counters: &[Counter]) {
         for (name, word) in names {
-            self.families(metric, name, Some((label, word)), tallies);
+            self.families(metric, name, Some((label, word)), counters);
         }
     }
 
     /// Writes each family's tally of this name, with the extra label `more` if given.
-    fn families(&mut self, metric: &str, name: &str, more: Option<(&str, &str)>, tallies: &[Tally]) {
-        for tally in tallies.iter().filter(|tally| tally.name == name) {
-            let labels: Vec<_> = [("family", tally.family.as_str())].into_iter().chain(more).collect();
-            self.sample(metric, &labels, &tally.value.to_string());
+    fn families(&mut self, metric: &str, name: &str, more: Option<(&str, &str)>, counters: &[Counter]) {
+        for counter in counters.iter().filter(|counter| counter.name == name) {
+            let labels: Vec<_> = [("family", counter.family.as_str())].into_iter().chain(more).collect();
+            self.sample(metric, &labels, &counter.value.to_string());
         }
     }
 }
@@ -246,18 +246,18 @@ mod tests {
             waiting_since: None,
             bulk_waiting_since: None,
         };
-        let tally = |name: &str, family: &str| Tally {
+        let counter = |name: &str, family: &str| Counter {
             name: name.to_owned(),
             family: family.to_owned(),
             value: 3,
         };
-        let tallies = [
-            tally("duplicate", "a\"b\\c\nd"),
-            tally("shadow_window_closed", "notice"),
-            tally("expired", "notice"),
-            tally("of a later version", "notice"),
+        let counters = [
+            counter("duplicate", "a\"b\\c\nd"),
+            counter("shadow_window_closed", "notice"),
+            counter("expired", "notice"),
+            counter("of a later version", "notice"),
         ];
-        let text = text(&figures, &tallies, &[3, 1_050], [61_002, 9]);
+        let text = text(&figures, &counters, &[3, 1_050], [61_002, 9]);
         assert!(text.ends_with('\n'));
         for line in [
             "# TYPE sealpost_claims_minted_total counter\n",

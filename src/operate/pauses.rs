@@ -7,9 +7,9 @@ use super::handler::{Context, Done, Failure};
 use super::story::time;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::pauses::{self, Pause};
-use crate::http::answers::{Items, Time, answers};
 use crate::http::lists::{note, selection};
 use crate::http::message::Response;
+use crate::http::responses::{Items, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
@@ -125,13 +125,13 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<Pause
     if lifted.pause.is_none() && lifted.woken == 0 {
         return Err(none().into());
     }
-    let answer = PauseLifted {
+    let response = PauseLifted {
         scope: scope.to_owned(),
         pause: lifted.pause.as_ref().map(|pause| shown(pause, now)),
         woken: lifted.woken,
         remaining: lifted.remaining,
     };
-    Ok(Done::from(answer).then_sweep())
+    Ok(Done::from(response).then_sweep())
 }
 
 /// Formats the pauses, without those that ran out behind another.
@@ -166,7 +166,7 @@ fn shown(pause: &Pause, now: Millis) -> ShownPause {
     }
 }
 
-answers! {
+responses! {
     /// A pause of one family, of everything (`*`), or of one provider (`provider:NAME`).
     struct ShownPause {
         scope: String,

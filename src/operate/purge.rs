@@ -18,8 +18,8 @@ use crate::config::is_name;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
 use crate::db::operate::queues::DeadClass;
-use crate::http::answers::answers;
 use crate::http::lists::{mark, refuse_unknown_family, required_note, selection};
+use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
@@ -48,7 +48,7 @@ struct PurgeArguments {
 }
 
 /// Cancels the mails that the request selects.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Purged, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged, Failure> {
     let Context { world, config, .. } = context;
     is_main(config, context.value)?;
     let arguments: PurgeArguments = context.request.json_body()?;
@@ -126,7 +126,7 @@ fn kind(kind: &PurgedGroup) -> PurgedKind {
     }
 }
 
-answers! {
+responses! {
     /// What a purge canceled.
     struct Purged {
         purged: usize,

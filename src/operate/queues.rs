@@ -7,11 +7,11 @@ use az::SaturatingAs;
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::config::Config;
+use crate::db::monitoring::figures::{self, COUNT_MAX, Counted};
 use crate::db::operate::queues::{self, DeadClass, DeadLetter, Filter};
-use crate::db::watch::figures::{self, COUNT_MAX, Counted};
-use crate::http::answers::{Items, Paged, Time, answers};
 use crate::http::lists::{self, Page, query_invalid};
 use crate::http::message::Response;
+use crate::http::responses::{Items, Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
@@ -46,7 +46,7 @@ pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Re
             priority: family.priority,
             bulk: family.bulk,
             retry_limit: family.retry_limit,
-            pace_per_minute: family.pace_per_minute,
+            rate_per_minute: family.rate_per_minute,
         })
         .collect();
     let main = MainQueue {
@@ -56,7 +56,7 @@ pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Re
         lease_ms: ms(timing.lease),
         rows_per_invocation: timing.rows_per_invocation(),
         calls_at_once: timing.calls_at_once,
-        pace_per_second: timing.pace_per_second,
+        calls_per_second: timing.calls_per_second,
         backoff_base_ms: ms(timing.backoff_base),
         families,
     };
@@ -80,9 +80,9 @@ pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<Queue
         stats.open,
         stats.dead,
         stats.unknown,
-        stats.parked,
+        stats.quarantined,
         stats.unreached,
-        stats.receipts_waiting,
+        stats.provider_events_waiting,
         stats.suppressions,
     ];
     let age = |at: i64| u64::try_from(now.since(Millis::new(at)).as_millis()).ok();
@@ -103,9 +103,9 @@ pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<Queue
             recipient: stats.dead_recipient,
         },
         unknown: stats.unknown,
-        parked: stats.parked,
+        quarantined: stats.quarantined,
         unreached: stats.unreached,
-        receipts_waiting: stats.receipts_waiting,
+        provider_events_waiting: stats.provider_events_waiting,
         suppressed: stats.suppressed,
         pending_age_ms: stats.oldest_owed_at.and_then(age),
         families,
@@ -132,21 +132,21 @@ pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Pa
         class,
         family: family.as_deref(),
     };
-    let letters = queues::dead_letters(context.world.database(), filter, after, page.rows_max()).await?;
-    lists::refuse_unknown_family(config, family.as_deref(), letters.len())?;
-    Ok(page.answer(&letters, |letter| letter.seq.to_string(), shown))
+    let dead_letters = queues::dead_letters(context.world.database(), filter, after, page.rows_max()).await?;
+    lists::refuse_unknown_family(config, family.as_deref(), dead_letters.len())?;
+    Ok(page.respond(&dead_letters, |dead_letter| dead_letter.seq.to_string(), shown))
 }
 
-fn shown(letter: &DeadLetter) -> DeadMail {
+fn shown(dead_letter: &DeadLetter) -> DeadMail {
     DeadMail {
-        id: letter.id.clone(),
-        seq: letter.seq,
-        family: letter.family.clone(),
-        class: letter.dead_class,
-        cause: letter.cause.clone(),
-        last_error: letter.last_error.clone(),
-        attempt_count: letter.attempt_count,
-        since: time(letter.updated_at),
+        id: dead_letter.id.clone(),
+        seq: dead_letter.seq,
+        family: dead_letter.family.clone(),
+        class: dead_letter.dead_class,
+        cause: dead_letter.cause.clone(),
+        last_error: dead_letter.last_error.clone(),
+        attempt_count: dead_letter.attempt_count,
+        since: time(dead_letter.updated_at),
     }
 }
 
@@ -159,7 +159,7 @@ pub(crate) enum Queue {
     DeadLetter(DeadLetterQueue),
 }
 
-answers! {
+responses! {
     /// The settings of a family.
     struct FamilySettings {
         name: &'static str,
@@ -167,7 +167,8 @@ answers! {
         priority: u8,
         bulk: bool,
         retry_limit: u32,
-        pace_per_minute: u32,
+        #[serde(rename = "pacePerMinute")]
+        rate_per_minute: u32,
     }
 
     /// The queue of the mails, with the role `main`.
@@ -178,7 +179,8 @@ answers! {
         lease_ms: u64,
         rows_per_invocation: usize,
         calls_at_once: usize,
-        pace_per_second: u32,
+        #[serde(rename = "pacePerSecond")]
+        calls_per_second: u32,
         backoff_base_ms: u64,
         families: Vec<FamilySettings>,
     }
@@ -209,9 +211,11 @@ answers! {
         delayed: i64,
         dead: DeadCounts,
         unknown: i64,
-        parked: i64,
+        #[serde(rename = "parked")]
+        quarantined: i64,
         unreached: i64,
-        receipts_waiting: i64,
+        #[serde(rename = "receiptsWaiting")]
+        provider_events_waiting: i64,
         suppressed: i64,
         pending_age_ms: Option<u64>,
         families: Vec<FamilyStats>,

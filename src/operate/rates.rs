@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use super::handler::{Context, Failure};
-use crate::db::watch::rates::of_days;
-use crate::http::answers::answers;
+use crate::db::monitoring::rates::of_days;
 use crate::http::lists::refuse_unknown_family;
+use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
-use crate::mail::order::Gather;
 use crate::mail::rates::{BOUNCES, COMPLAINTS, Counts, DAY_MS, as_percent, first_day};
+use crate::mail::sorting::Gather;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 use crate::provider::lowest_tolerance;
@@ -21,7 +21,7 @@ pub(crate) const DAYS_MAX: i64 = 366;
 type ByDay = BTreeMap<i64, Counts>;
 
 /// Answers with the rates.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Rates, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, Failure> {
     let Context {
         world, config, request, ..
     } = context;
@@ -102,7 +102,7 @@ fn date(day: i64) -> String {
     midnight.split('T').next().unwrap_or_default().to_owned()
 }
 
-answers! {
+responses! {
     /// What became of some mails. Each counts on the UTC day on which the provider accepted it.
     struct RateCounts {
         sent: i64,

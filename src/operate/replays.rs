@@ -2,8 +2,8 @@
 
 use super::handler::{Context, Failure};
 use super::story::time;
-use crate::db::extras::replays::{Totals, latest, totals};
-use crate::http::answers::{Items, Time, answers};
+use crate::db::replays::{Totals, latest, totals};
+use crate::http::responses::{Items, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::ports::World;
 
@@ -49,7 +49,7 @@ pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<ReplaySumm
     })
 }
 
-answers! {
+responses! {
     /// What the requests of a replay in one mode came to.
     struct ReplayTotals {
         mode: String,

@@ -10,8 +10,8 @@ use super::queues::is_main;
 use super::undo::bring_back;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::queues::{self, Chosen, DeadClass, Filter, Retried};
-use crate::http::answers::{OrNull, answers};
 use crate::http::lists::{self, note};
+use crate::http::responses::{OrNull, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::mail::status::Status;
@@ -93,7 +93,7 @@ impl RetryArguments {
     }
 }
 
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<RetriedMails, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<RetriedMails, Failure> {
     let Context { world, config, .. } = context;
     is_main(config, context.value)?;
     let mut arguments: RetryArguments = context.request.json_body()?;
@@ -183,7 +183,7 @@ pub(crate) fn item(row: &Retried) -> RetriedMail {
     }
 }
 
-answers! {
+responses! {
     /// What became of one mail.
     struct RetriedMail {
         id: Option<String>,

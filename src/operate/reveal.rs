@@ -4,8 +4,8 @@ use serde::Deserialize;
 
 use super::handler::{Context, Failure};
 use crate::db::operate::reveal::{reveal, reveal_mails};
-use crate::http::answers::{Items, answers};
 use crate::http::lists::note;
+use crate::http::responses::{Items, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::pipeline::view::MailView;
@@ -22,16 +22,16 @@ struct ListArguments {
 }
 
 /// Logs the access, and answers with the recipient.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Revealed, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Revealed, Failure> {
     let (world, config, id) = (context.world, context.config, context.value);
     let note = note(context.only_note()?)?;
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let mail = reveal(world.database(), id, &attribution).await?;
     let gone = "There is no letter of such an intent, or it was removed after the retention.";
-    let mail = mail.ok_or_else(|| Failure::refused(RefusalCode::NoSuchLetter, gone))?;
+    let mail = mail.ok_or_else(|| Failure::refused(RefusalCode::NoSuchLetterboxRow, gone))?;
     let unreadable = "The stored letter is not what it should be.";
     let view =
-        MailView::of(&mail, config).ok_or_else(|| Failure::refused(RefusalCode::LetterUnreadable, unreadable))?;
+        MailView::of(&mail, config).ok_or_else(|| Failure::refused(RefusalCode::ContentUnreadable, unreadable))?;
     let line = |mailboxes: Vec<String>| Some(mailboxes.join(", ")).filter(|text| !text.is_empty());
     let ([to, cc, bcc], left_out) = (view.mailboxes().map(line), line(view.left_out()));
     Ok(Revealed {
@@ -67,7 +67,7 @@ pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<Reve
     Ok(Items { items: items.collect() })
 }
 
-answers! {
+responses! {
     /// Who a mail is for and what it is about. Both are empty once its text is gone.
     struct RevealedMail {
         id: String,

@@ -4,7 +4,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use super::cancel;
-use super::catalogue::{Answer, Call, DRY_RUN, Effect, Method, Operation, handle};
+use super::catalogue::{Call, DRY_RUN, Effect, Method, Operation, OperationResponse, handle};
 use super::download::{BYTES, download};
 use super::dry_run::{OperationWorld, options};
 use super::failure::{database_failed, operation_failed};
@@ -19,12 +19,12 @@ use crate::mail::json;
 use crate::ports::World;
 
 /// What an operation came to, or its refusal.
-pub(crate) type Outcome = Result<Done<Answer>, Response>;
+pub(crate) type Outcome = Result<Done<OperationResponse>, Response>;
 
-impl Done<Answer> {
+impl Done<OperationResponse> {
     /// The answer as JSON, in which it leaves the process.
     pub(crate) fn response(&self) -> Response {
-        let mut response = Response::json(self.status, &self.answer);
+        let mut response = Response::json(self.status, &self.response);
         if let (true, Value::Object(members)) = (self.is_dry_run, &mut response.body) {
             members.insert(DRY_RUN.to_owned(), true.into());
         }
@@ -37,10 +37,10 @@ impl Done<Answer> {
 }
 
 /// The response to an operator.
-pub(crate) fn respond(outcome: Outcome, accept: Option<&str>) -> Response {
+pub(crate) fn to_response(outcome: Outcome, accept: Option<&str>) -> Response {
     match outcome {
         Ok(Done {
-            answer: Answer::File(file),
+            response: OperationResponse::File(file),
             ..
         }) if accept == Some(BYTES) => download(file),
         Ok(done) => done.response().with_header("cache-control", "no-store"),
@@ -93,14 +93,14 @@ async fn cancel_for_producer<W: World>(
         // A body with a repeated name was not parsed by `options`, so it is refused here.
         if rest.body.and_then(|body| json::read(body).ok()) != Some(Value::Object(Map::new())) {
             return Ok(Response::problem(
-                RefusalCode::OrderInvalid,
+                RefusalCode::OperationInvalid,
                 "Send nothing, or an object with dryRun alone.",
             ));
         }
     }
     let operation_world = OperationWorld::new(world, &options, operation);
     match cancel::cancel(&operation_world, id, None).await {
-        Ok(canceled) => Ok(options.finish(Answer::Cancel(canceled).into()).response()),
+        Ok(canceled) => Ok(options.finish(OperationResponse::Cancel(canceled).into()).response()),
         Err(Failure::Database(error)) => Ok(operation_failed(&operation_world, &options, &error)),
         Err(refusal) => Err(refusal),
     }
@@ -136,7 +136,7 @@ pub(crate) async fn operate<W: World>(
     if options.dry && operation.effect == Effect::Reveals {
         // Revealed data cannot be rolled back, so its line in the operator log must not be either.
         return Err(Response::problem(
-            RefusalCode::OrderInvalid,
+            RefusalCode::OperationInvalid,
             "To reveal has no dry run.",
         ));
     }

@@ -7,9 +7,9 @@ use super::handler::{Context, Failure};
 use super::story::time;
 use crate::config::Config;
 use crate::db::operate::search::{Filter, FoundRow, Sought, find, newest};
-use crate::http::answers::{Time, answers};
 use crate::http::lists::{Page, is_sha256, query_invalid, refuse_unknown_family};
 use crate::http::message::Response;
+use crate::http::responses::{Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::EventKind;
 use crate::mail::family::Family;
@@ -76,12 +76,12 @@ impl SearchArguments {
 }
 
 /// Answers with a page of mails.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<FoundMails, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMails, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
     if arguments.note.is_some() {
         return Err(Failure::refused(
-            RefusalCode::OrderInvalid,
+            RefusalCode::OperationInvalid,
             "Leave note out: this search is not logged.",
         ));
     }
@@ -258,7 +258,7 @@ pub(super) fn shown(row: &FoundRow, hash: Option<&str>) -> FoundMail {
     }
 }
 
-answers! {
+responses! {
     /// A mail that a search has found. If `q` names a recipient, its state is what is known of them.
     struct FoundMail {
         id: String,

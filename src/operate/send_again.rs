@@ -10,24 +10,24 @@ use crate::db::facts::about;
 use crate::db::intake::record::NewIntent;
 use crate::db::operate::message::{CopyRow, Original};
 use crate::db::operate::send_again::{
-    AS_IT_WAS_READ, LETTER_THERE, NOT_SUPPRESSED, ONE_COPY_EACH, original, record_copy,
+    AS_IT_WAS_READ, CONTENT_THERE, NOT_SUPPRESSED, ONE_COPY_EACH, original, record_copy,
 };
-use crate::http::answers::{ProblemDocument, answers};
 use crate::http::lists::note;
 use crate::http::message::Response;
+use crate::http::responses::{ProblemDocument, responses};
 use crate::mail::codes::{Cause, RefusalCode};
 use crate::mail::family::Family;
 use crate::mail::id::request_id;
 use crate::mail::id::{UUID, is_uuid};
 use crate::mail::intent::{FamilyLookup as _, Intent, Window};
 use crate::mail::message::address::{self, Address};
+use crate::mail::message::content::MailContent;
 use crate::mail::message::headers::MESSAGE_ID;
-use crate::mail::message::letter::Letter;
 use crate::mail::proof::identity::{Identity, KeyValue};
 use crate::mail::proof::keys::{business_key, recipient_hash};
-use crate::mail::status::{Standing, Status};
+use crate::mail::status::{Phase, Status};
 use crate::mail::time::Millis;
-use crate::pipeline::intake::{Families, build_answer, new_intents};
+use crate::pipeline::intake::{Families, build_response, new_intents};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
@@ -51,11 +51,11 @@ const REPLACED: Obstacle = (
     "This dead letter was sent again before, and that mail takes its place. If the recipient needs one more, send that mail again.",
 );
 const GONE: Obstacle = (
-    RefusalCode::LetterGone,
+    RefusalCode::ContentGone,
     "The text of this mail is no longer stored. The app has to send it anew.",
 );
 const UNREADABLE: Obstacle = (
-    RefusalCode::LetterUnreadable,
+    RefusalCode::ContentUnreadable,
     "The stored text of this mail cannot be read. The app has to send it anew.",
 );
 const TOO_LATE: Obstacle = (
@@ -71,7 +71,7 @@ const HAS_SECRET: Obstacle = (
     "This mail has a one-time code or link, or its family is sensitive, so it goes to no other address. The app has to send a new one.",
 );
 const NO_RECIPIENT: Obstacle = (
-    RefusalCode::OrderInvalid,
+    RefusalCode::OperationInvalid,
     "Send as recipientHash the hash of one of this mail's recipients, and leave out to.",
 );
 const SUPPRESSED: Obstacle = (
@@ -79,7 +79,7 @@ const SUPPRESSED: Obstacle = (
     "This recipient must not be written to. Send it to a corrected address, or lift the suppression first.",
 );
 const OTHER_ADDRESS: Obstacle = (
-    RefusalCode::OrderKnown,
+    RefusalCode::OperationKnown,
     "With this orderId the mail was sent to other recipients. Nothing was changed now; choose a new orderId.",
 );
 
@@ -92,7 +92,7 @@ struct SendAgainArguments {
 }
 
 /// Sends a mail again.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Done<NewCopy>, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<NewCopy>, Failure> {
     let Context { world, config, .. } = context;
     let id = intent_id(context.value)?;
     let arguments: SendAgainArguments = context.request.json_body()?;
@@ -143,22 +143,22 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Done<New
         return Ok(known.into());
     }
     let now = world.clock().now();
-    let (family, mut letter) = sendable(world, config, &first, now).map_err(refused)?;
-    let own = letter.recipients.iter().find(|(_, one)| Some(hash_of(one)) == hash);
+    let (family, mut content) = sendable(world, config, &first, now).map_err(refused)?;
+    let own = content.recipients.iter().find(|(_, one)| Some(hash_of(one)) == hash);
     let own = own.map(|(_, one)| one.clone());
     let is_other = hash.is_some() && own.is_none();
     if hash.is_some() {
         let obstacle = if to.is_some() { HAS_SECRET } else { NO_RECIPIENT };
         // Even another spelling may be another mailbox.
-        let alone = to.filter(|_| !config.policy.has_secrets(family.name, &letter)).or(own);
-        letter.recipients = alone.ok_or_else(|| refused(obstacle))?.into();
+        let alone = to.filter(|_| !config.policy.has_secrets(family.name, &content)).or(own);
+        content.recipients = alone.ok_or_else(|| refused(obstacle))?.into();
     }
-    let recipients = who_gets_it(world, config, id, &letter, now).await?;
+    let recipients = who_gets_it(world, config, id, &content, now).await?;
     let new = new_row(
         world,
         config,
         &first,
-        intent(&first, family, identity, letter, now),
+        intent(&first, family, identity, content, now),
         now,
     )?;
     let result = if is_other { "other_address" } else { "same_address" };
@@ -166,13 +166,13 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Done<New
     let recorded = match record_copy(world.database(), (id, first.status), &new, result, &attribution).await {
         Err(error) if error.refused_by() == Some(AS_IT_WAS_READ) => return Err(refused(CHANGED)),
         Err(error) if error.refused_by() == Some(ONE_COPY_EACH) => return Err(refused(REPLACED)),
-        Err(error) if error.refused_by() == Some(LETTER_THERE) => return Err(refused(GONE)),
+        Err(error) if error.refused_by() == Some(CONTENT_THERE) => return Err(refused(GONE)),
         Err(error) if error.refused_by() == Some(NOT_SUPPRESSED) => return Err(refused(SUPPRESSED)),
         other => other?,
     };
     let new = [new];
-    let accepted = build_answer(&new, &new, &[0], &recorded, config, now).ok_or(DatabaseError::Shape)?;
-    let mail = accepted.receipts.first().ok_or(DatabaseError::Shape)?;
+    let accepted = build_response(&new, &new, &[0], &recorded, config, now).ok_or(DatabaseError::Shape)?;
+    let mail = accepted.provider_events.first().ok_or(DatabaseError::Shape)?;
     let named = (!world.is_dry_run()).then(|| (mail.id.clone(), mail.seq));
     Ok(Done {
         status: 202,
@@ -199,14 +199,14 @@ pub(crate) fn sendable<'a, W: World>(
     config: &'a Config,
     first: &Original,
     now: Millis,
-) -> Result<(&'a Family, Letter), Obstacle> {
-    if first.status.standing() == Standing::Open {
+) -> Result<(&'a Family, MailContent), Obstacle> {
+    if first.status.phase() == Phase::Open {
         return Err(WAITS);
     }
     if first.status == Status::Unknown {
         return Err(UNKNOWN);
     }
-    let letter = Letter::from_json(first.letter.as_deref().ok_or(GONE)?).map_err(|_| UNREADABLE)?;
+    let content = MailContent::from_json(first.content.as_deref().ok_or(GONE)?).map_err(|_| UNREADABLE)?;
     if first.not_after.is_some_and(|end| end <= now.get()) {
         return Err(TOO_LATE);
     }
@@ -216,9 +216,9 @@ pub(crate) fn sendable<'a, W: World>(
     let shape = families.shape(family.name).ok_or(NOT_SENDABLE)?;
     let fits = shape.has_template == first.template.is_some()
         && !shape.is_forbidden
-        && families.allows_sender(shape, &letter.head)
-        && families.invalid_data(shape, &letter, &[]).is_none();
-    if fits { Ok((family, letter)) } else { Err(NOT_SENDABLE) }
+        && families.allows_sender(shape, &content.head)
+        && families.invalid_data(shape, &content, &[]).is_none();
+    if fits { Ok((family, content)) } else { Err(NOT_SENDABLE) }
 }
 
 /// Applies the consumer's rules to the copy of the mail `id`.
@@ -226,21 +226,21 @@ async fn who_gets_it<W: World>(
     world: &W,
     config: &Config,
     id: &str,
-    letter: &Letter,
+    content: &MailContent,
     now: Millis,
 ) -> Result<Vec<CopyRecipient>, DatabaseError> {
     // The copy for a single recipient is refused if they are suppressed.
-    let facts = if letter.recipients.are_several() {
+    let facts = if content.recipients.are_several() {
         Some(about(world.database(), &[id], config.program()).await?)
     } else {
         None
     };
     let (mut all, mut suppressed) = (Vec::new(), Vec::new());
-    for (position, (_, address)) in letter.recipients.iter().enumerate() {
+    for (position, (_, address)) in content.recipients.iter().enumerate() {
         let hash = recipient_hash(&config.recipient_secret, address);
         let suppression = facts
             .as_ref()
-            .and_then(|(mails, around)| around.suppression_of_one(&hash, mails.first()?, now));
+            .and_then(|(mails, conditions)| conditions.suppression_of_one(&hash, mails.first()?, now));
         suppressed.extend(suppression.map(|_| position));
         all.push(CopyRecipient {
             recipient_hash: hash,
@@ -248,7 +248,7 @@ async fn who_gets_it<W: World>(
             suppressed_for: suppression.map(|one| one.family.clone()),
         });
     }
-    if let Some((_, left_out)) = letter.recipients.select(&suppressed, config.allowed.as_ref()) {
+    if let Some((_, left_out)) = content.recipients.select(&suppressed, config.allowed.as_ref()) {
         for (position, one) in all.iter_mut().enumerate() {
             one.left_out = left_out.contains(&position);
         }
@@ -256,9 +256,9 @@ async fn who_gets_it<W: World>(
     Ok(all)
 }
 
-fn intent(first: &Original, family: &Family, identity: Identity, mut letter: Letter, now: Millis) -> Intent {
+fn intent(first: &Original, family: &Family, identity: Identity, mut content: MailContent, now: Millis) -> Intent {
     // A mailbox drops a mail whose Message-ID it has already.
-    letter
+    content
         .head
         .headers
         .retain(|name, _| !name.eq_ignore_ascii_case(MESSAGE_ID));
@@ -272,7 +272,7 @@ fn intent(first: &Original, family: &Family, identity: Identity, mut letter: Let
         prefix: if is_uuid(&first.id) { UUID } else { family.prefix }.to_owned(),
         identity,
         revision: 0,
-        letter,
+        content,
         meant: None,
         further: None,
         emails_request: None,
@@ -297,11 +297,11 @@ fn new_row<W: World>(
     let row = new_intents(world, config, &[intent], now).pop();
     let row = row.ok_or(DatabaseError::Shape)?;
     let file_bytes = first
-        .letter_bytes
-        .saturating_sub(first.letter.as_ref().map_or(0, String::len));
+        .content_bytes
+        .saturating_sub(first.content.as_ref().map_or(0, String::len));
     Ok(NewIntent {
         app: first.app.clone(),
-        letter_bytes: row.letter_bytes.saturating_add(file_bytes),
+        content_bytes: row.content_bytes.saturating_add(file_bytes),
         // It gets the facts of the first mail instead.
         facts: Vec::new(),
         // This is how support reaches somebody whose limit a stranger has used up.
@@ -310,7 +310,7 @@ fn new_row<W: World>(
     })
 }
 
-answers! {
+responses! {
     /// Somebody whom the new mail names.
     struct CopyRecipient {
         recipient_hash: String,

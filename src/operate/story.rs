@@ -2,12 +2,12 @@
 
 use super::handler::{Context, Failure};
 use crate::db::operate::inspect;
-use crate::http::answers::{Time, answers};
 use crate::http::message::Response;
+use crate::http::responses::{Time, responses};
 use crate::mail::attempt::Outcome;
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
-use crate::mail::status::{Standing, Status};
+use crate::mail::status::{Phase, Status};
 use crate::mail::time::Millis;
 use crate::ports::World;
 
@@ -29,7 +29,7 @@ pub(crate) fn no_such_intent() -> Response {
 }
 
 /// Answers an operator.
-pub(crate) async fn answer<W: World>(Context { world, value, .. }: Context<'_, W>) -> Result<Story, Failure> {
+pub(crate) async fn respond<W: World>(Context { world, value, .. }: Context<'_, W>) -> Result<Story, Failure> {
     story(world, intent_id(value)?).await
 }
 
@@ -60,15 +60,15 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
             replay_batch: event.replay_batch.clone(),
         })
         .collect();
-    let receipts: Vec<_> = story
-        .receipts
+    let provider_events: Vec<_> = story
+        .provider_events
         .iter()
-        .map(|receipt| Receipt {
-            news: receipt.news.clone(),
-            detail: receipt.detail.clone(),
-            at: time(receipt.at),
-            received_at: time(receipt.received_at),
-            recipient_unclear: receipt.recipient_unclear,
+        .map(|provider_event| ProviderEvent {
+            event_type: provider_event.event_type.clone(),
+            detail: provider_event.detail.clone(),
+            at: time(provider_event.at),
+            received_at: time(provider_event.received_at),
+            recipient_unclear: provider_event.recipient_unclear,
         })
         .collect();
     let row = story.intent;
@@ -108,7 +108,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
         settled_at: told.settled_at.map(time),
         attempts,
         events,
-        receipts,
+        provider_events,
     })
 }
 
@@ -122,7 +122,7 @@ pub(super) fn second_copy(row: &inspect::IntentRow) -> Option<SecondCopy> {
         (Some(second), _) => {
             format!("was sent a second time, through {second}. The recipient may have two copies, one or none")
         }
-        (None, status) if status.standing() == Standing::Open => {
+        (None, status) if status.phase() == Phase::Open => {
             "will be sent a second time. The recipient may get two copies".to_owned()
         }
         (None, _) => return None,
@@ -139,7 +139,7 @@ pub(crate) fn time(unix_ms: i64) -> Time {
     Time(Millis::new(unix_ms))
 }
 
-answers! {
+responses! {
     /// One call to the provider.
     struct Attempt {
         id: String,
@@ -174,8 +174,10 @@ answers! {
     }
 
     /// What the provider told of the mail.
-    struct Receipt {
-        news: String,
+    #[serde(rename = "Receipt")]
+    struct ProviderEvent {
+        #[serde(rename = "news")]
+        event_type: String,
         detail: Option<String>,
         at: Time,
         received_at: Time,
@@ -222,6 +224,7 @@ answers! {
         settled_at: Option<Time>,
         attempts: Vec<Attempt>,
         events: Vec<StateChange>,
-        receipts: Vec<Receipt>,
+        #[serde(rename = "receipts")]
+        provider_events: Vec<ProviderEvent>,
     }
 }

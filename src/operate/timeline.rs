@@ -5,13 +5,13 @@ use super::story::{intent_id, no_such_intent, second_copy, time};
 use crate::config::{AppEndpoint, Config};
 use crate::db::operate::inspect::{AttemptRow, Story};
 use crate::db::operate::message::{AppEventRow, Course, course};
-use crate::http::answers::{Time, answers};
+use crate::http::responses::{Time, responses};
 use crate::mail::app_event::AppEventType;
 use crate::mail::attempt::Outcome;
 use crate::mail::delivery::EventKind;
-use crate::mail::order::Order;
 use crate::mail::reach::Reach;
-use crate::mail::status::{Standing, Status};
+use crate::mail::sorting::StableSort;
+use crate::mail::status::{Phase, Status};
 use crate::mail::wait::Wait;
 use crate::ports::World;
 
@@ -19,7 +19,7 @@ use crate::ports::World;
 type Timed = (i64, TimelineStep);
 
 /// Answers with the timeline.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Timeline, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timeline, Failure> {
     let course = course(context.world.database(), intent_id(context.value)?).await?;
     let course = course.ok_or_else(no_such_intent)?;
     Ok(timeline(&course, context.config))
@@ -148,11 +148,11 @@ fn states(story: &Story) -> Vec<Timed> {
         .iter()
         .filter(|one| is_change(one.from_status, one.to_status));
     let mut changes: Vec<_> = changes.map(|one| (one.at, one.to_status, one.cause.as_str())).collect();
-    if row.status.standing() != Standing::Open && changes.last().is_none_or(|(_, to, _)| *to != row.status) {
+    if row.status.phase() != Phase::Open && changes.last().is_none_or(|(_, to, _)| *to != row.status) {
         changes.push((row.settled_at.unwrap_or(row.updated_at), row.status, &row.cause));
     }
     let steps = changes.into_iter().filter_map(|(at, status, cause)| {
-        let is_open = status.standing() == Standing::Open;
+        let is_open = status.phase() == Phase::Open;
         let name = if is_open { "waiting" } else { status.as_str() };
         let (at, mut shown) = step(at, name, state_text(status, cause)?, Some(cause));
         shown.provider = row.provider.clone().filter(|_| status == Status::Sent);
@@ -197,12 +197,12 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
 /// What the provider told of the mail. Once the retention has taken the receipts, the mail's row still has their result.
 fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
     let row = &story.intent;
-    let receipts = story.receipts.iter();
-    let mut told: Vec<_> = receipts
+    let provider_events = story.provider_events.iter();
+    let mut told: Vec<_> = provider_events
         .map(|one| {
             (
                 one.at.min(one.received_at),
-                one.news.as_str(),
+                one.event_type.as_str(),
                 one.detail.as_deref(),
                 Some(one),
             )
@@ -211,9 +211,9 @@ fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
     if let (true, Some(at), Some(delivery)) = (told.is_empty(), row.delivery_at, &row.delivery) {
         told.push((at, delivery, row.delivery_detail.as_deref(), None));
     }
-    let steps = told.into_iter().filter_map(|(at, news, detail, receipt)| {
-        let kind = EventKind::of(news)?;
-        let position = receipt.and_then(|one| one.position);
+    let steps = told.into_iter().filter_map(|(at, event_type, detail, provider_event)| {
+        let kind = EventKind::of(event_type)?;
+        let position = provider_event.and_then(|one| one.position);
         let text = match (kind, detail) {
             (EventKind::Scheduled | EventKind::Sent, _) => return None,
             (EventKind::Delayed, _) => "The recipient's mail server asked to wait. The provider goes on trying.",
@@ -226,7 +226,7 @@ fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
                 "It bounced: the mail server refused this recipient."
             }
             (EventKind::Bounced, Some("permanent")) => "It bounced: the recipient's mail server refused it for good.",
-            (EventKind::Bounced, Some("transient")) if receipt.is_some_and(|one| one.is_refusal) => {
+            (EventKind::Bounced, Some("transient")) if provider_event.is_some_and(|one| one.is_refusal) => {
                 "It bounced for a passing reason, such as a full mailbox."
             }
             (EventKind::Bounced, Some("transient")) => {
@@ -252,7 +252,7 @@ fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
 
 /// An event for the app, at the time when it was made: when the endpoint took it is not stored.
 fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<Timed> {
-    let name = AppEventType::of(&event.word, event.is_news)?.as_str();
+    let name = AppEventType::of(&event.word, event.is_provider_event)?.as_str();
     let endpoint = endpoint_of(config, story.intent.app.as_deref(), &story.intent.app_tokens);
     let has_endpoint = endpoint.is_some_and(|endpoint| endpoint.wants(name));
     let (outcome, text) = match &event.last_error {
@@ -278,7 +278,7 @@ fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<Time
     Some((at, shown))
 }
 
-answers! {
+responses! {
     /// One thing that happened to a mail.
     struct TimelineStep {
         at: Time,

@@ -2,7 +2,7 @@
 
 use super::handler::{Context, Failure};
 use crate::config::{App, Operators, Token, TokenList, inspect};
-use crate::http::answers::answers;
+use crate::http::responses::responses;
 
 /// Lists the tokens of the apps, and then those of the operators.
 #[allow(clippy::unused_async, reason = "the catalogue awaits every handler")]
@@ -69,7 +69,7 @@ fn listing(producers: &TokenList, apps: &[App], endpoints: &[&str], operators: &
     }
 }
 
-answers! {
+responses! {
     /// A token. The token itself is stored nowhere.
     struct ListedToken {
         /// `app` or `operator`.

@@ -8,8 +8,8 @@ use super::handler::{Context, Done, Failure};
 use super::queues::is_main;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::try_now::try_now;
-use crate::http::answers::answers;
 use crate::http::lists::{note, refuse_unknown_family, selection};
+use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::ports::{Clock as _, World};
@@ -26,7 +26,7 @@ struct TryNowArguments {
 }
 
 /// Makes mails due.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Done<Woken>, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Woken>, Failure> {
     let Context { world, config, .. } = context;
     is_main(config, context.value)?;
     let TryNowArguments {
@@ -49,14 +49,14 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Done<Wok
     };
     let done = try_now(world.database(), family.as_deref(), ids.as_deref(), &attribution).await?;
     refuse_unknown_family(config, family.as_deref(), done.woken)?;
-    let answer = Woken {
+    let response = Woken {
         woken: done.woken,
         remaining: done.remaining,
     };
-    Ok(Done::from(answer).then_sweep())
+    Ok(Done::from(response).then_sweep())
 }
 
-answers! {
+responses! {
     /// The mails that were made due, and those that still wait.
     struct Woken {
         woken: usize,

@@ -8,12 +8,12 @@ use super::handler::{Context, Done, Failure};
 use super::story::{intent_id, no_such_intent, time};
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
-use crate::db::publish::Haste;
+use crate::db::provider_events::unknown::{self, Account, Resend, UnknownRow, VerdictResult};
+use crate::db::publish::InlineSend;
 use crate::db::publish::Reservation;
-use crate::db::receipts::unknown::{self, Account, Resend, UnknownRow, VerdictResult};
-use crate::http::answers::{Paged, ProblemDocument, Time, answers};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::{Request, Response};
+use crate::http::responses::{Paged, ProblemDocument, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::{UUID, is_message_id, message_id_names, outbox_id, stored_message_id};
 use crate::mail::status::Status;
@@ -48,7 +48,7 @@ pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Paged<Unkn
     let page = Page::of(context.request)?;
     let after = page.after_seq().ok_or_else(query_invalid)?;
     let rows = unknown::unknown(context.world.database(), after, page.rows_max()).await?;
-    Ok(page.answer(&rows, |row| row.seq.to_string(), item))
+    Ok(page.respond(&rows, |row| row.seq.to_string(), item))
 }
 
 fn item(row: &UnknownRow) -> UnknownMail {
@@ -177,8 +177,8 @@ async fn resolve<W: World>(
             RefusalCode::CalledOff,
             "This mail was called off while it was in doubt. Nothing was written. Where it must go out after all, its producer sends it with a higher revision.",
         )),
-        VerdictResult::LetterGone => Err(Failure::refused(
-            RefusalCode::LetterGone,
+        VerdictResult::ContentGone => Err(Failure::refused(
+            RefusalCode::ContentGone,
             "The letter was removed after the retention. Nothing was written; its producer has to record it anew.",
         )),
     }
@@ -206,7 +206,7 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -
         return Resolved::Closed(closed).into();
     };
     let is_named = applied != Applied::InDryRun;
-    let answer = SentAgain {
+    let response = SentAgain {
         id: is_named.then(|| resend.id.clone()),
         seq: is_named.then_some(resend.seq),
         status: resend.status,
@@ -220,18 +220,18 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -
         claim_count: 0,
         due_at: 0,
         admitted: false,
-        haste: Haste::None,
+        inline_send: InlineSend::None,
     });
     Done {
         status: if duplicate { 200 } else { 202 },
         to_publish: reservation.into_iter().collect(),
-        ..Resolved::SentAgain(answer).into()
+        ..Resolved::SentAgain(response).into()
     }
 }
 
 /// Answers a verdict on a mail that is not unknown. A repeated verdict gets the same answer, and any other is refused.
 async fn settled_before<W: World>(world: &W, id: &str, verdict: &Verdict) -> Result<Done<Resolved>, Failure> {
-    let (row, resend) = unknown::standing(world.database(), id)
+    let (row, resend) = unknown::verdict_state(world.database(), id)
         .await?
         .ok_or_else(no_such_intent)?;
     let same = match verdict.verdict {
@@ -272,14 +272,14 @@ async fn look_up<W: World>(
     };
     let reports = look_up::look_up(world, config, &[id], &look_up_request).await?;
     if let Some(report) = reports.into_iter().next() {
-        let mut answer = looked_up(&report);
+        let mut response = looked_up(&report);
         if world.is_dry_run() {
-            answer.result = "not_asked";
-            answer.why = "The provider is asked in earnest alone: whether it has this mail is not known yet.";
+            response.result = "not_asked";
+            response.why = "The provider is asked in earnest alone: whether it has this mail is not known yet.";
         }
-        return Ok(answer);
+        return Ok(response);
     }
-    let (row, _) = unknown::standing(world.database(), id)
+    let (row, _) = unknown::verdict_state(world.database(), id)
         .await?
         .ok_or_else(no_such_intent)?;
     if row.status != Status::Sent {
@@ -317,7 +317,7 @@ pub(crate) enum Resolved {
     Closed(Closed),
 }
 
-answers! {
+responses! {
     /// A mail of which nobody knows whether it went out.
     struct UnknownMail {
         id: String,

@@ -7,22 +7,22 @@ use serde_json::json;
 
 use super::dead_letters::retry;
 use super::handler::{Context, Done, Failure};
-use super::parked_body::without_secrets;
+use super::quarantined_body::without_secrets;
 use super::retry_dead;
 use super::story::time;
 use crate::config::Config;
 use crate::db::operate::discard::{self, EntryFilter};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::unreadable::{self, Entry, State, Whole};
-use crate::http::answers::{Paged, Time, answers};
 use crate::http::lists::{Page, is_sha256, mark, note, query_invalid, required_note, selection};
 use crate::http::message::Response;
+use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::envelope::Envelope;
 use crate::mail::id::is_outbox_id;
 use crate::mail::status::Status;
-use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
-use crate::pipeline::receipts::{EventOutcome, record_event};
+use crate::pipeline::letterbox::{RowSelection, adopt_letterbox_rows};
+use crate::pipeline::provider_events::{EventOutcome, record_event};
 use crate::ports::{Clock as _, World};
 use crate::provider::author_of;
 
@@ -31,7 +31,7 @@ const DISCARDS_MAX: usize = 100;
 /// The prefix of an entry that is a row of the outbox.
 const ROW_PREFIX: &str = "row-";
 /// The prefix of an entry that is a letter in the letterbox.
-const LETTER_PREFIX: &str = "box-";
+const LETTERBOX_PREFIX: &str = "box-";
 
 /// Checks that an outside text can name an entry.
 ///
@@ -39,17 +39,19 @@ const LETTER_PREFIX: &str = "box-";
 /// The answer to give where it cannot.
 fn entry_hash(text: &str) -> Result<&str, Response> {
     let row = text.strip_prefix(ROW_PREFIX);
-    let is_name = match row.or_else(|| text.strip_prefix(LETTER_PREFIX)) {
+    let is_name = match row.or_else(|| text.strip_prefix(LETTERBOX_PREFIX)) {
         Some(id) => is_outbox_id(id),
         None => is_sha256(text),
     };
     if is_name { Ok(text) } else { Err(no_such_entry()) }
 }
 
-pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W>) -> Result<Paged<Parked>, Failure> {
+pub(crate) async fn list<W: World>(
+    Context { world, request, .. }: Context<'_, W>,
+) -> Result<Paged<Quarantined>, Failure> {
     let page = Page::of(request)?;
     let state = match request.parameter("state").as_deref() {
-        None => Some(State::Parked),
+        None => Some(State::Quarantined),
         Some(text) => State::of(text),
     };
     let after = match page.after.as_deref() {
@@ -62,7 +64,7 @@ pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W
         return Err(query_invalid().into());
     };
     let entries = unreadable::list(world.database(), state, after, page.rows_max()).await?;
-    Ok(page.answer(
+    Ok(page.respond(
         &entries,
         |entry| {
             let at = entry.closed_at.unwrap_or(entry.first_seen_at);
@@ -72,7 +74,7 @@ pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W
     ))
 }
 
-pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<ParkedWithBody, Failure> {
+pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<QuarantinedWithBody, Failure> {
     let Context {
         world, config, value, ..
     } = context;
@@ -81,13 +83,13 @@ pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<ParkedWith
     let Whole { entry, body } = unreadable::show(world.database(), hash, &attribution)
         .await?
         .ok_or_else(no_such_entry)?;
-    Ok(ParkedWithBody {
+    Ok(QuarantinedWithBody {
         entry: shown(&entry),
         body: without_secrets(world.database(), config, &entry.source, &body).await?,
     })
 }
 
-pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Parked, Failure> {
+pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Quarantined, Failure> {
     let Context { world, value, .. } = context;
     let hash = entry_hash(value)?;
     let note = required_note(context.only_note()?)?;
@@ -146,7 +148,7 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<Rep
     let whole = unreadable::whole(world.database(), hash)
         .await?
         .ok_or_else(no_such_entry)?;
-    if whole.entry.state != State::Parked {
+    if whole.entry.state != State::Quarantined {
         return Err(entry_closed().into());
     }
     if whole.entry.body_gone {
@@ -165,7 +167,7 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<Rep
         "queue" | "dead_letter_queue" => replay_envelope(world, hash, &whole.body, &attribution).await?.into(),
         "outbox" => replay_row(world, config, &whole.entry, &attribution).await?.into(),
         "receipts" => replay_event(world, config, &whole, &attribution).await?.into(),
-        "letterbox" => replay_letter(world, config, &whole.entry, &attribution).await?,
+        "letterbox" => replay_letterbox_row(world, config, &whole.entry, &attribution).await?,
         _ => return Err(still_not_understood().into()),
     })
 }
@@ -233,7 +235,7 @@ async fn replay_row<W: World>(
 }
 
 /// Replays an invalid letter by adopting it as it is now. The adoption closes the entry.
-async fn replay_letter<W: World>(
+async fn replay_letterbox_row<W: World>(
     world: &W,
     config: &Config,
     entry: &Entry,
@@ -242,9 +244,9 @@ async fn replay_letter<W: World>(
     let id = entry.origin.as_deref().unwrap_or_default();
     // The operator log is written first, so that nothing is recorded without its line.
     unreadable::log_replay(world.database(), &entry.hash, attribution).await?;
-    let adopted = adopt_letters(world, config, LetterSelection::Named(&[id])).await?;
+    let adopted = adopt_letterbox_rows(world, config, RowSelection::Named(&[id])).await?;
     // A dry run leaves the entry open, so the adoption's result tells whether the letter was valid.
-    let understood = adopted.adopted.iter().any(|letter| letter == id);
+    let understood = adopted.adopted.iter().any(|letterbox_row| letterbox_row == id);
     let whole = unreadable::whole(world.database(), &entry.hash).await?;
     let whole = whole.filter(|whole| understood || whole.entry.state == State::Replayed);
     Ok(Done {
@@ -278,8 +280,8 @@ fn still_not_understood() -> Response {
     )
 }
 
-fn shown(entry: &Entry) -> Parked {
-    Parked {
+fn shown(entry: &Entry) -> Quarantined {
+    Quarantined {
         hash: entry.hash.clone(),
         source: entry.source.clone(),
         reason: entry.reason.clone(),
@@ -302,9 +304,10 @@ fn replayed(entry: &Entry) -> ReplayedInput {
     }
 }
 
-answers! {
+responses! {
     /// An input that nobody understood.
-    struct Parked {
+    #[serde(rename = "Parked")]
+    struct Quarantined {
         hash: String,
         source: String,
         reason: String,
@@ -319,16 +322,17 @@ answers! {
     }
 
     /// An unreadable input with its body, which may hold personal data.
-    struct ParkedWithBody {
+    #[serde(rename = "ParkedWithBody")]
+    struct QuarantinedWithBody {
         #[serde(flatten)]
-        entry: Parked,
+        entry: Quarantined,
         body: String,
     }
 
     /// An input that was read once more.
     struct ReplayedInput {
         #[serde(flatten)]
-        entry: Parked,
+        entry: Quarantined,
         /// For a provider's event: what became of it.
         #[serde(skip_serializing_if = "Option::is_none")]
         event: Option<&'static str>,

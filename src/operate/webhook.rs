@@ -5,9 +5,9 @@ use serde::Deserialize;
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::app_events::deliveries::{self, RETRY_ROWS_MAX};
-use crate::http::answers::{Paged, Time, answers};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::Response;
+use crate::http::responses::{Paged, Time, responses};
 use crate::mail::app_event::{AppEventType, event_id, parse_event_id};
 use crate::mail::codes::RefusalCode;
 use crate::ports::{Clock as _, World};
@@ -17,12 +17,12 @@ pub(crate) async fn undelivered<W: World>(context: Context<'_, W>) -> Result<Pag
     let page = Page::of(context.request)?;
     let after = page.after_seq().ok_or_else(query_invalid)?;
     let rows = deliveries::undelivered(context.world.database(), after, page.rows_max()).await?;
-    Ok(page.answer(
+    Ok(page.respond(
         &rows,
         |row| row.seq.to_string(),
         |row| UndeliveredEvent {
             event: event_id(&row.outbox_id, row.seq),
-            r#type: AppEventType::of(&row.word, row.is_news),
+            r#type: AppEventType::of(&row.word, row.is_provider_event),
             id: row.outbox_id.clone(),
             at: time(row.at),
             app: Some(row.endpoint.clone()).filter(|name| !name.is_empty()),
@@ -62,7 +62,7 @@ pub(crate) async fn retry<W: World>(context: Context<'_, W>) -> Result<RetriedEv
     Ok(RetriedEvents { retried, has_more })
 }
 
-answers! {
+responses! {
     /// An event that the app's endpoint has not accepted.
     struct UndeliveredEvent {
         /// The event's id.

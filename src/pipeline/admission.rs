@@ -6,12 +6,12 @@ use std::collections::BTreeMap;
 use az::SaturatingAs;
 
 use crate::config::{Config, Timing};
-use crate::db::publish::Haste;
+use crate::db::publish::InlineSend;
 use crate::db::publish::{Page, Reservation, Waiting};
-use crate::mail::facts::{Mail, Surroundings};
-use crate::mail::order::{Gather, Order};
+use crate::mail::facts::{Conditions, Mail};
 use crate::mail::route::route;
-use crate::mail::time::pace::{Buckets, Takes};
+use crate::mail::sorting::{Gather, StableSort};
+use crate::mail::time::rate_limit::{Buckets, Takes};
 use crate::mail::time::{Millis, whole_ms};
 
 /// The most bulk mails that are admitted and not settled, whatever the pace: a mail in the queue can no longer be held
@@ -21,7 +21,7 @@ const ADMITTED_MAX: i64 = 10_000;
 /// mail would wait behind them.
 const ADMITTED_TICKS: u32 = 2;
 /// A burst lasts at most `pace_wait` divided by this, because urgent mails take some of its slots too.
-const BURSTS_PER_PACE_WAIT: i64 = 2;
+const BURSTS_PER_RATE_LIMIT_WAIT: i64 = 2;
 /// Mails in one batch call. A batched mail costs a hundredth of a call, so times here are in hundredths of a
 /// millisecond.
 const BATCH_MAILS: i64 = 100;
@@ -35,7 +35,7 @@ const BATCH_BURST_MS_MAX: i64 = 5_000;
 pub(super) struct Admission {
     pub(super) mails: Vec<Reservation>,
     /// Whether more could be admitted once earlier ones are settled.
-    pub(super) waits_for_room: bool,
+    pub(super) waits_for_slot: bool,
 }
 
 /// Chooses at most `mails_max` bulk mails to publish now. Mails that are admitted and not settled come first in every
@@ -47,7 +47,7 @@ pub(super) struct Admission {
 /// waits for one burst only, and each queue batch is well filled.
 pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize) -> Admission {
     let timing = &config.timing_of(config.providers.usual);
-    let around = Surroundings {
+    let conditions = Conditions {
         pauses: page.pauses.clone(),
         suppressions: Vec::new(),
         program: config.program(),
@@ -61,7 +61,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
             claim_count: u32::MAX,
             ..Mail::default()
         };
-        route(&mail, &around, now).ok()
+        route(&mail, &conditions, now).ok()
     };
     let routes: BTreeMap<_, _> = config
         .policy
@@ -70,7 +70,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         .gather();
     let routed = |family: &str| routes.get(family).copied().unwrap_or_else(|| ask(family));
     let provider_of = |family: &str| routed(family).unwrap_or(config.providers.of_family(family));
-    let interval_ms = |family: &str| config.timing_of(provider_of(family)).pace_interval_ms();
+    let interval_ms = |family: &str| config.timing_of(provider_of(family)).call_interval_ms();
     let calls = |family: &str, goes_alone: bool| {
         let is_batched = !goes_alone
             && config.policy.family(family).is_some_and(|family| family.batch)
@@ -140,9 +140,9 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     next.retain(|(wait, _)| *wait < admission_horizon_ms(timing));
     next.order_by_key(|(wait, _)| *wait);
     let unsettled: i64 = page.admitted.iter().map(|mails| mails.mails).sum();
-    let room = ADMITTED_MAX.saturating_sub(unsettled).saturating_as::<usize>();
-    let waits_for_room = next.len() > room;
-    let reservations = next.into_iter().take(room.min(mails_max)).map(|(wait, mail)| {
+    let capacity = ADMITTED_MAX.saturating_sub(unsettled).saturating_as::<usize>();
+    let waits_for_slot = next.len() > capacity;
+    let reservations = next.into_iter().take(capacity.min(mails_max)).map(|(wait, mail)| {
         let at = now.get().saturating_add(wait);
         let burst = match calls(&mail.family, mail.goes_alone) {
             BATCH_MAILS => burst_ms(timing),
@@ -160,12 +160,12 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
             claim_count: mail.claim_count,
             due_at: comes_at.max(mail.due_at),
             admitted: true,
-            haste: Haste::None,
+            inline_send: InlineSend::None,
         }
     });
     Admission {
         mails: reservations.collect(),
-        waits_for_room,
+        waits_for_slot,
     }
 }
 
@@ -173,7 +173,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
 /// `mails_max`.
 pub(super) fn bulk_page_size(config: &Config, mails_max: usize) -> usize {
     let timing = &config.timing_of(config.providers.usual);
-    let calls = admission_horizon_ms(timing).checked_div(timing.pace_interval_ms());
+    let calls = admission_horizon_ms(timing).checked_div(timing.call_interval_ms());
     let has_batches = config
         .policy
         .families()
@@ -192,11 +192,11 @@ fn admission_horizon_ms(timing: &Timing) -> i64 {
 /// The length of a burst: the time that the pace needs for the mails of one claim. If the provider has no pace it is
 /// the longest allowed, since families and domains may have one.
 fn burst_ms(timing: &Timing) -> i64 {
-    let longest = whole_ms(timing.pace_wait)
-        .checked_div(BURSTS_PER_PACE_WAIT)
+    let longest = whole_ms(timing.rate_limit_wait)
+        .checked_div(BURSTS_PER_RATE_LIMIT_WAIT)
         .unwrap_or(0);
     let mails = timing.rows_per_invocation().saturating_as::<i64>();
-    match timing.pace_interval_ms() {
+    match timing.call_interval_ms() {
         0 => longest,
         interval => interval.saturating_mul(mails).min(longest),
     }

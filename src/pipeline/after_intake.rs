@@ -8,7 +8,7 @@ use futures_util::future::join;
 use super::consume::send_at_once;
 use super::publish::{publish_again, publish_new};
 use crate::config::Config;
-use crate::db::publish::{Haste, Reservation};
+use crate::db::publish::{InlineSend, Reservation};
 use crate::ports::{Broker, World};
 
 /// Publishes the mails, and meanwhile sends those that go at once.
@@ -29,12 +29,16 @@ pub async fn send_offered<W: World>(world: &W, broker: &impl Broker, config: &Co
         claim_count: 0,
         due_at: 0,
         admitted: false,
-        haste: if is_urgent { Haste::Urgent } else { Haste::IfRoom },
+        inline_send: if is_urgent {
+            InlineSend::Urgent
+        } else {
+            InlineSend::IfSlotFree
+        },
     };
     publish_again(world, broker, &send_at_once(world, config, &[mail]).await).await;
 }
 
 /// Whether there are mails, and none has haste. Then the consumer of their messages starts the webhook.
 pub fn all_wait(mails: &[Reservation]) -> bool {
-    !mails.is_empty() && mails.iter().all(|mail| mail.haste == Haste::None)
+    !mails.is_empty() && mails.iter().all(|mail| mail.inline_send == InlineSend::None)
 }

@@ -6,7 +6,7 @@
 use serde_json::{Value, json};
 
 use crate::config::Config;
-use crate::db::watch::alarms::{Posted, Raised, record_post};
+use crate::db::monitoring::alarms::{Posted, Raised, record_post};
 use crate::mail::alarm::Alarm;
 use crate::mail::codes::LogCode;
 use crate::mail::rates::Tolerance;
@@ -107,7 +107,7 @@ fn body(url: &str, config: &Config, alarms: &[Raised]) -> Value {
 /// so it can mention nobody.
 fn message(environment: &str, public_url: Option<&str>, tolerance: Option<Tolerance>, alarms: &[Raised]) -> String {
     let name = |alarm: &Raised| {
-        if matches!(alarm.code, Alarm::RowsLate | Alarm::LettersLate) {
+        if matches!(alarm.code, Alarm::RowsLate | Alarm::LetterboxLate) {
             format!("{} ({} min)", alarm.code.as_str(), alarm.figure / 60_000)
         } else {
             format!("{} ({})", alarm.code.as_str(), alarm.figure)
@@ -116,14 +116,14 @@ fn message(environment: &str, public_url: Option<&str>, tolerance: Option<Tolera
     let mut message = format!("Sealpost ({environment}) needs a person.");
     // Bytes are counted: no text has more characters than bytes.
     let names: usize = alarms.iter().map(|alarm| name(alarm).len().saturating_add(1)).sum();
-    let mut room = MESSAGE_CHARS_MAX.saturating_sub(message.len().saturating_add(names));
+    let mut space = MESSAGE_CHARS_MAX.saturating_sub(message.len().saturating_add(names));
     for alarm in alarms {
         message.push('\n');
         message.push_str(&name(alarm));
         let advice = format!(": {}", alarm.text(public_url, tolerance));
-        if let Some(left) = room.checked_sub(advice.len()) {
+        if let Some(left) = space.checked_sub(advice.len()) {
             message.push_str(&advice);
-            room = left;
+            space = left;
         }
     }
     message

@@ -44,7 +44,7 @@ pub async fn consume_dead_letters<W: World>(
                     orphans.extend(indexes);
                 }
             }
-            batch.park_orphans(world, &orphans).await;
+            batch.quarantine_orphans(world, &orphans).await;
         }
         Err(error) => world.log().warn(LogCode::DeadLettersFailed, error.code()),
     }

@@ -16,8 +16,8 @@ use az::SaturatingAs;
 use serde_json::Value;
 
 use crate::config::Config;
-use crate::db::extras::letterbox::{Letter, Refused, Understood, adopt, named, waiting};
 use crate::db::intake::record::NewIntent;
+use crate::db::letterbox::{LetterboxRow, Refused, Understood, adopt, named, waiting};
 use crate::db::publish::Reservation;
 use crate::mail::codes::FieldCode;
 use crate::mail::codes::LogCode;
@@ -25,19 +25,19 @@ use crate::mail::intent::{Intent, parse_intent};
 use crate::mail::json;
 use crate::mail::problem::Problem;
 use crate::mail::time::Millis;
-use crate::pipeline::intake::{Families, build_answer, is_exact_copy, new_intents_without_store, refusals};
+use crate::pipeline::intake::{Families, build_response, is_exact_copy, new_intents_without_store, refusals};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// Letters that one transaction adopts at most: as many as an intake records, for the same reasons.
-pub const LETTERS_MAX: usize = 100;
+pub const LETTERBOX_ROWS_MAX: usize = 100;
 
 /// The least `created_at` that is believed, in Unix ms (2001). One in seconds, or 0, would let every mail expire.
 const CREATED_AT_MIN_MS: i64 = 1_000_000_000_000;
 
 /// Which letters to adopt.
 #[derive(Clone, Copy, Debug)]
-pub enum LetterSelection<'a> {
+pub enum RowSelection<'a> {
     /// The oldest that wait.
     Waiting,
     /// Those with these ids, even if they were refused before.
@@ -48,7 +48,7 @@ pub enum LetterSelection<'a> {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Adopted {
     /// The number of letters that were read; 0 if none waits.
-    pub letters: usize,
+    pub letterbox_rows: usize,
     /// The ids of the letters that were adopted or refused. A letter that contradicts an earlier one of the same page
     /// waits for the next page.
     pub closed: Vec<String>,
@@ -64,16 +64,16 @@ pub struct Adopted {
 ///
 /// # Errors
 /// [`DatabaseError`]; then the letters wait on, or after `Ambiguous` may have been adopted.
-pub async fn adopt_letters<W: World>(
+pub async fn adopt_letterbox_rows<W: World>(
     world: &W,
     config: &Config,
-    which: LetterSelection<'_>,
+    which: RowSelection<'_>,
 ) -> Result<Adopted, DatabaseError> {
-    let letters = match which {
-        LetterSelection::Waiting => waiting(world.database(), LETTERS_MAX.saturating_as::<i64>()).await?,
-        LetterSelection::Named(ids) => named(world.database(), ids).await?,
+    let letterbox_rows = match which {
+        RowSelection::Waiting => waiting(world.database(), LETTERBOX_ROWS_MAX.saturating_as::<i64>()).await?,
+        RowSelection::Named(ids) => named(world.database(), ids).await?,
     };
-    if letters.is_empty() {
+    if letterbox_rows.is_empty() {
         return Ok(Adopted::default());
     }
     let now = world.clock().now();
@@ -81,20 +81,20 @@ pub async fn adopt_letters<W: World>(
     let families = Families::of(world, config).without_file_store();
     let (mut intents, mut readable, mut refused) = (Vec::new(), Vec::new(), Vec::new());
     let mut asked_at = Vec::new();
-    for letter in &letters {
-        match parse_letter(letter, &families) {
+    for letterbox_row in &letterbox_rows {
+        match parse_row(letterbox_row, &families) {
             Ok(intent) => {
                 intents.push(intent);
-                let is_believed = (CREATED_AT_MIN_MS..now.get()).contains(&letter.created_at);
+                let is_believed = (CREATED_AT_MIN_MS..now.get()).contains(&letterbox_row.created_at);
                 asked_at.push(if is_believed {
-                    Millis::new(letter.created_at)
+                    Millis::new(letterbox_row.created_at)
                 } else {
                     now
                 });
-                readable.push(letter.id.as_str());
+                readable.push(letterbox_row.id.as_str());
             }
             Err(code) => refused.push(Refused {
-                letter: &letter.id,
+                letterbox_row: &letterbox_row.id,
                 code,
             }),
         }
@@ -103,9 +103,9 @@ pub async fn adopt_letters<W: World>(
     let mut understood = Vec::with_capacity(intents.len());
     let new = new_intents_without_store(world, config, &intents, &asked_at, now);
     let refusals = refusals(world, &intents, &new).await?;
-    for ((intent, letter), refusal) in new.into_iter().zip(readable).zip(refusals) {
+    for ((intent, letterbox_row), refusal) in new.into_iter().zip(readable).zip(refusals) {
         if let Some(code) = refusal.map(first_code) {
-            refused.push(Refused { letter, code });
+            refused.push(Refused { letterbox_row, code });
             continue;
         }
         let known = unique
@@ -126,28 +126,32 @@ pub async fn adopt_letters<W: World>(
                 unique.len().saturating_sub(1)
             }
         };
-        understood.push(Understood { letter, position });
+        understood.push(Understood {
+            letterbox_row,
+            position,
+        });
     }
-    let Some((recorded, adopted)) = adopt(world.database(), &letters, &unique, &understood, &refused, now).await?
+    let Some((recorded, adopted)) =
+        adopt(world.database(), &letterbox_rows, &unique, &understood, &refused, now).await?
     else {
         // Somebody changed one of the letters meanwhile. The next adoption reads it again.
         return Ok(Adopted::default());
     };
     let first_of: Vec<usize> = (0..unique.len()).collect();
-    let done = build_answer(&unique, &unique, &first_of, &recorded, config, now).ok_or(DatabaseError::Shape)?;
+    let done = build_response(&unique, &unique, &first_of, &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let fields = [
         ("letters", Field::count(understood.len())),
         ("refused", Field::count(refused.len())),
     ];
-    let read = understood.iter().map(|letter| letter.letter);
+    let read = understood.iter().map(|letterbox_row| letterbox_row.letterbox_row);
     let closed = read
-        .chain(refused.iter().map(|letter| letter.letter))
+        .chain(refused.iter().map(|letterbox_row| letterbox_row.letterbox_row))
         .map(str::to_owned)
         .collect();
     let level = if refused.is_empty() { Level::Info } else { Level::Alarm };
-    world.log().write(level, LogCode::LettersAdopted, &fields);
+    world.log().write(level, LogCode::LetterboxRowsAdopted, &fields);
     Ok(Adopted {
-        letters: letters.len(),
+        letterbox_rows: letterbox_rows.len(),
         refused: refused.len(),
         adopted,
         closed,
@@ -157,13 +161,16 @@ pub async fn adopt_letters<W: World>(
 
 /// Parses a letter into an intent, or returns the code of its first fault. A letter without a key gets its own id as
 /// the key.
-fn parse_letter(letter: &Letter, families: &dyn crate::mail::intent::FamilyLookup) -> Result<Intent, &'static str> {
-    let mut value = json::read(&letter.intent).map_err(|_| FieldCode::JsonInvalid.as_str())?;
+fn parse_row(
+    letterbox_row: &LetterboxRow,
+    families: &dyn crate::mail::intent::FamilyLookup,
+) -> Result<Intent, &'static str> {
+    let mut value = json::read(&letterbox_row.intent).map_err(|_| FieldCode::JsonInvalid.as_str())?;
     if let Value::Object(members) = &mut value
         && !members.contains_key("key")
         && !members.contains_key("idempotencyKey")
     {
-        members.insert("idempotencyKey".to_owned(), letter.id.as_str().into());
+        members.insert("idempotencyKey".to_owned(), letterbox_row.id.as_str().into());
     }
     parse_intent(&value, families).map_err(|problem| first_code(&problem))
 }

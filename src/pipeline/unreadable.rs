@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use sha2::{Digest, Sha256};
 
-use crate::db::operate::unreadable::{UnreadableInput, park};
+use crate::db::operate::unreadable::{UnreadableInput, quarantine};
 use crate::mail::codes::LogCode;
 use crate::mail::envelope::{Envelope, EnvelopeError};
 use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
@@ -18,7 +18,7 @@ const BODY_BYTES_MAX: usize = 16 * 1024;
 /// once, so what is cut off is lost.
 const EVENT_BODY_BYTES_MAX: usize = 64 * 1024;
 /// The `source` of parked events.
-const RECEIPTS: &str = "receipts";
+const PROVIDER_EVENTS: &str = "receipts";
 /// Bytes of an event's id that are kept; the provider's have about 40.
 const EVENT_ID_BYTES_MAX: usize = 256;
 /// Bytes that one byte of a body may become in the statement's argument: a control character is six in JSON.
@@ -63,23 +63,23 @@ impl<'a> Batch<'a> {
                 Err(error) => unreadable.push((index, envelope_code(error))),
             }
         }
-        self.park(world, &unreadable).await;
+        self.quarantine(world, &unreadable).await;
         by_id
     }
 
     /// Parks the envelopes that name a mail that does not exist.
-    pub(super) async fn park_orphans(&mut self, world: &impl World, indexes: &[usize]) {
+    pub(super) async fn quarantine_orphans(&mut self, world: &impl World, indexes: &[usize]) {
         let entries: Vec<_> = indexes.iter().map(|index| (*index, "envelope_without_row")).collect();
-        self.park(world, &entries).await;
+        self.quarantine(world, &entries).await;
     }
 
-    async fn park(&mut self, world: &impl World, entries: &[(usize, &'static str)]) {
+    async fn quarantine(&mut self, world: &impl World, entries: &[(usize, &'static str)]) {
         for chunk in chunks(self.messages, entries) {
-            match park_chunk(world, self.source, self.messages, &chunk).await {
+            match quarantine_chunk(world, self.source, self.messages, &chunk).await {
                 Ok(()) => chunk
                     .iter()
                     .for_each(|(index, _)| self.decide(&[*index], AckOrRetry::Acknowledge)),
-                Err(error) => world.log().warn(LogCode::ParkingFailed, error.code()),
+                Err(error) => world.log().warn(LogCode::QuarantineFailed, error.code()),
             }
         }
     }
@@ -88,32 +88,32 @@ impl<'a> Batch<'a> {
 /// Splits the entries into chunks that one statement can carry. Usually there is one.
 fn chunks(messages: &[ReceivedMessage], entries: &[(usize, &'static str)]) -> Vec<Vec<(usize, &'static str)>> {
     let mut chunks: Vec<Vec<(usize, &'static str)>> = Vec::new();
-    let mut room = 0usize;
+    let mut capacity = 0usize;
     for (index, reason) in entries {
         let body = messages.get(*index).and_then(|message| message.body.as_deref());
         let kept = body.map_or(0, |body| body.len().min(BODY_BYTES_MAX));
         let bytes = kept.saturating_mul(WRITTEN_BYTES_MAX).saturating_add(ENTRY_BYTES);
-        match (chunks.last_mut(), room.checked_sub(bytes)) {
+        match (chunks.last_mut(), capacity.checked_sub(bytes)) {
             (Some(chunk), Some(left)) => {
                 chunk.push((*index, *reason));
-                room = left;
+                capacity = left;
             }
             (_, _) => {
                 chunks.push(vec![(*index, *reason)]);
-                room = STATEMENT_BYTES_MAX.saturating_sub(bytes);
+                capacity = STATEMENT_BYTES_MAX.saturating_sub(bytes);
             }
         }
     }
     chunks
 }
 
-async fn park_chunk<W: World>(
+async fn quarantine_chunk<W: World>(
     world: &W,
     source: &'static str,
     messages: &[ReceivedMessage],
     entries: &[(usize, &'static str)],
 ) -> Result<(), DatabaseError> {
-    let mut parked: Vec<UnreadableInput> = Vec::new();
+    let mut quarantined: Vec<UnreadableInput> = Vec::new();
     for (index, reason) in entries {
         let body = messages
             .get(*index)
@@ -121,13 +121,15 @@ async fn park_chunk<W: World>(
             .unwrap_or_default();
         // The origin is the id of the missing mail. A body that is no envelope has none.
         let origin = Envelope::read(Some(body)).ok().map(|envelope| envelope.outbox_id);
-        let entry = parked_body(source, reason, origin, body);
-        log_parked(world, reason);
-        if parked.iter().all(|other| other.hash != entry.hash) {
-            parked.push(entry);
+        let entry = quarantined_body(source, reason, origin, body);
+        log_quarantined(world, reason);
+        if quarantined.iter().all(|other| other.hash != entry.hash) {
+            quarantined.push(entry);
         }
     }
-    park(world.database(), &parked, world.clock().now()).await.map(drop)
+    quarantine(world.database(), &quarantined, world.clock().now())
+        .await
+        .map(drop)
 }
 
 /// Parks a signed event that cannot be read or has no effect that we know. `event_id` is the provider's: the same event
@@ -135,7 +137,7 @@ async fn park_chunk<W: World>(
 ///
 /// # Errors
 /// [`DatabaseError`]; then the provider has to send it again.
-pub(crate) async fn park_receipt<W: World>(
+pub(crate) async fn quarantine_provider_event<W: World>(
     world: &W,
     reason: &'static str,
     event_id: &str,
@@ -143,29 +145,31 @@ pub(crate) async fn park_receipt<W: World>(
 ) -> Result<(), DatabaseError> {
     let body = String::from_utf8_lossy(body);
     let origin = event_id.get(..event_id.floor_char_boundary(EVENT_ID_BYTES_MAX));
-    let entry = parked_body(RECEIPTS, reason, origin.map(str::to_owned), &body);
-    log_parked(world, reason);
-    let kept = park(world.database(), &[entry], world.clock().now()).await;
+    let entry = quarantined_body(PROVIDER_EVENTS, reason, origin.map(str::to_owned), &body);
+    log_quarantined(world, reason);
+    let kept = quarantine(world.database(), &[entry], world.clock().now()).await;
     if let Err(error) = &kept {
-        world.log().warn(LogCode::ParkingFailed, error.code());
+        world.log().warn(LogCode::QuarantineFailed, error.code());
     }
     kept
 }
 
-fn log_parked<W: World>(world: &W, reason: &'static str) {
-    world
-        .log()
-        .write(Level::Alarm, LogCode::InputParked, &[("reason", Field::Code(reason))]);
+fn log_quarantined<W: World>(world: &W, reason: &'static str) {
+    world.log().write(
+        Level::Alarm,
+        LogCode::InputQuarantined,
+        &[("reason", Field::Code(reason))],
+    );
 }
 
-fn parked_body(source: &'static str, reason: &'static str, origin: Option<String>, body: &str) -> UnreadableInput {
+fn quarantined_body(source: &'static str, reason: &'static str, origin: Option<String>, body: &str) -> UnreadableInput {
     let mut hash = Sha256::new();
     hash.update(source.as_bytes());
     hash.update([0]);
     hash.update(reason.as_bytes());
     hash.update([0]);
     hash.update(body.as_bytes());
-    let bytes_max = if source == RECEIPTS {
+    let bytes_max = if source == PROVIDER_EVENTS {
         EVENT_BODY_BYTES_MAX
     } else {
         BODY_BYTES_MAX
@@ -198,7 +202,7 @@ mod tests {
 
     #[test]
     fn the_same_input_is_one_entry_and_another_source_or_reason_is_another() {
-        let entry = |source, reason, body: &str| parked_body(source, reason, None, body).hash;
+        let entry = |source, reason, body: &str| quarantined_body(source, reason, None, body).hash;
         let first = entry("receipts", "event_unreadable", "{}");
         assert_eq!(first, entry("receipts", "event_unreadable", "{}"));
         for other in [
@@ -221,7 +225,7 @@ mod tests {
             ("receipts", EVENT_BODY_BYTES_MAX),
         ] {
             let whole = format!("x{}", "\u{e9}".repeat(kept));
-            let entry = parked_body(source, "event_unreadable", Some("msg_1".to_owned()), &whole);
+            let entry = quarantined_body(source, "event_unreadable", Some("msg_1".to_owned()), &whole);
             // One less: a character would have been halved.
             assert_eq!(
                 (entry.body.len(), entry.body_bytes),
@@ -230,7 +234,7 @@ mod tests {
             );
             assert_eq!(entry.origin.as_deref(), Some("msg_1"));
         }
-        let short = parked_body("receipts", "event_unreadable", None, "");
+        let short = quarantined_body("receipts", "event_unreadable", None, "");
         assert_eq!((short.body.len(), short.body_bytes), (0, 0));
     }
 }

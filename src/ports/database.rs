@@ -249,12 +249,12 @@ pub trait DatabaseObject {
     fn has_taken(&self) -> bool;
 
     /// How full it is, as of its last answer.
-    fn room(&self) -> Room;
+    fn space(&self) -> SpaceReport;
 }
 
 /// How full a Durable Object is. `crates/worker/src/object/room.ts` has the rules.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Room {
+pub struct SpaceReport {
     /// Its size, without free pages.
     pub bytes: u64,
     /// `DATABASE_LIMIT_MB`, or the lower limit that it has found.

@@ -19,9 +19,9 @@ pub struct MailRequest<'a> {
     pub batch: bool,
 }
 
-/// The raw result of one call to the provider, before [`crate::provider::Provider::answers`] interprets it.
+/// The raw result of one call to the provider, before [`crate::provider::Provider::responses`] interprets it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum MailAnswer {
+pub enum CallResult {
     /// An answer arrived. `provider::Call` says how that of a binding or a mail server is represented.
     Response {
         /// HTTP status, or the code of an SMTP reply; 0 where there is neither.
@@ -37,7 +37,7 @@ pub enum MailAnswer {
     Disconnected,
 }
 
-impl MailAnswer {
+impl CallResult {
     /// Its HTTP status or SMTP code, if one has arrived.
     pub const fn status(&self) -> Option<u16> {
         match *self {
@@ -71,21 +71,21 @@ pub enum LookUp<'a> {
 /// The mail providers.
 pub trait Mailer {
     /// Makes exactly one call, bounded in time. It never repeats by itself.
-    async fn send(&self, request: MailRequest<'_>) -> MailAnswer;
+    async fn send(&self, request: MailRequest<'_>) -> CallResult;
 
     /// The same for a provider that [has a dialogue](crate::provider::Provider::has_dialogue).
-    async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> MailAnswer {
+    async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {
         match handover.begin().await {
             Some(_) => self.send(request).await,
-            None => MailAnswer::Disconnected,
+            None => CallResult::Disconnected,
         }
     }
 
     /// Reads back, in exactly one call, bounded in time. It sends nothing.
-    async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> MailAnswer;
+    async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> CallResult;
 
     /// Gets an address that a provider's event names and its provider has checked, in one call that is bounded in time.
-    async fn get(&self, _url: &str) -> MailAnswer {
-        MailAnswer::Disconnected
+    async fn get(&self, _url: &str) -> CallResult {
+        CallResult::Disconnected
     }
 }

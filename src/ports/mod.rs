@@ -28,7 +28,7 @@ use crate::mail::codes::LogCode;
 pub use crate::mail::id::Random;
 use crate::mail::time::Millis;
 use file_store::{FileStore, NoStore};
-pub use mailer::{HEALTH_CHECK_PREFIX, LookUp, MailAnswer, MailRequest, Mailer};
+pub use mailer::{CallResult, HEALTH_CHECK_PREFIX, LookUp, MailRequest, Mailer};
 use memory::Memory;
 use proxy::{NoProxy, Proxy};
 use webhook::{NoSender, WebhookSender};

@@ -13,7 +13,7 @@ use crate::mail::time::Millis;
 
 /// What an answer to a look-up says.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LookUpAnswer<T> {
+pub enum LookUpResult<T> {
     /// It was read.
     Found(T),
     /// There is no such mail.

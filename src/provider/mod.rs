@@ -3,13 +3,13 @@
 //! A provider only says how its requests, answers and events look, and only it reads its frozen bodies. What follows
 //! for a mail is decided in `pipeline`, and the platform makes the calls.
 
-pub mod answer;
 pub mod cloudflare;
 mod file_types;
 pub mod look_up;
 pub mod mime;
 pub mod outline;
 pub mod resend;
+pub mod response;
 pub mod retry_after;
 pub mod ses;
 pub mod settings;
@@ -22,9 +22,9 @@ mod words;
 use core::fmt::Debug;
 use core::time::Duration;
 
-use self::answer::{Answer, RefusedRecipient};
-use self::look_up::{LookUpAnswer, Page, ProviderRecord};
+use self::look_up::{LookUpResult, Page, ProviderRecord};
 use self::outline::Outline;
+use self::response::{ProviderResponse, RefusedRecipient};
 pub use self::settings::Access;
 use self::settings::{BadSetting, Settings};
 use self::summary::MailSummary;
@@ -35,7 +35,7 @@ use crate::mail::message::head::Head;
 use crate::mail::problem::FieldError;
 use crate::mail::rates::Tolerance;
 use crate::mail::time::Millis;
-use crate::ports::{LookUp, MailAnswer, MailRequest};
+use crate::ports::{CallResult, LookUp, MailRequest};
 use crate::render::message::REQUEST_BYTES_MAX;
 use crate::render::{Draft, Message, RenderError, Sender, compose};
 
@@ -59,7 +59,7 @@ pub trait Provider: Debug + Sync {
     fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting>;
 
     /// The setting that gives it another pace than `PACE_PER_SECOND`.
-    fn pace_setting(&self) -> &'static str;
+    fn rate_limit_setting(&self) -> &'static str;
 
     /// Whether a call is a dialogue that takes the mail only at its last step, so that a crash before it leaves no doubt.
     fn has_dialogue(&self) -> bool {
@@ -140,7 +140,13 @@ pub trait Provider: Debug + Sync {
     fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>>;
 
     /// What the answer means for each mail of the request with this body. `batch_size` is `None` for a single mail.
-    fn answers(&self, answer: &MailAnswer, body: &str, batch_size: Option<usize>, now: Millis) -> Vec<Answer>;
+    fn classify(
+        &self,
+        response: &CallResult,
+        body: &str,
+        batch_size: Option<usize>,
+        now: Millis,
+    ) -> Vec<ProviderResponse>;
 
     /// Whether it may allow one sender of a domain and refuse another.
     fn judges_each_sender(&self) -> bool {
@@ -148,12 +154,12 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Personal data: its own words, if it did not take a single mail, or not for everybody. The default is the `message` of a JSON body.
-    fn reply(&self, answer: &MailAnswer) -> Option<String> {
-        let MailAnswer::Response {
+    fn reply(&self, response: &CallResult) -> Option<String> {
+        let CallResult::Response {
             status: 300..,
             body: Some(body),
             ..
-        } = answer
+        } = response
         else {
             return None;
         };
@@ -161,7 +167,7 @@ pub trait Provider: Debug + Sync {
     }
 
     /// The recipients whom the answer to a single mail refuses for good, or without whom the mail went out.
-    fn refused_recipients(&self, _answer: &MailAnswer) -> Vec<RefusedRecipient> {
+    fn refused_recipients(&self, _response: &CallResult) -> Vec<RefusedRecipient> {
         Vec::new()
     }
 
@@ -188,7 +194,7 @@ pub trait Provider: Debug + Sync {
         _now: Millis,
     ) -> Result<Verified<'a>, WebhookRefusal> {
         Err(WebhookRefusal {
-            code: RefusalCode::NoSuchDoor,
+            code: RefusalCode::NoSuchEndpoint,
             detail: "This provider has no events.",
         })
     }
@@ -219,13 +225,13 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Reads the answer to a look at one mail.
-    fn mail(&self, _answer: &MailAnswer, _now: Millis) -> LookUpAnswer<ProviderRecord> {
-        LookUpAnswer::NotNow
+    fn mail(&self, _response: &CallResult, _now: Millis) -> LookUpResult<ProviderRecord> {
+        LookUpResult::NotNow
     }
 
     /// Reads the answer to a look at a page.
-    fn page(&self, _answer: &MailAnswer, _now: Millis) -> LookUpAnswer<Page> {
-        LookUpAnswer::NotNow
+    fn page(&self, _response: &CallResult, _now: Millis) -> LookUpResult<Page> {
+        LookUpResult::NotNow
     }
 }
 
@@ -315,7 +321,7 @@ fn checked_body(provider: &dyn Provider, message: &Message<'_>, draft: &Draft<'_
     let outline = Outline {
         head: &Head {
             headers: Default::default(),
-            ..draft.letter.head.clone()
+            ..draft.content.head.clone()
         },
         has_unsubscribe_link: draft.unsubscribe.is_some(),
         reply_addresses: message.reply_to.len(),
@@ -329,7 +335,7 @@ fn checked_body(provider: &dyn Provider, message: &Message<'_>, draft: &Draft<'_
     if body.len() <= REQUEST_BYTES_MAX {
         Ok(body)
     } else {
-        Err(RenderError::LetterTooLarge)
+        Err(RenderError::ContentTooLarge)
     }
 }
 

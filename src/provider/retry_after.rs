@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::time::UNIX_EPOCH;
 
 use crate::mail::time::Millis;
-use crate::provider::answer::WAIT_CAP;
+use crate::provider::response::WAIT_CAP;
 
 /// The name of the header.
 pub const HEADER: &str = "retry-after";

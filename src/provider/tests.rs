@@ -6,7 +6,7 @@ use super::settings::{BadSetting, Settings};
 use super::webhook_secrets::WebhookSecrets;
 use super::*;
 use crate::mail::message::attachment::{Attachment, Bytes, FileContent, StoredFile};
-use crate::mail::message::letter::Letter;
+use crate::mail::message::content::MailContent;
 use crate::mail::proof::frozen::{Assembled, freeze};
 
 const SECRET: &str = "s3cret";
@@ -54,16 +54,16 @@ fn frozen_with(provider: &dyn Provider, text: &str, attachments: &[Attachment]) 
     };
     let stored =
         json!({ "v": 1, "to": { "email": "ada@example.net" }, "content": { "subject": "Grüße", "text": text } });
-    let mut letter = Letter::from_json(&stored.to_string()).unwrap();
+    let mut content = MailContent::from_json(&stored.to_string()).unwrap();
     let one = |text| vec![crate::mail::message::address::parse(text).unwrap()];
     let recipients = crate::mail::message::recipients::Recipients::new(
         one("ada@example.net"),
         one("bo@example.net"),
         one("hidden@example.net"),
     );
-    letter.recipients = recipients.unwrap();
+    content.recipients = recipients.unwrap();
     let draft = Draft {
-        letter: &letter,
+        content: &content,
         family: None,
         template: None,
         outbox_id: "ntc_01234567",
@@ -79,7 +79,7 @@ fn it_is_found_by_its_name_and_says_which_setting_it_lacks() {
     for provider in ALL {
         assert_eq!(named(provider.name()).map(Provider::name), Some(provider.name()));
         assert_eq!(
-            provider.pace_setting(),
+            provider.rate_limit_setting(),
             format!("{}_PACE_PER_SECOND", provider.name().to_uppercase())
         );
         assert!(
@@ -142,8 +142,8 @@ fn a_stored_file_is_a_reference_in_a_request_that_can_be_sent() {
 }
 
 #[test]
-fn an_answer_that_is_lost_or_says_nothing_is_ambiguous() {
-    let response = |status, body: Option<&str>| MailAnswer::Response {
+fn a_response_that_is_lost_or_says_nothing_is_ambiguous() {
+    let response = |status, body: Option<&str>| CallResult::Response {
         status,
         headers: Vec::new(),
         body: body.map(|body| body.as_bytes().to_vec()),
@@ -152,27 +152,27 @@ fn an_answer_that_is_lost_or_says_nothing_is_ambiguous() {
     let silent = [200, 500, 502]
         .into_iter()
         .flat_map(|status| bodies.map(|body| response(status, body)));
-    for answer in silent.chain([
+    for result in silent.chain([
         response(400, None),
         response(400, Some("<html>")),
-        MailAnswer::TimedOut,
-        MailAnswer::Disconnected,
+        CallResult::TimedOut,
+        CallResult::Disconnected,
     ]) {
         for provider in ALL {
-            let answers = provider.answers(&answer, "", None, Millis::new(0));
+            let responses = provider.classify(&result, "", None, Millis::new(0));
             assert!(
-                matches!(answers[..], [Answer::Ambiguous { .. }]),
-                "{provider:?}: {answer:?} is {answers:?}"
+                matches!(responses[..], [ProviderResponse::Ambiguous { .. }]),
+                "{provider:?}: {result:?} is {responses:?}"
             );
-            assert!(provider.refused_recipients(&answer).is_empty());
+            assert!(provider.refused_recipients(&result).is_empty());
         }
     }
 }
 
 #[test]
 fn a_text_that_is_too_long_in_mime_is_refused_before_it_is_recorded() {
-    let is_refused = |letter: &str| {
-        let (part, head) = (letter.repeat(1_800_000 / letter.len()), Head::default());
+    let is_refused = |content: &str| {
+        let (part, head) = (content.repeat(1_800_000 / content.len()), Head::default());
         let mail = Outline {
             head: &head,
             has_unsubscribe_link: false,

@@ -41,7 +41,7 @@ impl Words {
                 words.extend(parts.filter(|word| !word.is_empty()).flat_map(|word| [word, " "]));
             }
         }
-        let plain = |words: String, (idiom, meaning): (&str, &str)| words.replace(idiom, meaning);
+        let plain = |words: String, (idiom, classification): (&str, &str)| words.replace(idiom, classification);
         Self(IDIOMS.into_iter().fold(words.to_ascii_lowercase(), plain))
     }
 

@@ -29,7 +29,7 @@ pub(super) fn blame(notes: &Notes, error: &Error, again: Option<&Error>) -> Inva
     let site = refusal.map_or("", |refusal| &refusal.site);
     let expression = expression_of(error).unwrap_or_default();
     let place = match refusal.map(|refusal| &refusal.value) {
-        _ if matches!(code, RenderError::LetterTooLarge | RenderError::TemplateFailed) => None,
+        _ if matches!(code, RenderError::ContentTooLarge | RenderError::TemplateFailed) => None,
         Some(value) if !value.is_undefined() => origin(notes, value, if site.is_empty() { expression } else { site })
             .or_else(|| among_operands(notes, expression, code))
             .or_else(|| made_from(notes, value.as_str()?)),
@@ -194,7 +194,7 @@ fn holder_of(places: impl Iterator<Item = Place>) -> Option<Place> {
 fn code_of(kind: ErrorKind, missing_value: Option<&str>) -> RenderError {
     use ErrorKind::{CannotUnpack, InvalidOperation, OutOfFuel, UndefinedError, UnknownMethod, WriteFailure};
     if matches!(kind, OutOfFuel | WriteFailure) {
-        RenderError::LetterTooLarge
+        RenderError::ContentTooLarge
     } else if kind == UndefinedError || missing_value.is_some() {
         RenderError::DataIncomplete
     } else if matches!(

@@ -31,7 +31,7 @@ pub fn has_method(name: &str) -> bool {
 }
 
 fn passes(test: &str) -> bool {
-    evaluate(test).is_ok_and(|answer| answer.is_true())
+    evaluate(test).is_ok_and(|response| response.is_true())
 }
 
 fn evaluate(expression: &str) -> Result<Value, minijinja::Error> {

@@ -1,7 +1,7 @@
 //! What a template is rendered with beside its data: the reader's language and time zone, and what the family and the settings add.
 
 use crate::mail::family::Family;
-use crate::mail::message::letter::Letter;
+use crate::mail::message::content::MailContent;
 
 /// Stands in for the unsubscribe link wherever a mail is rendered and not sent.
 const UNSUBSCRIBE_URL_STAND_IN: &str = "https://unsubscribe.invalid/";
@@ -35,10 +35,10 @@ pub enum Parts {
 
 impl<'a> Context<'a> {
     /// The context of a letter, with a stand-in for its unsubscribe link.
-    pub fn of(letter: &'a Letter, family: Option<&'a Family>, company: &'a str) -> Self {
+    pub fn of(content: &'a MailContent, family: Option<&'a Family>, company: &'a str) -> Self {
         Self {
-            locale: letter.locale.as_deref(),
-            time_zone: letter.time_zone.as_deref(),
+            locale: content.locale.as_deref(),
+            time_zone: content.time_zone.as_deref(),
             ..Self::of_family(family, company)
         }
     }

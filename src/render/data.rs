@@ -12,7 +12,7 @@ use minijinja::value::{Enumerator, Object, ObjectRepr};
 use minijinja::{Environment, Error, ErrorKind, Value};
 use serde_json::Value as Json;
 
-use crate::mail::order::Gather;
+use crate::mail::sorting::Gather;
 use crate::render::engine::SETTING;
 use crate::render::error::RenderError;
 use crate::render::filters::CHECKS;
@@ -171,7 +171,7 @@ impl Trail {
     }
 
     /// The same engine with checks that note what passes them.
-    pub(super) fn watch_checks(&self, engine: &Environment<'static>) -> Environment<'static> {
+    pub(super) fn alarm_checks(&self, engine: &Environment<'static>) -> Environment<'static> {
         let mut engine = engine.clone();
         // To describe an error, the engine would look up every name that the file has had so far.
         engine.set_debug(false);

@@ -136,15 +136,15 @@ pub(super) fn render(
     part: Part,
     file: &str,
     data: Value,
-    room: usize,
+    capacity: usize,
 ) -> Result<String, Error> {
     let mut bounded = Bounded {
         bytes: Vec::new(),
-        room,
+        capacity,
     };
     engine.get_template(file)?.render_captured_to(data, &mut bounded)?;
     let text = marks::resolve(String::from_utf8(bounded.bytes).unwrap_or_default(), part);
-    if text.len() > room {
+    if text.len() > capacity {
         return Err(minijinja::ErrorKind::WriteFailure.into());
     }
     // No value has a line break here, so these are the file's own.
@@ -157,12 +157,15 @@ pub(super) fn render(
 /// Takes no more than `room` bytes.
 struct Bounded {
     bytes: Vec<u8>,
-    room: usize,
+    capacity: usize,
 }
 
 impl io::Write for Bounded {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.room = self.room.checked_sub(bytes.len()).ok_or(io::ErrorKind::FileTooLarge)?;
+        self.capacity = self
+            .capacity
+            .checked_sub(bytes.len())
+            .ok_or(io::ErrorKind::FileTooLarge)?;
         self.bytes.write(bytes)
     }
 

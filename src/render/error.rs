@@ -2,7 +2,7 @@
 
 /// Most bytes of one letter (subject, HTML and text together): twice the data that the intake takes. Bodies are held in
 /// memory and in the database, a whole batch of them at once.
-pub const LETTER_BYTES_MAX: usize = 512 * 1000;
+pub const CONTENT_BYTES_MAX: usize = 512 * 1000;
 /// Longest subject, in bytes: one header line (RFC 5322, section 2.1.1).
 pub const SUBJECT_BYTES_MAX: usize = 998;
 
@@ -26,10 +26,10 @@ pub enum RenderError {
     SubjectInvalid,
     /// Ready content with neither an HTML nor a text part.
     #[error("letter_empty")]
-    LetterEmpty,
-    /// More than [`LETTER_BYTES_MAX`], or more work than any letter may cost.
+    ContentEmpty,
+    /// More than [`CONTENT_BYTES_MAX`], or more work than any letter may cost.
     #[error("letter_too_large")]
-    LetterTooLarge,
+    ContentTooLarge,
     /// A mailbox or a header has a control character, which could start a header of its own.
     #[error("header_invalid")]
     HeaderInvalid,
@@ -50,8 +50,8 @@ impl RenderError {
             Self::DataInvalid => "template_data_invalid",
             Self::TemplateFailed => "template_failed",
             Self::SubjectInvalid => "subject_invalid",
-            Self::LetterEmpty => "letter_empty",
-            Self::LetterTooLarge => "letter_too_large",
+            Self::ContentEmpty => "letter_empty",
+            Self::ContentTooLarge => "letter_too_large",
             Self::HeaderInvalid => "header_invalid",
             Self::TagsInvalid => "tags_invalid",
             Self::NotCarried => "not_carried",

@@ -5,7 +5,7 @@ use minijinja::{Environment, Error, ErrorKind, State, Value};
 use serde_json::{Map, Value as Json, json};
 
 use crate::mail::money::fraction_digits;
-use crate::mail::order::Gather;
+use crate::mail::sorting::Gather;
 use crate::ports::intl::Formatter;
 use crate::render::data::refuse;
 use crate::render::engine::Setting;

@@ -6,10 +6,10 @@ use std::collections::BTreeMap;
 use crate::mail::family::Family;
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::attachment::Attachment;
-use crate::mail::message::content::{Content, PART_BYTES_MAX};
+use crate::mail::message::content::{Body, MailContent};
 use crate::mail::message::head::Head;
 use crate::mail::message::headers::{MESSAGE_ID, UNSUBSCRIBE_HEADERS};
-use crate::mail::message::letter::{Body, Letter};
+use crate::mail::message::ready_content::{PART_BYTES_MAX, ReadyContent};
 use crate::mail::message::recipients::Recipients;
 use crate::mail::message::tags;
 use crate::mail::time::Millis;
@@ -42,7 +42,7 @@ pub struct Sender {
 #[derive(Clone, Copy, Debug)]
 pub struct Draft<'a> {
     /// Its recipients are those who get it.
-    pub letter: &'a Letter,
+    pub content: &'a MailContent,
     /// The mail's family, if this version has it.
     pub family: Option<&'a Family>,
     /// The name of the template for a letter with data.
@@ -93,7 +93,7 @@ pub struct Message<'a> {
 /// # Errors
 /// [`RenderError`]; none of them can be cured by trying the same draft again with the same templates.
 pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>, RenderError> {
-    let Letter {
+    let MailContent {
         recipients,
         head: head @ Head {
             headers: own_headers,
@@ -109,16 +109,16 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
         time_zone: _,
         locale: _,
         secret: _,
-    } = draft.letter;
+    } = draft.content;
     let (subject, html, text) = match body {
         Body::Data(data) => {
             let context = Context {
                 unsubscribe_url: draft.unsubscribe,
-                ..Context::of(draft.letter, draft.family, &sender.company)
+                ..Context::of(draft.content, draft.family, &sender.company)
             };
             let name = draft.template.ok_or(RenderError::TemplateMissing)?;
             let rendered =
-                template::fill(name, &draft.letter.template_data(data), &context).map_err(|invalid| invalid.error)?;
+                template::fill(name, &draft.content.template_data(data), &context).map_err(|invalid| invalid.error)?;
             // In a frozen request, a text that begins with NUL refers to a stored file.
             if rendered.html.starts_with('\0') || rendered.text.starts_with('\0') {
                 return Err(RenderError::DataInvalid);
@@ -129,8 +129,8 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
                 Some(rendered.text).filter(|text| !text.is_empty()).map(Cow::Owned),
             )
         }
-        Body::Content(content) => {
-            let Content { subject, html, text } = &**content;
+        Body::Ready(content) => {
+            let ReadyContent { subject, html, text } = &**content;
             check_content(subject, html.as_deref(), text.as_deref())?;
             let [html, text] = [html, text].map(|part| Some(with_link(part.as_ref()?, draft.unsubscribe)));
             (Cow::from(subject), html, text)
@@ -213,10 +213,10 @@ fn check_content(subject: &str, html: Option<&str>, text: Option<&str>) -> Resul
     template::check_subject(subject)?;
     let (html, text) = (html.unwrap_or_default(), text.unwrap_or_default());
     if html.is_empty() && text.is_empty() {
-        return Err(RenderError::LetterEmpty);
+        return Err(RenderError::ContentEmpty);
     }
     if html.len().max(text.len()) > PART_BYTES_MAX {
-        return Err(RenderError::LetterTooLarge);
+        return Err(RenderError::ContentTooLarge);
     }
     Ok(())
 }

@@ -165,7 +165,7 @@ describe('a body over 2 MB in the object', () => {
 
 describe('a compressed letter in the object', () => {
   const sqlOf = (name) => statements().find(({ file }) => file === `${name}.sql`).sql;
-  const [record, search, texts, list] = ['intake/record_letters', 'operate/letters_to_search', 'operate/texts_to_search', 'operate/reveal_mails'].map(sqlOf);
+  const [record, search, texts, list] = ['intake/record_contents', 'operate/contents_to_search', 'operate/texts_to_search', 'operate/reveal_mails'].map(sqlOf);
   const idOf = (at) => `letter-${at}`;
   const mails = (count) => [
     `INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash, idempotency_key, status, cause,

@@ -8,7 +8,7 @@ use crate::text::types;
 use sealpost::mail::codes::provider::ProviderCode;
 use sealpost::mail::codes::{Cause, Codes, FieldCode, RefusalCode};
 use sealpost::mail::delivery::EventKind;
-use sealpost::mail::status::{Standing, Status};
+use sealpost::mail::status::{Phase, Status};
 
 use crate::text::{read, renewed};
 
@@ -48,14 +48,17 @@ fn schema() -> String {
     );
     text.push_str(&types());
     text.push_str("}\n");
-    let statuses = |wanted: fn(Standing) -> bool| {
-        let found = Status::ALL.iter().filter(|status| wanted(status.standing()));
+    let statuses = |wanted: fn(Phase) -> bool| {
+        let found = Status::ALL.iter().filter(|status| wanted(status.phase()));
         found.map(|status| status.as_str().to_owned()).collect::<Vec<_>>()
     };
-    let open = statuses(|standing| standing == Standing::Open);
-    let settled = statuses(|standing| standing == Standing::Settled);
-    let asks = statuses(|standing| standing == Standing::AsksForAPerson);
-    let mut delivery: Vec<String> = EventKind::ALL.iter().map(|news| news.delivery().to_owned()).collect();
+    let open = statuses(|phase| phase == Phase::Open);
+    let settled = statuses(|phase| phase == Phase::Settled);
+    let asks = statuses(|phase| phase == Phase::AsksForAPerson);
+    let mut delivery: Vec<String> = EventKind::ALL
+        .iter()
+        .map(|event_type| event_type.delivery().to_owned())
+        .collect();
     delivery.dedup();
     union(
         &mut text,

@@ -37,7 +37,7 @@ pub(crate) fn document() -> Value {
         SchemaSettings::draft2020_12().with(|settings| settings.definitions_path = "/components/schemas".into());
     let mut types = Types {
         requests: settings.clone().for_deserialize().into_generator(),
-        answers: settings.for_serialize().into_generator(),
+        responses: settings.for_serialize().into_generator(),
     };
     let mut paths: Map<String, Value> = Map::new();
     let mut add = |path: &str, method: Method, operation: Value| {
@@ -80,7 +80,7 @@ pub(crate) fn document() -> Value {
 /// Collects the schemas of named types. An `Option` may be left out of a request, and is null in an answer.
 struct Types {
     requests: SchemaGenerator,
-    answers: SchemaGenerator,
+    responses: SchemaGenerator,
 }
 
 impl Types {
@@ -90,7 +90,7 @@ impl Types {
             .requests
             .take_definitions(false)
             .into_iter()
-            .chain(self.answers.take_definitions(false))
+            .chain(self.responses.take_definitions(false))
         {
             let mut schema = Schema::try_from(schema).unwrap();
             RecursiveTransform(simplify).transform(&mut schema);
@@ -130,15 +130,15 @@ fn bodies_of(method: Method, path: &str) -> Bodies {
     bodies(&name).unwrap_or_else(|| panic!("name the type that {name} answers in src/api/schemas.rs"))
 }
 
-fn responses(status: u16, bodies: &Bodies, answer: &Value, types: &mut Types) -> Value {
-    let problem = json!({ "application/problem+json": { "schema": PROBLEM(&mut types.answers) } });
+fn responses(status: u16, bodies: &Bodies, schema: &Value, types: &mut Types) -> Value {
+    let problem = json!({ "application/problem+json": { "schema": PROBLEM(&mut types.responses) } });
     let mut responses = json!({ "default": { "description": "Refused or failed", "content": problem } });
     for &status in bodies.other_statuses.iter().chain([&status]) {
         let mut response = match status {
             ..300 => json!({ "description": "Done", "content": {} }),
             300.. => responses["default"].clone(),
         };
-        response["content"][bodies.media_type] = json!({ "schema": answer });
+        response["content"][bodies.media_type] = json!({ "schema": schema });
         responses[status.to_string()] = response;
     }
     responses
@@ -157,8 +157,8 @@ fn described_route(route: &Route, types: &mut Types) -> Value {
         Access::ByHandler => json!([]),
     };
     let bodies = bodies_of(route.method, route.path);
-    let answer = (bodies.answer)(&mut types.answers).into();
-    let mut responses = responses(route.status, &bodies, &answer, types);
+    let response = (bodies.response)(&mut types.responses).into();
+    let mut responses = responses(route.status, &bodies, &response, types);
     let mut request = bodies
         .request
         .map(|schema| json!({ JSON: { "schema": schema(&mut types.requests) } }));
@@ -179,7 +179,7 @@ fn described_route(route: &Route, types: &mut Types) -> Value {
             json!({ "description": "Done, for a browser that sent the form itself", "content": { HTML: page } });
     }
     if route.path.starts_with("/emails") {
-        responses["default"]["content"] = json!({ JSON: { "schema": RESEND_ERROR(&mut types.answers) } });
+        responses["default"]["content"] = json!({ JSON: { "schema": RESEND_ERROR(&mut types.responses) } });
         if route.method == Method::Post && request.is_some() {
             let key = json!({ "type": "string", "minLength": 1, "maxLength": CALLER_KEY_BYTES_MAX });
             parameters.push(json!({ "name": "Idempotency-Key", "in": "header", "schema": key }));
@@ -231,11 +231,11 @@ fn described(operation: &Operation, types: &mut Types) -> Value {
             .retain(|name| name != argument.name);
     }
     let bodies = bodies_of(operation.method, operation.path);
-    let mut answer: Value = (bodies.answer)(&mut types.answers).into();
+    let mut response: Value = (bodies.response)(&mut types.responses).into();
     if operation.effect == Effect::Changes {
         allow_null(&mut schema["properties"][ORDER_ID]);
         let mark = json!({ "const": true, "description": "Only in the answer to a dry run." });
-        answer = json!({ "allOf": [answer, { "type": "object", "properties": { DRY_RUN: mark } }] });
+        response = json!({ "allOf": [response, { "type": "object", "properties": { DRY_RUN: mark } }] });
     }
     let mut described = json!({
         "operationId": operation.name,
@@ -246,7 +246,7 @@ fn described(operation: &Operation, types: &mut Types) -> Value {
         } else {
             json!([{ "operator": [] }])
         },
-        "responses": responses(200, &bodies, &answer, types),
+        "responses": responses(200, &bodies, &response, types),
         "x-role": operation.role.as_str(),
         "x-effect": match operation.effect {
             Effect::Reads => "reads",

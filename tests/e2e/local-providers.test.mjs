@@ -149,7 +149,7 @@ test('in memory, urgent and other mails arrive in one form whichever providers a
     const { core, host } = await openMemory(root, vars, Date.now());
     const post = (path, body) => {
       const headers = ['authorization', `Bearer ${host.secrets.producerToken}`, 'content-type', 'application/json'];
-      return core.answer('POST', path, undefined, headers, Buffer.from(JSON.stringify(body)));
+      return core.respond('POST', path, undefined, headers, Buffer.from(JSON.stringify(body)));
     };
     // The only mail of a request to Resend's API leaves at once, as an urgent one does.
     await post('/emails', { from: 'mail@sealpost.example', to: 'ada@example.org', subject: 'At once', text: 'Hi' });

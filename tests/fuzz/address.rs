@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 use sealpost::mail::message::address::{self, Address, EMAIL_BYTES_MAX, LOCAL_BYTES_MAX, NAME_BYTES_MAX};
-use sealpost::mail::message::letter::Letter;
+use sealpost::mail::message::content::MailContent;
 
 use crate::hostile::{self, MARK};
 
@@ -121,9 +121,9 @@ proptest! {
         match address::from_parts(&email, name.as_deref()) {
             Ok(address) => {
                 sound(&address)?;
-                let mut letter = Letter::from_json(r#"{"v":1,"to":{"email":""},"data":{}}"#).unwrap();
-                letter.recipients = address.into();
-                prop_assert!(Letter::from_json(&letter.to_json()) == Ok(letter));
+                let mut content = MailContent::from_json(r#"{"v":1,"to":{"email":""},"data":{}}"#).unwrap();
+                content.recipients = address.into();
+                prop_assert!(MailContent::from_json(&content.to_json()) == Ok(content));
             }
             Err(error) => prop_assert!(hostile::is_quiet(&error)),
         }

@@ -2,8 +2,8 @@
 
 use libsql::Value as Sql;
 use proptest::prelude::*;
-use sealpost::api::answer;
 use sealpost::api::not_configured;
+use sealpost::api::respond;
 use sealpost::config::Config;
 use sealpost::db::guard::SCHEMA;
 use sealpost::http::Request;
@@ -166,8 +166,8 @@ pub fn said() -> impl Strategy<Value = Says> {
 }
 
 /// Everything of an answer but the paths of refused fields, which may name what the request named.
-fn said_by_us(answer: &Response) -> String {
-    let mut body = answer.body.clone();
+fn said_by_us(response: &Response) -> String {
+    let mut body = response.body.clone();
     for error in body
         .get_mut("errors")
         .and_then(|errors| errors.as_array_mut())
@@ -176,12 +176,12 @@ fn said_by_us(answer: &Response) -> String {
     {
         error["path"] = json!("");
     }
-    format!("{body} {:?} {}", answer.headers, answer.content_type)
+    format!("{body} {:?} {}", response.headers, response.content_type)
 }
 
 proptest! {
     #[test]
-    fn every_request_gets_an_answer_that_repeats_nothing(
+    fn every_request_gets_a_response_that_repeats_nothing(
         method in method(), path in path(), authorization in authorization(), content_type in content_type(), body in body(),
         error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Failed { guard: Some(SCHEMA) }, DatabaseError::Shape]),
     ) {
@@ -190,28 +190,28 @@ proptest! {
             method: &method, path: &path, authorization: authorization.as_deref(), content_type: content_type.as_deref(), body: body.as_deref(),
             ..Request::default()
         };
-        let answer = now(answer(&world, &config(), &request));
-        prop_assert!([400, 401, 404, 405, 413, 415, 422, 500, 503].contains(&answer.status), "{}", answer.status);
-        prop_assert!(!said_by_us(&answer).contains(MARK) && !world.notes.take().contains(MARK));
-        prop_assert!(answer.to_publish.is_empty());
+        let response = now(respond(&world, &config(), &request));
+        prop_assert!([400, 401, 404, 405, 413, 415, 422, 500, 503].contains(&response.status), "{}", response.status);
+        prop_assert!(!said_by_us(&response).contains(MARK) && !world.notes.take().contains(MARK));
+        prop_assert!(response.to_publish.is_empty());
         if path != "/health" {
-            prop_assert_eq!(answer.content_type, "application/problem+json");
+            prop_assert_eq!(response.content_type, "application/problem+json");
             if method == "HEAD" {
-                prop_assert!(answer.bytes().is_empty());
+                prop_assert!(response.bytes().is_empty());
             } else {
-                prop_assert_eq!(&answer.body["status"], answer.status);
+                prop_assert_eq!(&response.body["status"], response.status);
             }
         }
         // Nobody without a token learns more than that there is an endpoint.
         let known = authorization.as_deref().and_then(|header| header.split_once(' '))
             .is_some_and(|(scheme, token)| scheme.eq_ignore_ascii_case("bearer") && token.trim() == "producer");
         if !known && path != "/health" {
-            prop_assert!([401, 404, 405].contains(&answer.status), "{}", answer.status);
+            prop_assert!([401, 404, 405].contains(&response.status), "{}", response.status);
         }
     }
 
     #[test]
-    fn a_recipients_door_shows_constant_pages_and_asks_nobody_about_foreign_tokens(
+    fn a_recipients_endpoint_shows_constant_pages_and_asks_nobody_about_foreign_tokens(
         method in method(), token in prop_oneof![hostile::text(), "[a-z]{3}_[0-9a-z]{5,70}\\.[A-Za-z0-9_=-]{0,30}", Just(format!("{MARK}.{MARK}"))],
         content_type in content_type(), body in body(), said in said(),
     ) {
@@ -223,37 +223,37 @@ proptest! {
                 method: &method, path, content_type: content_type.as_deref(), body: body.as_deref(),
                 ..Request::default()
             };
-            let answer = now(answer(&world, &config, &request));
-            let page = &String::from_utf8(answer.bytes()).unwrap();
-            prop_assert!(!page.contains(MARK) && !said_by_us(&answer).contains(MARK) && !world.notes.take().contains(MARK));
+            let response = now(respond(&world, &config, &request));
+            let page = &String::from_utf8(response.bytes()).unwrap();
+            prop_assert!(!page.contains(MARK) && !said_by_us(&response).contains(MARK) && !world.notes.take().contains(MARK));
             if token.contains('/') && path == &foreign {
-                prop_assert_eq!(answer.status, 404);
+                prop_assert_eq!(response.status, 404);
             } else if !["GET", "HEAD", "POST"].contains(&method.as_str()) {
-                prop_assert_eq!(answer.status, 405);
+                prop_assert_eq!(response.status, 405);
             } else {
-                prop_assert_eq!(answer.content_type, "text/html; charset=utf-8");
+                prop_assert_eq!(response.content_type, "text/html; charset=utf-8");
                 let expected: &[u16] = match (path == &ours, method.as_str()) {
                     (false, _) => &[404],
                     (true, "GET" | "HEAD") => &[200],
                     (true, _) => &[200, 404, 503],
                 };
-                prop_assert!(expected.contains(&answer.status), "{} {}", method, answer.status);
+                prop_assert!(expected.contains(&response.status), "{} {}", method, response.status);
             }
         }
     }
 
     #[test]
-    fn whatever_the_database_says_is_an_answer(said in said(), path in path(), body in body()) {
+    fn whatever_the_database_says_is_a_response(said in said(), path in path(), body in body()) {
         let world = with_database(said);
         for method in ["GET", "POST"] {
             let request = Request {
                 method, path: &path, authorization: Some("Bearer producer"), content_type: Some("application/json"), body: body.as_deref(),
                 ..Request::default()
             };
-            let answer = now(answer(&world, &config(), &request));
-            prop_assert!((200..600).contains(&answer.status));
+            let response = now(respond(&world, &config(), &request));
+            prop_assert!((200..600).contains(&response.status));
             // Only rows of the right shape make a success.
-            if answer.status == 202 {
+            if response.status == 202 {
                 prop_assert!(world.database().0.is_ok());
             }
         }
@@ -267,9 +267,9 @@ proptest! {
         };
         if let Err(error) = Config::read(&lookup) {
             let request = Request { method: "GET", path: &path, authorization: None, content_type: None, body: None, ..Request::default() };
-            let answer = not_configured(&error, &lookup, &request);
-            prop_assert_eq!(answer.status, 503);
-            prop_assert!(!said_by_us(&answer).contains(MARK));
+            let response = not_configured(&error, &lookup, &request);
+            prop_assert_eq!(response.status, 503);
+            prop_assert!(!said_by_us(&response).contains(MARK));
         }
     }
 }

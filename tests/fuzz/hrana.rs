@@ -2,7 +2,7 @@
 
 use libsql::Value as Sql;
 use proptest::prelude::*;
-use sealpost::db::hrana::{Hrana, Reply, TransportError, WireError, read_answer};
+use sealpost::db::hrana::{Hrana, Reply, TransportError, WireError, read_response};
 use sealpost::ports::database::{Database as _, DatabaseError, Statement, Transaction};
 use sealpost_testkit::{HandClock, Script};
 use serde_json::{Value, json};
@@ -78,7 +78,7 @@ fn error() -> impl Strategy<Value = Value> {
 }
 
 /// The answer to a transaction of `count` statements: committed, or with a failed step, or as one error.
-fn answer(count: usize) -> impl Strategy<Value = Value> {
+fn response_of(count: usize) -> impl Strategy<Value = Value> {
     let steps = count + 3;
     let committed = prop::collection::vec(step_result(), steps - 1).prop_map(move |results| {
         let mut results: Vec<Value> = results;
@@ -160,16 +160,16 @@ pub fn counted() -> impl Strategy<Value = (usize, Vec<u8>)> {
     (0_usize..4).prop_flat_map(|count| {
         // Sometimes the answer to another transaction.
         let other = prop_oneof![6 => Just(count), 1 => 0_usize..5];
-        (Just(count), other.prop_flat_map(answer), changes(NAMES))
-            .prop_map(|(count, answer, changes)| (count, changed(&answer, &changes)))
+        (Just(count), other.prop_flat_map(response_of), changes(NAMES))
+            .prop_map(|(count, response, changes)| (count, changed(&response, &changes)))
     })
 }
 
 proptest! {
     #[test]
     fn success_needs_the_result_of_commit_and_of_every_statement((count, body) in counted()) {
-        let answer = read_answer(&body, count);
-        match &answer.outcome {
+        let response = read_response(&body, count);
+        match &response.outcome {
             Ok(results) => {
                 prop_assert!(proves_commit(&body, count));
                 prop_assert_eq!(results.len(), count);
@@ -185,13 +185,13 @@ proptest! {
                 }
             }
         }
-        if let Err(WireError::Constraint(statement) | WireError::Failed(statement)) = answer.outcome {
+        if let Err(WireError::Constraint(statement) | WireError::Failed(statement)) = response.outcome {
             prop_assert!(statement < count, "{statement} of {count}");
         }
     }
 
     #[test]
-    fn a_script_ran_only_where_the_answer_is_the_scripts(changes in changes(NAMES), status in prop_oneof![6 => Just(200_u16), 1 => any::<u16>()]) {
+    fn a_script_ran_only_where_the_response_is_the_scripts(changes in changes(NAMES), status in prop_oneof![6 => Just(200_u16), 1 => any::<u16>()]) {
         let good = json!({ "baton": null, "base_url": null, "results": [
             { "type": "ok", "response": { "type": "sequence" } }, { "type": "ok", "response": { "type": "close" } },
         ]});
@@ -213,8 +213,8 @@ proptest! {
         let statements = (0..count).map(|_| Statement::new("SELECT 1", vec![Sql::Null])).collect();
         let database = Hrana::new(&transport, HandClock::new());
         let outcome = now(database.run(Transaction::write(statements)));
-        let leaked = read_answer(&body, count).leaked.is_some() && status == 200;
-        let busy = status == 429 || (status == 200 && read_answer(&body, count).outcome == Err(WireError::BeginBusy));
+        let leaked = read_response(&body, count).leaked.is_some() && status == 200;
+        let busy = status == 429 || (status == 200 && read_response(&body, count).outcome == Err(WireError::BeginBusy));
         match outcome {
             Ok(results) => prop_assert!(status == 200 && results.len() == count),
             // 408 and 5xx may come from a gateway after the commit.
@@ -230,10 +230,10 @@ proptest! {
 /// The answer to one statement that ran, where COMMIT ended so; `rolled_back` is ROLLBACK's result.
 fn commit_ended(error: Value, rolled_back: Value) -> Vec<u8> {
     let done = json!({ "cols": [], "rows": [], "affected_row_count": 0 });
-    let answer = json!({ "results": [{ "type": "ok", "response": { "type": "batch", "result": {
+    let response = json!({ "results": [{ "type": "ok", "response": { "type": "batch", "result": {
         "step_results": [done, done, null, rolled_back], "step_errors": [null, null, error, null],
     }}}]});
-    answer.to_string().into_bytes()
+    response.to_string().into_bytes()
 }
 
 #[test]
@@ -266,22 +266,22 @@ fn a_failed_commit_is_undone_for_certain_only_by_a_constraint_or_a_rollback() {
         ),
         (json!(null), done, decided(DatabaseError::Ambiguous)),
     ] {
-        assert_eq!(read_answer(&commit_ended(error, rolled_back), 1).outcome, outcome);
+        assert_eq!(read_response(&commit_ended(error, rolled_back), 1).outcome, outcome);
     }
 }
 
 #[test]
 fn a_failed_rollback_does_not_speak_for_commit() {
     let done = json!({ "cols": [], "rows": [], "affected_row_count": 0 });
-    let answer = json!({ "results": [{ "type": "ok", "response": { "type": "batch", "result": {
+    let response = json!({ "results": [{ "type": "ok", "response": { "type": "batch", "result": {
         "step_results": [done, done, null, null], "step_errors": [null, null, null, { "message": "no", "code": "SQLITE_CONSTRAINT" }],
     }}}]});
-    let outcome = read_answer(answer.to_string().as_bytes(), 1).outcome;
+    let outcome = read_response(response.to_string().as_bytes(), 1).outcome;
     assert_eq!(outcome, Err(WireError::Database(DatabaseError::Ambiguous)));
 }
 
 #[test]
-fn a_script_is_not_done_by_the_answer_to_something_else() {
+fn a_script_is_not_done_by_the_response_to_something_else() {
     for response in [
         json!({ "type": "close" }),
         json!({ "type": "batch" }),

@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use sealpost::mail::intent::{DELAY_MS_MAX, FamilyShape, INTENTS_MAX, Intent, parse_intents};
 use sealpost::mail::json::{self, DATA_DEPTH_MAX, VALUES_MAX};
 use sealpost::mail::message::attachment::{ATTACHMENT_BYTES_MAX, ATTACHMENTS_MAX, Attachment, FILE_NAME_CHARS_MAX};
-use sealpost::mail::message::letter::{Body, LETTER_BYTES_MAX, Letter, STORED_BYTES_MAX};
+use sealpost::mail::message::content::{Body, CONTENT_BYTES_MAX, MailContent, STORED_BYTES_MAX};
 use sealpost::mail::message::tags::USER_TAGS_MAX;
 use sealpost::mail::problem::{FIELD_ERRORS_MAX, Problem};
 use sealpost::mail::proof::canonical::canonical;
@@ -101,18 +101,18 @@ pub fn request() -> Value {
 fn sound(intents: &[Intent]) -> Result<(), TestCaseError> {
     prop_assert!((1..=INTENTS_MAX).contains(&intents.len()));
     for intent in intents {
-        let stored = intent.letter.to_json();
-        let bytes_max = if matches!(intent.letter.body, Body::Data(_)) {
-            LETTER_BYTES_MAX
+        let stored = intent.content.to_json();
+        let bytes_max = if matches!(intent.content.body, Body::Data(_)) {
+            CONTENT_BYTES_MAX
         } else {
             STORED_BYTES_MAX
         };
-        prop_assert!(stored.len() <= bytes_max && intent.letter.tags.len() <= USER_TAGS_MAX);
-        prop_assert_eq!(intent.letter.attachments, intent.attachments.len());
+        prop_assert!(stored.len() <= bytes_max && intent.content.tags.len() <= USER_TAGS_MAX);
+        prop_assert_eq!(intent.content.attachments, intent.attachments.len());
         attached(&intent.attachments)?;
-        let read = Letter::from_json(&stored);
+        let read = MailContent::from_json(&stored);
         prop_assert!(
-            read.as_ref() == Ok(&intent.letter),
+            read.as_ref() == Ok(&intent.content),
             "the letter comes back otherwise: {stored}"
         );
         prop_assert_eq!(canonical(&json::read(stored.as_bytes()).unwrap()), stored);
@@ -148,7 +148,7 @@ fn sound(intents: &[Intent]) -> Result<(), TestCaseError> {
                 .delay
                 .is_none_or(|delay| delay.as_millis() <= u128::from(DELAY_MS_MAX))
         );
-        prop_assert!(intent.letter.time_zone.as_deref().is_none_or(is_zone_name));
+        prop_assert!(intent.content.time_zone.as_deref().is_none_or(is_zone_name));
         prop_assert!(hostile::debug_is_quiet(&intent));
         is_sent(intent)?;
     }
@@ -183,7 +183,7 @@ fn attached(attachments: &[Attachment]) -> Result<(), TestCaseError> {
 
 /// What was accepted with ready content can be sent: nothing of it is refused later, when nobody can mend it.
 fn is_sent(intent: &Intent) -> Result<(), TestCaseError> {
-    let Body::Content(content) = &intent.letter.body else {
+    let Body::Ready(ready) = &intent.content.body else {
         return Ok(());
     };
     let sender = Sender {
@@ -195,7 +195,7 @@ fn is_sent(intent: &Intent) -> Result<(), TestCaseError> {
     };
     let draft = Draft {
         date: sealpost::mail::time::Millis::new(0),
-        letter: &intent.letter,
+        content: &intent.content,
         family: None,
         template: None,
         outbox_id: "ntc_0123456789",
@@ -205,9 +205,9 @@ fn is_sent(intent: &Intent) -> Result<(), TestCaseError> {
     let body = build_request(&Resend, &sender, &draft);
     prop_assert!(body.is_ok(), "{:?}", body);
     let sent: Value = serde_json::from_str(&body.unwrap()).unwrap();
-    prop_assert_eq!(sent["subject"].as_str(), Some(content.subject.as_str()));
-    prop_assert_eq!(sent["html"].as_str(), content.html.as_deref());
-    prop_assert_eq!(sent["text"].as_str(), content.text.as_deref());
+    prop_assert_eq!(sent["subject"].as_str(), Some(ready.subject.as_str()));
+    prop_assert_eq!(sent["html"].as_str(), ready.html.as_deref());
+    prop_assert_eq!(sent["text"].as_str(), ready.text.as_deref());
     prop_assert_eq!(
         sent["attachments"].as_array().map_or(0, Vec::len),
         intent.attachments.len()
@@ -239,8 +239,8 @@ fn large() -> impl Strategy<Value = Value> {
     prop_oneof![
         (1_usize..=40).prop_map(|levels| (0..levels).fold(json!(1), |inner, _| json!([inner]))),
         (VALUES_MAX - 60..VALUES_MAX + 5).prop_map(|values| json!(vec![0; values])),
-        (LETTER_BYTES_MAX - 200..LETTER_BYTES_MAX + 5).prop_map(|bytes| json!("a".repeat(bytes))),
-        (LETTER_BYTES_MAX / 6 - 50..LETTER_BYTES_MAX / 6 + 5).prop_map(|times| json!("\u{1}".repeat(times))),
+        (CONTENT_BYTES_MAX - 200..CONTENT_BYTES_MAX + 5).prop_map(|bytes| json!("a".repeat(bytes))),
+        (CONTENT_BYTES_MAX / 6 - 50..CONTENT_BYTES_MAX / 6 + 5).prop_map(|times| json!("\u{1}".repeat(times))),
     ]
 }
 
@@ -268,7 +268,7 @@ proptest! {
     }
 
     #[test]
-    fn the_same_request_has_the_same_keys_and_letters(changes in changes(NAMES)) {
+    fn the_same_request_has_the_same_keys_and_contents(changes in changes(NAMES)) {
         let ring = KeyRing::parse("b:YmJiYmJiYmJiYmJiYmJiYg==,a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
         let body = changed(&request(), &changes);
         if let Ok(intents) = parse_intents(&body, &[], &families()) {
@@ -309,7 +309,7 @@ proptest! {
             Ok(intents) => {
                 sound(&intents)?;
                 for intent in &intents {
-                    let Body::Data(data) = &intent.letter.body else { continue };
+                    let Body::Data(data) = &intent.content.body else { continue };
                     prop_assert!(depth(&Value::Object(data.clone())) <= DATA_DEPTH_MAX);
                 }
             }

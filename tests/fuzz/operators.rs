@@ -1,7 +1,7 @@
 //! Queries, names and orders at the endpoints of operators.
 
 use proptest::prelude::*;
-use sealpost::api::answer;
+use sealpost::api::respond;
 use sealpost::config::Config;
 use sealpost::db::guard::SCHEMA;
 use sealpost::http::Request;
@@ -130,7 +130,7 @@ fn body() -> impl Strategy<Value = Vec<u8>> {
 
 proptest! {
     #[test]
-    fn every_order_gets_an_answer_that_repeats_nothing(
+    fn every_order_gets_a_response_that_repeats_nothing(
         path in path(), query in query(), body in body(), post in any::<bool>(),
         error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Failed { guard: Some(SCHEMA) }, DatabaseError::Shape]),
     ) {
@@ -140,14 +140,14 @@ proptest! {
             authorization: Some("Bearer operator"), content_type: Some("application/json"), body: Some(&body),
             ..Request::default()
         };
-        let answer = now(answer(&world, &config(), &request));
-        prop_assert!([404, 405, 422, 500, 503].contains(&answer.status), "{}", answer.status);
-        prop_assert_eq!(answer.content_type, "application/problem+json");
-        prop_assert!(!answer.body.to_string().contains(MARK) && !world.notes.take().contains(MARK));
+        let response = now(respond(&world, &config(), &request));
+        prop_assert!([404, 405, 422, 500, 503].contains(&response.status), "{}", response.status);
+        prop_assert_eq!(response.content_type, "application/problem+json");
+        prop_assert!(!response.body.to_string().contains(MARK) && !world.notes.take().contains(MARK));
     }
 
     #[test]
-    fn whatever_the_database_says_to_an_order_is_an_answer(said in said(), path in path(), query in query(), body in body()) {
+    fn whatever_the_database_says_to_an_order_is_a_response(said in said(), path in path(), query in query(), body in body()) {
         let world = with_database(said);
         for method in ["GET", "POST"] {
             let request = Request {
@@ -155,9 +155,9 @@ proptest! {
                 content_type: Some("application/json"), body: Some(&body),
                 ..Request::default()
             };
-            let answer = now(answer(&world, &config(), &request));
-            prop_assert!((200..600).contains(&answer.status));
-            prop_assert!(answer.status != 200 || world.database().0.is_ok());
+            let response = now(respond(&world, &config(), &request));
+            prop_assert!((200..600).contains(&response.status));
+            prop_assert!(response.status != 200 || world.database().0.is_ok());
         }
     }
 }

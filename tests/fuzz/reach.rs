@@ -3,23 +3,23 @@
 use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
 use proptest::test_runner::TestRunner;
-use sealpost::db::hrana::read_answer;
+use sealpost::db::hrana::read_response;
 use sealpost::mail::delivery::{Named, Reading};
 use sealpost::mail::envelope::Envelope;
 use sealpost::mail::intent::parse_intents;
 use sealpost::mail::message::address;
-use sealpost::mail::message::letter::Letter;
+use sealpost::mail::message::content::MailContent;
 use sealpost::mail::time::Millis;
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 use sealpost::provider::Provider as _;
-use sealpost::provider::answer::Answer;
 use sealpost::provider::resend::Resend;
 use sealpost::provider::resend::classify::classify;
+use sealpost::provider::response::ProviderResponse;
 use sealpost::provider::retry_after;
 use sealpost::render::template::render;
 
 use crate::document::{changed, changes};
-use crate::{answers, envelope, hrana, intents, letters, settings, templates, times, webhooks};
+use crate::{contents, envelope, hrana, intents, responses, settings, templates, times, webhooks};
 
 /// Inputs that each reader is given.
 const INPUTS: usize = 400;
@@ -68,42 +68,42 @@ fn headers_and_times() {
 }
 
 #[test]
-fn answers_of_the_provider() {
-    reaches(answers::response(), |(status, retry_after, body)| {
-        let answer = classify(
-            &MailAnswer::Response {
+fn responses_of_the_provider() {
+    reaches(responses::response(), |(status, retry_after, body)| {
+        let response = classify(
+            &CallResult::Response {
                 status,
                 headers: retry_after::as_headers(retry_after),
                 body,
             },
             Millis::new(0),
         );
-        matches!(answer, Answer::Accepted { .. })
+        matches!(response, ProviderResponse::Accepted { .. })
     });
-    reaches(answers::response(), |(status, retry_after, body)| {
-        let answer = classify(
-            &MailAnswer::Response {
+    reaches(responses::response(), |(status, retry_after, body)| {
+        let response = classify(
+            &CallResult::Response {
                 status,
                 headers: retry_after::as_headers(retry_after),
                 body,
             },
             Millis::new(0),
         );
-        matches!(answer, Answer::Refused { .. })
+        matches!(response, ProviderResponse::Refused { .. })
     });
 }
 
 #[test]
-fn answers_of_the_database() {
+fn responses_of_the_database() {
     reaches(hrana::counted(), |(count, body)| {
-        read_answer(&body, count).outcome.is_ok()
+        read_response(&body, count).outcome.is_ok()
     });
 }
 
 #[test]
-fn stored_letters() {
-    reaches((letters::letter(), changes(letters::NAMES)), |(letter, changes)| {
-        Letter::from_json(&String::from_utf8_lossy(&changed(&letter, &changes))).is_ok()
+fn stored_contents() {
+    reaches((contents::content(), changes(contents::NAMES)), |(content, changes)| {
+        MailContent::from_json(&String::from_utf8_lossy(&changed(&content, &changes))).is_ok()
     });
 }
 
@@ -137,7 +137,7 @@ fn events() {
         matches!(Resend.event(&body, "production"), Reading::About(_))
     });
     reaches(webhooks::body(), |body| match Resend.event(&body, "production") {
-        Reading::About(receipt) => matches!(receipt.named, Named::Several),
+        Reading::About(provider_event) => matches!(provider_event.named, Named::Several),
         Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_) => false,
     });
 }

@@ -1,13 +1,13 @@
 //! The bodies of replays, with everything that an intent may carry beside its meaning.
 
 use proptest::prelude::*;
-use sealpost::api::answer;
+use sealpost::api::respond;
 use sealpost::http::Request;
 use sealpost::mail::intent::{
     BATCH_CHARS_MAX, REPLAY_INTENTS_MAX, Replayed, SECRET_BYTES_MAX, SECRET_NAME_BYTES_MAX, SECRETS_MAX,
     SEND_ID_BYTES_MAX, parse_intents, parse_replay,
 };
-use sealpost::mail::message::letter::Letter;
+use sealpost::mail::message::content::MailContent;
 use sealpost::mail::problem::FIELD_ERRORS_MAX;
 use sealpost::ports::database::DatabaseError;
 use serde_json::{Value, json};
@@ -63,11 +63,11 @@ proptest! {
                         for intent in &intents {
                             let id = intent.send_id.as_deref().unwrap_or("x");
                             prop_assert!((1..=SEND_ID_BYTES_MAX).contains(&id.len()));
-                            let secret = &intent.letter.secret;
+                            let secret = &intent.content.secret;
                             prop_assert!(secret.len() <= SECRETS_MAX);
                             prop_assert!(secret.iter().all(|(name, text)| name.len() <= SECRET_NAME_BYTES_MAX
                                 && (1..=SECRET_BYTES_MAX).contains(&text.len())));
-                            prop_assert!(Letter::from_json(&intent.letter.to_json()).as_ref() == Ok(&intent.letter));
+                            prop_assert!(MailContent::from_json(&intent.content.to_json()).as_ref() == Ok(&intent.content));
                         }
                         // What the replay takes, the intake takes as well.
                         let whole = sealpost::mail::json::read(&body).unwrap();
@@ -84,7 +84,7 @@ proptest! {
     }
 
     #[test]
-    fn every_replay_gets_an_answer_that_repeats_nothing(
+    fn every_replay_gets_a_response_that_repeats_nothing(
         changes in changes(NAMES),
         error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Constraint { guard: None }]),
     ) {
@@ -96,8 +96,8 @@ proptest! {
             method: "POST", path: "/v1/replays", authorization: Some("Bearer producer"), content_type: Some("application/json"),
             body: Some(&body), ..Request::default()
         };
-        let answer = now(answer(&world, &config(), &request));
-        prop_assert!([400, 422, 500, 503].contains(&answer.status), "{}", answer.status);
-        prop_assert!(answer.to_publish.is_empty() && !world.notes.take().contains(MARK));
+        let response = now(respond(&world, &config(), &request));
+        prop_assert!([400, 422, 500, 503].contains(&response.status), "{}", response.status);
+        prop_assert!(response.to_publish.is_empty() && !world.notes.take().contains(MARK));
     }
 }

@@ -3,13 +3,13 @@
 use proptest::prelude::*;
 use sealpost::mail::family::families;
 use sealpost::mail::json;
-use sealpost::mail::message::letter::{Body, Letter};
+use sealpost::mail::message::content::{Body, MailContent};
 use sealpost::provider::build_request;
 use sealpost::provider::resend::Resend;
 use sealpost::render::filters::LINK_BYTES_MAX;
 use sealpost::render::message::REQUEST_BYTES_MAX;
 use sealpost::render::template::render;
-use sealpost::render::template::{LETTER_BYTES_MAX, SUBJECT_BYTES_MAX};
+use sealpost::render::template::{CONTENT_BYTES_MAX, SUBJECT_BYTES_MAX};
 use sealpost::render::{Draft, RenderError, Sender};
 use serde_json::{Value, json};
 
@@ -76,18 +76,18 @@ fn markup(html: &str) -> (usize, usize) {
 
 proptest! {
     #[test]
-    fn whatever_the_data_a_letter_is_whole_and_bounded(template in template(), changes in changes(NAMES)) {
+    fn whatever_the_data_a_content_is_whole_and_bounded(template in template(), changes in changes(NAMES)) {
         let Ok(data) = json::read(&changed(&full(), &changes)) else { return Ok(()) };
         match render(template, &data) {
-            Ok(letter) => {
-                prop_assert!(letter.subject.len() + letter.html.len() + letter.text.len() <= LETTER_BYTES_MAX);
-                prop_assert!(letter.subject.len() <= SUBJECT_BYTES_MAX && !letter.subject.trim().is_empty());
-                prop_assert!(hostile::is_one_line(&letter.subject));
+            Ok(content) => {
+                prop_assert!(content.subject.len() + content.html.len() + content.text.len() <= CONTENT_BYTES_MAX);
+                prop_assert!(content.subject.len() <= SUBJECT_BYTES_MAX && !content.subject.trim().is_empty());
+                prop_assert!(hostile::is_one_line(&content.subject));
                 // Not as program text, and not as a hole.
-                for part in [&letter.html, &letter.text] {
+                for part in [&content.html, &content.text] {
                     prop_assert!(!part.contains("undefined") && !part.contains("{{") || changes_hold(&data, "{{"));
                 }
-                prop_assert!(render(template, &data) == Ok(letter), "rendered twice, it is the same");
+                prop_assert!(render(template, &data) == Ok(content), "rendered twice, it is the same");
             }
             Err(error) => {
                 prop_assert!(hostile::is_quiet(&error));
@@ -104,9 +104,9 @@ proptest! {
         // As many lines as the value has, so that both have the same breaks.
         plain[name] = json!(value.replace(['<', '>', '&', '"', '\''], "x"));
         data[name] = json!(value);
-        if let (Ok(plain), Ok(letter)) = (render(template, &plain), render(template, &data)) {
-            prop_assert_eq!(markup(&letter.html), markup(&plain.html));
-            prop_assert_eq!(letter.html.matches('"').count(), plain.html.matches('"').count());
+        if let (Ok(plain), Ok(content)) = (render(template, &plain), render(template, &data)) {
+            prop_assert_eq!(markup(&content.html), markup(&plain.html));
+            prop_assert_eq!(content.html.matches('"').count(), plain.html.matches('"').count());
         }
     }
 
@@ -120,12 +120,12 @@ proptest! {
         let mut data = full();
         data["acceptUrl"] = json!(value);
         match render("invitation", &data) {
-            Ok(letter) => {
-                let written = letter.html.split("href=\"").filter_map(|rest| rest.split('"').next()).find(|url| letter.html.matches(url).count() > 1);
+            Ok(content) => {
+                let written = content.html.split("href=\"").filter_map(|rest| rest.split('"').next()).find(|url| content.html.matches(url).count() > 1);
                 let link = written.unwrap_or_default().replace("&amp;", "&");
                 prop_assert!(link.len() <= LINK_BYTES_MAX && (link.starts_with("https://") || link.starts_with("http://")));
                 prop_assert!(link.bytes().all(|byte| byte.is_ascii_graphic() && !b"\"'<>\\`".contains(&byte)));
-                prop_assert!(letter.text.contains(&link));
+                prop_assert!(content.text.contains(&link));
                 // What needs no change gets none.
                 prop_assert!(link == value || !value.bytes().all(|byte| byte.is_ascii_graphic()) || value.contains(['\'', '"', '<', '>']) || value.starts_with("HTTP"));
             }
@@ -143,12 +143,12 @@ proptest! {
         let Ok(Value::Object(data)) = json::read(&changed(&full(), &changes)) else { return Ok(()) };
         let sender = Sender { from: "Us <us@b.example>".to_owned(), reply_to: None, environment: "test".to_owned(), message_id: true, company: "Us".to_owned() };
         let stored = json!({ "v": 1, "to": { "email": to }, "content": { "subject": subject, "text": "Hi" } });
-        let mut letter = Letter::from_json(&stored.to_string()).unwrap();
-        (letter.head.headers, letter.tags) = (headers.clone(), tags);
+        let mut content = MailContent::from_json(&stored.to_string()).unwrap();
+        (content.head.headers, content.tags) = (headers.clone(), tags);
         if !ready {
-            letter.body = Body::Data(data);
+            content.body = Body::Data(data);
         }
-        let draft = Draft { date: sealpost::mail::time::Millis::new(0), letter: &letter, family: None, template: Some(template), outbox_id: "ntc_01234567", unsubscribe: None, attachments: &[] };
+        let draft = Draft { date: sealpost::mail::time::Millis::new(0), content: &content, family: None, template: Some(template), outbox_id: "ntc_01234567", unsubscribe: None, attachments: &[] };
         match build_request(&Resend, &sender, &draft) {
             Ok(request) => {
                 prop_assert!(request.len() <= REQUEST_BYTES_MAX);

@@ -87,9 +87,9 @@ fn kind() -> impl Strategy<Value = (&'static str, EventKind)> {
     prop::sample::select(KINDS)
 }
 
-fn receipt(event: &Value) -> DeliveryEvent {
+fn provider_event(event: &Value) -> DeliveryEvent {
     match Resend.event(event.to_string().as_bytes(), ENVIRONMENT) {
-        Reading::About(receipt) => receipt,
+        Reading::About(provider_event) => provider_event,
         other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => {
             panic!("{event} is {other:?}")
         }
@@ -244,7 +244,7 @@ proptest! {
         let error = verify(&secrets, headers, &body, Millis::new(now)).unwrap_err();
         prop_assert!(hostile::is_quiet(&error));
         match error {
-            SignatureError::DoorClosed => prop_assert!(false, "something is set"),
+            SignatureError::EndpointClosed => prop_assert!(false, "something is set"),
             SignatureError::SecretInvalid => prop_assert!(matches!(secrets, WebhookSecrets::Malformed)),
             SignatureError::Missing => prop_assert!(id.is_none() || timestamp.is_none() || signature.is_none()),
             SignatureError::Expired | SignatureError::Invalid => {
@@ -257,15 +257,15 @@ proptest! {
     }
 
     #[test]
-    fn an_event_of_the_provider_is_about_its_mail((kind, news) in kind(), several in any::<bool>()) {
+    fn an_event_of_the_provider_is_about_its_mail((kind, event_type) in kind(), several in any::<bool>()) {
         let to: &[&str] = if several { &["A@acme.test", "b@acme.test"] } else { &["A@acme.test"] };
-        let receipt = receipt(&event(kind, to, Map::new()));
-        prop_assert_eq!(receipt.event_type, news);
-        prop_assert_eq!(receipt.bounce.is_some(), news == EventKind::Bounced);
-        prop_assert_eq!(receipt.at, Millis::new(1_000));
-        prop_assert_eq!(receipt.message_id.as_str(), MAIL);
-        prop_assert_eq!(receipt.tagged_id.as_deref(), Some(OURS));
-        let named = match receipt.named {
+        let provider_event = provider_event(&event(kind, to, Map::new()));
+        prop_assert_eq!(provider_event.event_type, event_type);
+        prop_assert_eq!(provider_event.bounce.is_some(), event_type == EventKind::Bounced);
+        prop_assert_eq!(provider_event.at, Millis::new(1_000));
+        prop_assert_eq!(provider_event.message_id.as_str(), MAIL);
+        prop_assert_eq!(provider_event.tagged_id.as_deref(), Some(OURS));
+        let named = match provider_event.named {
             Named::One(address) => Some(address.email),
             Named::Several => None,
             Named::Each(_) | Named::Nobody => panic!("somebody is on it, and not everybody is meant"),
@@ -279,7 +279,7 @@ proptest! {
         members in prop::collection::vec((0_usize..3, hostile::text(), hostile::token()), 0..6),
     ) {
         let plain = event(kind, &["a@acme.test"], Map::new());
-        let expected = receipt(&plain);
+        let expected = provider_event(&plain);
         let mut around = plain;
         for (place, name, token) in members {
             // What is no JSON, or nearly too deep, is no member.
@@ -299,18 +299,18 @@ proptest! {
         for name in ["broadcast_id", "template_id", "subject", "from"] {
             around["data"][name] = Value::Null;
         }
-        prop_assert_eq!(receipt(&around), expected);
+        prop_assert_eq!(provider_event(&around), expected);
     }
 
     #[test]
     fn what_is_read_can_be_kept_and_names_nobody_by_a_guess(body in body()) {
         match Resend.event(&body, ENVIRONMENT) {
-            Reading::About(receipt) => {
-                                prop_assert!(is_message_id(&receipt.message_id));
-                prop_assert!(receipt.tagged_id.as_deref().is_none_or(is_outbox_id));
-                prop_assert!(receipt.at.get() >= 0);
-                prop_assert_eq!(receipt.bounce.is_some(), receipt.event_type == EventKind::Bounced);
-                if let Named::One(one) = receipt.named {
+            Reading::About(provider_event) => {
+                                prop_assert!(is_message_id(&provider_event.message_id));
+                prop_assert!(provider_event.tagged_id.as_deref().is_none_or(is_outbox_id));
+                prop_assert!(provider_event.at.get() >= 0);
+                prop_assert_eq!(provider_event.bounce.is_some(), provider_event.event_type == EventKind::Bounced);
+                if let Named::One(one) = provider_event.named {
                     let event: Value = serde_json::from_slice(&body).unwrap();
                     let data = &event["data"];
                     let entries = match &data["to"] {

@@ -15,7 +15,7 @@ use base64::engine::general_purpose::STANDARD;
 use proptest::prelude::*;
 use sealpost::mail::message::address;
 use sealpost::mail::message::attachment::{Attachment, Bytes, FileContent, StoredFile};
-use sealpost::mail::message::letter::Letter;
+use sealpost::mail::message::content::MailContent;
 use sealpost::mail::proof::frozen::{Assembled, freeze};
 use sealpost::mail::time::Millis;
 use sealpost::ports::MailRequest;
@@ -36,7 +36,7 @@ fn frozen(provider: &dyn Provider, mail: &Json) -> (String, Vec<Bytes>) {
         company: String::new(),
     };
     let to = json!({ "email": ada.email, "name": ada.name.as_deref().unwrap_or("Ada") });
-    let letter = json!({ "v": 1, "to": to, "content": mail["content"] });
+    let content = json!({ "v": 1, "to": to, "content": mail["content"] });
     let files = mail["files"].as_array().into_iter().flatten();
     let files = Json::from_iter(files.map(|file| file["given"].clone()));
     let (mut files, mut store) = (Attachment::list_from_json(&files.to_string()).unwrap(), Vec::new());
@@ -51,7 +51,7 @@ fn frozen(provider: &dyn Provider, mail: &Json) -> (String, Vec<Bytes>) {
         }
     }
     let draft = Draft {
-        letter: &Letter::from_json(&letter.to_string()).unwrap(),
+        content: &MailContent::from_json(&content.to_string()).unwrap(),
         family: None,
         template: None,
         outbox_id: "ntc_01",

@@ -7,13 +7,13 @@ use sealpost_testkit::{
 };
 
 /// A call a second; nobody keeps quiet.
-async fn paced() -> TestWorld {
+async fn rate_limited() -> TestWorld {
     without_quiet_hours(&[("PACE_PER_SECOND", "1"), ("PACE_WAIT_MS", "30000")]).await
 }
 
 #[tokio::test]
 async fn the_relay_admits_what_drains_before_its_next_two_ticks() {
-    let world = paced().await;
+    let world = rate_limited().await;
     let ids = bulk(&world, "announcement", "a", 300).await;
     assert_eq!(world.broker.len(), 0, "the intake publishes none of them");
     assert_eq!(world.tick().await.published, 118);
@@ -40,13 +40,13 @@ async fn the_relay_admits_what_drains_before_its_next_two_ticks() {
 
 #[tokio::test]
 async fn the_more_urgent_family_goes_first_and_a_slow_one_takes_its_own_share_alone() {
-    let mut world = paced().await;
+    let mut world = rate_limited().await;
     world.config.policy = policy_with(|family| {
         (family.quiet_hours, family.batch) = (None, false);
         match family.name {
             "campaign" => family.priority = 9,
             "announcement" => family.priority = 8,
-            "renewal_notice" => (family.priority, family.pace_per_minute, family.template) = (1, 10, None),
+            "renewal_notice" => (family.priority, family.rate_per_minute, family.template) = (1, 10, None),
             _ => {}
         }
     });
@@ -69,7 +69,7 @@ async fn the_more_urgent_family_goes_first_and_a_slow_one_takes_its_own_share_al
 
 #[tokio::test]
 async fn an_urgent_mail_goes_past_all_bulk_mails_that_wait() {
-    let world = paced().await;
+    let world = rate_limited().await;
     bulk(&world, "announcement", "a", 200).await;
     world.broker.refuse(true);
     world.record(&[notice_with_key("urgent")]).await;

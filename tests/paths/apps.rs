@@ -23,10 +23,10 @@ async fn post(world: &TestWorld, token: &str, intent: Json) -> Response {
 }
 
 async fn record(world: &TestWorld, token: &str, intent: Json) -> String {
-    let answer = post(world, token, intent).await;
-    answer.body["intents"][0]["id"]
+    let response = post(world, token, intent).await;
+    response.body["intents"][0]["id"]
         .as_str()
-        .unwrap_or_else(|| panic!("{}", answer.body))
+        .unwrap_or_else(|| panic!("{}", response.body))
         .to_owned()
 }
 
@@ -110,11 +110,11 @@ async fn its_invitees_are_its_own_and_applications_are_nobodys() {
             "programmeId": "programme-1", "programme": "Mentoring", "inviterName": inviter, "acceptUrl": "https://example.com/{invitation}",
             "colleagues": ["ada@example.com"],
         });
-        let answer = world.post("/v1/flows/invitations", token, &body).await.body;
-        assert_eq!(answer["invited"], 1, "{answer}");
+        let response = world.post("/v1/flows/invitations", token, &body).await.body;
+        assert_eq!(response["invited"], 1, "{response}");
         format!(
             "/v1/flows/invitations/{}",
-            answer["colleagues"][0]["invitationId"].as_str().unwrap()
+            response["colleagues"][0]["invitationId"].as_str().unwrap()
         )
     };
     let of_shop = invite(SHOP, "Shop").await;
@@ -171,16 +171,16 @@ async fn a_token_is_bound_to_its_families_and_senders_on_every_way_in() {
         let replay = world
             .post("/v1/replays", SHOP, &json!({ "batch": "b", "intents": [intent] }))
             .await;
-        for answer in [post(&world, SHOP, intent).await, replay] {
-            assert_eq!(refusal(&answer), (403, "not_allowed"));
+        for response in [post(&world, SHOP, intent).await, replay] {
+            assert_eq!(refusal(&response), (403, "not_allowed"));
             assert_eq!(
-                (&answer.body["errors"][0]["path"], &answer.body["errors"][0]["code"]),
+                (&response.body["errors"][0]["path"], &response.body["errors"][0]["code"]),
                 (&json!(path), &json!(code))
             );
         }
     }
     let demo = json!({ "id": "form-0001-0001-0001", "name": "Ada", "email": "ada@example.com" });
-    for answer in [
+    for response in [
         world.post("/emails", SHOP, &email("ada")).await,
         world.post("/v1/flows/demo-requests", SHOP, &demo).await,
         world
@@ -192,7 +192,7 @@ async fn a_token_is_bound_to_its_families_and_senders_on_every_way_in() {
             .await,
         world.get("/v1/flows/invitations?programmeId=programme-1", SHOP).await,
     ] {
-        assert_eq!(refusal(&answer), (403, "not_allowed"), "{}", answer.body);
+        assert_eq!(refusal(&response), (403, "not_allowed"), "{}", response.body);
     }
     record(&world, SHOP, from(Some("Shop <a@SHOP.example.com>"), "notice")).await;
     assert_eq!(world.count("enqueued").await, 1);

@@ -5,20 +5,20 @@ use std::time::Duration;
 
 use sealpost::db::backup::TABLES;
 use sealpost_testkit::{
-    Config, DAY, MINUTE, PRODUCER, Request, TestWorld, config_with, hear,
+    Config, DAY, MINUTE, PRODUCER, Request, TestWorld, config_with,
     inside::{Database as _, Statement, Transaction},
-    integer, items, look, message_ids, notice_to, ok, order, policy_with, refusal, text,
+    integer, items, look, message_ids, notice_to, ok, order, policy_with, post_provider_event, refusal, text,
 };
 use serde_json::{Value, json};
 
 async fn step(world: &TestWorld, name: &str, backup: &str) -> Value {
-    let answer = order(
+    let response = order(
         world,
         &format!("/v1/backup/{name}"),
         &json!({ "backup": backup, "limit": 100 }),
     )
     .await;
-    answer.body
+    response.body
 }
 
 #[tokio::test]
@@ -69,11 +69,15 @@ async fn a_backup_ends_when_another_begins_or_nobody_reads_it() {
 async fn a_closed_database_says_so_and_refuses_the_letters_of_an_app() {
     let world = TestWorld::new().await;
     let write = async |id: &str| {
-        let letter = Statement::new(
+        let letterbox_row = Statement::new(
             "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, '{}', 1)",
             vec![id.into()],
         );
-        world.database().run(Transaction::write(vec![letter])).await.is_ok()
+        world
+            .database()
+            .run(Transaction::write(vec![letterbox_row]))
+            .await
+            .is_ok()
     };
     for name in ["begin", "close"] {
         step(&world, name, "bkp_closing").await;
@@ -91,8 +95,9 @@ async fn a_closed_database_says_so_and_refuses_the_letters_of_an_app() {
 #[tokio::test]
 async fn a_letter_that_is_no_utf8_is_read_with_all_its_columns() {
     let world = TestWorld::new().await;
-    let letter = "INSERT INTO letterbox (id, intent, created_at) VALUES ('not-utf8', CAST(x'7bff7d' AS TEXT), 1)";
-    let statement = Statement::new(letter, vec![]);
+    let letterbox_row =
+        "INSERT INTO letterbox (id, intent, created_at) VALUES ('not-utf8', CAST(x'7bff7d' AS TEXT), 1)";
+    let statement = Statement::new(letterbox_row, vec![]);
     world.database().run(Transaction::write(vec![statement])).await.unwrap();
     step(&world, "begin", "bkp_letters").await;
     let page = json!({ "backup": "bkp_letters", "table": "letterbox", "limit": 10 });
@@ -221,10 +226,10 @@ async fn the_link_and_the_complaint_of_a_mail_that_the_backup_lacks_count() {
         ..Request::default()
     };
     assert_eq!(world.ask(&click).await.status, 200);
-    hear(&world, "late", &message_ids(&world)[1], "email.complained", json!({})).await;
+    post_provider_event(&world, "late", &message_ids(&world)[1], "email.complained", json!({})).await;
     // Without its mail, nothing shows that this is not the bounce of a `cc`.
     let bounce = json!({ "bounce": { "type": "Permanent" } });
-    hear(&world, "unclear", &message_ids(&world)[0], "email.bounced", bounce).await;
+    post_provider_event(&world, "unclear", &message_ids(&world)[0], "email.bounced", bounce).await;
     for intent in mails {
         assert_eq!(state_of(&world, intent).await, "suppressed");
     }

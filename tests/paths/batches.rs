@@ -5,8 +5,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, HOUR, MINUTE, MailAnswer, Millis, SECOND, TestWorld, click, config_with, hear, notice_with_key,
-    refusal, without_quiet_hours,
+    AckOrRetry, CallResult, HOUR, MINUTE, Millis, SECOND, TestWorld, click, config_with, notice_with_key,
+    post_provider_event, refusal, without_quiet_hours,
 };
 
 /// A mail of a campaign to one person.
@@ -81,7 +81,7 @@ async fn a_hundred_mails_are_one_call_and_three_round_trips() {
 }
 
 #[tokio::test]
-async fn letters_that_are_too_long_together_are_several_calls_and_one_mail_alone_is_no_batch() {
+async fn contents_that_are_too_long_together_are_several_calls_and_one_mail_alone_is_no_batch() {
     let world = without_quiet_hours(&[]).await;
     let mut mails: Vec<Json> = (0..7).map(|number| mail(&format!("c{number}"))).collect();
     for mail in &mut mails[1..] {
@@ -116,7 +116,7 @@ async fn delivered(world: &TestWorld, contact: &str) {
         let mail = sent.find(|sent| sent.mail.to[0].contains(&format!("{contact}@")));
         mail.expect("it went out").id.clone()
     };
-    hear(
+    post_provider_event(
         world,
         &format!("msg_{contact}"),
         &message_id,
@@ -182,8 +182,8 @@ async fn a_batch_in_doubt_that_must_not_be_repeated_is_unknown_until_each_mail_i
 }
 
 #[tokio::test]
-async fn an_answer_proves_only_the_mails_to_which_it_gives_an_id_of_their_own() {
-    for (answer, then) in [
+async fn a_response_proves_only_the_mails_to_which_it_gives_an_id_of_their_own() {
+    for (response, then) in [
         (json!([{ "id": "x1" }, { "id": "x2" }]), ["retry", "retry", "retry"]),
         (
             json!([{ "id": "x1" }, { "id": null }, { "id": "x3" }]),
@@ -196,16 +196,16 @@ async fn an_answer_proves_only_the_mails_to_which_it_gives_an_id_of_their_own() 
     ] {
         let world = without_quiet_hours(&[]).await;
         let ids = campaign(&world, 3).await;
-        world.mailer.answers.borrow_mut().push_back(ids_of(&answer));
+        world.mailer.responses.borrow_mut().push_back(ids_of(&response));
         world.deliver().await;
-        assert_eq!(world.statuses(&ids).await, then, "{answer}");
+        assert_eq!(world.statuses(&ids).await, then, "{response}");
         world.clock.advance(MINUTE);
         deliver(&world, &ids).await;
-        assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{answer}");
+        assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{response}");
         let seen = calls(&world);
         assert!(
             seen.len() == 2 && seen[0] == seen[1] && world.mailer.accepted() == 3,
-            "{answer}"
+            "{response}"
         );
     }
     // An id that a mail of another call has.
@@ -214,8 +214,8 @@ async fn an_answer_proves_only_the_mails_to_which_it_gives_an_id_of_their_own() 
     world.deliver().await;
     let known = world.intent(&first).await["providerMessageId"].clone();
     let ids = campaign(&world, 3).await;
-    let answer = json!([{ "id": "y1" }, { "id": known }, { "id": "y3" }]);
-    world.mailer.answers.borrow_mut().push_back(ids_of(&answer));
+    let response = json!([{ "id": "y1" }, { "id": known }, { "id": "y3" }]);
+    world.mailer.responses.borrow_mut().push_back(ids_of(&response));
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, ["sent", "unknown", "sent"]);
     assert_eq!(world.state(&ids[1]).await.1, "message_id_conflict");
@@ -223,8 +223,8 @@ async fn an_answer_proves_only_the_mails_to_which_it_gives_an_id_of_their_own() 
     assert_eq!(world.statuses(&[first, ids[1].clone()]).await, ["sent"; 2]);
 }
 
-fn ids_of(data: &Json) -> MailAnswer {
-    MailAnswer::Response {
+fn ids_of(data: &Json) -> CallResult {
+    CallResult::Response {
         status: 200,
         headers: Vec::new(),
         body: Some(json!({ "data": data }).to_string().into_bytes()),

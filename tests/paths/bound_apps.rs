@@ -82,8 +82,8 @@ async fn it_reaches_only_what_is_for_apps() {
     let operations = OPERATIONS.iter().map(|one| (one.method, one.path, one.for_producers));
     for (method, path, is_open) in routes.chain(operations) {
         let path = path.replace("{provider}", "resend");
-        let answer = bound(&world, "shop", method.as_str(), &path, &json!({})).await;
-        assert_eq!(answer.status != 403, is_open, "{path}: {}", answer.body);
+        let response = bound(&world, "shop", method.as_str(), &path, &json!({})).await;
+        assert_eq!(response.status != 403, is_open, "{path}: {}", response.body);
     }
 }
 
@@ -149,8 +149,8 @@ async fn events_that_wait_for_a_webhook_go_to_the_handler_that_replaces_it() {
         world.deliver().await;
         world.run_webhook().await;
         world.config = config_with(&[("BINDING_APPS", "shop"), ("APP_EVENTS", "a binding")]);
-        for (answer, waiting) in [(Err(PostError::HandlerFailed), 1), (Ok(200), 0)] {
-            world.app.answers(move |_| answer);
+        for (response, waiting) in [(Err(PostError::HandlerFailed), 1), (Ok(200), 0)] {
+            world.app.responds(move |_| response);
             world.clock.advance(MINUTE);
             let posted = world.run_webhook().await;
             assert_eq!(

@@ -49,14 +49,14 @@ impl<'a> Browser<'a> {
                 body: form.take().map(str::as_bytes),
                 ..Request::default()
             };
-            let answer = self.world.ask(&request).await;
-            let header = |name| answer.headers.iter().find(|(other, _)| *other == name);
-            for (_, cookie) in answer.headers.iter().filter(|(name, _)| *name == "set-cookie") {
+            let response = self.world.ask(&request).await;
+            let header = |name| response.headers.iter().find(|(other, _)| *other == name);
+            for (_, cookie) in response.headers.iter().filter(|(name, _)| *name == "set-cookie") {
                 let (name, value) = cookie.split(';').next().unwrap().split_once('=').unwrap();
                 self.cookies.insert(name.to_owned(), value.to_owned());
             }
             let Some((_, location)) = header("location") else {
-                (self.status, self.page) = (answer.status, String::from_utf8(answer.bytes()).unwrap());
+                (self.status, self.page) = (response.status, String::from_utf8(response.bytes()).unwrap());
                 return &self.page;
             };
             assert!(!location.contains("%40") && !location.contains('@'), "{location}");

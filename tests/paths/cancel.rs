@@ -3,7 +3,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    MINUTE, PRODUCER, TestWorld, hear, look, message_ids, notice_with_key, order, refusal, unknown_row, unreadable,
+    MINUTE, PRODUCER, TestWorld, look, message_ids, notice_with_key, order, post_provider_event, refusal, unknown_row,
+    unreadable,
 };
 
 #[tokio::test]
@@ -33,9 +34,9 @@ async fn a_cancel_says_what_became_of_the_mail_and_nobody_sends_it_any_more() {
             (&ids[4], true, "canceled"),
         ] {
             world.transport.take_requests();
-            let answer = world.cancel(id).await;
+            let response = world.cancel(id).await;
             assert_eq!(world.transport.take_requests(), 1, "one transaction");
-            let told = (answer.status, &answer.body["canceled"], &answer.body["status"]);
+            let told = (response.status, &response.body["canceled"], &response.body["status"]);
             assert_eq!(told, (200, &json!(canceled), &json!(status)));
         }
         assert_eq!(refusal(&world.cancel(&ids[3]).await), (409, "too_late"));
@@ -49,7 +50,7 @@ async fn a_cancel_says_what_became_of_the_mail_and_nobody_sends_it_any_more() {
     );
     assert_eq!(world.mailer.calls(), 3);
     let again = world.intake(&[notice_with_key("waits")]).await.expect("known");
-    assert!(again.receipts[0].duplicate, "the fact stays known");
+    assert!(again.provider_events[0].duplicate, "the fact stays known");
 }
 
 #[tokio::test]
@@ -73,10 +74,10 @@ async fn a_cancel_reaches_what_a_person_had_sent_again() {
     let world = TestWorld::new().await;
     let id = unknown_row(&world).await;
     let verdict = json!({ "verdict": "send_again", "note": "the recipient has nothing" });
-    let answer = order(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await;
-    let again = answer.body["id"].as_str().unwrap().to_owned();
-    let answer = world.cancel(&id).await;
-    let told = (&answer.body["canceled"], &answer.body["status"]);
+    let response = order(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await;
+    let again = response.body["id"].as_str().unwrap().to_owned();
+    let response = world.cancel(&id).await;
+    let told = (&response.body["canceled"], &response.body["status"]);
     assert_eq!(
         told,
         (&json!(false), &json!("unknown")),
@@ -120,7 +121,7 @@ async fn a_lift_that_is_given_again_leaves_a_newer_complaint_in_force() {
         world.clock.advance(MINUTE);
         assert_eq!(order(&world, LIFT, &first).await.status, 200);
     }
-    hear(&world, "msg_1", &mail, "email.complained", json!({})).await;
+    post_provider_event(&world, "msg_1", &mail, "email.complained", json!({})).await;
     assert_eq!(
         refusal(&order(&world, LIFT, &first).await),
         (409, "suppression_changed")

@@ -25,7 +25,7 @@ fn cause(class: &str, cause: &str, mails: i64) -> (String, String, i64) {
 }
 
 #[tokio::test]
-async fn an_outage_is_one_cause_from_its_first_error_to_the_next_answer() {
+async fn an_outage_is_one_cause_from_its_first_error_to_the_next_response() {
     let world = TestWorld::new().await;
     let since = world.clock.now().to_string();
     let ids = world.notices(3).await;
@@ -88,7 +88,7 @@ async fn what_a_person_has_to_decide_about_says_what_may_be_done() {
     let world = TestWorld::new().await;
     let unknown = unknown_row(&world).await;
     let dead = world.record(&[notice_with_key("dead")]).await.remove(0);
-    world.spoil_letter(&dead, None).await;
+    world.spoil_content(&dead, None).await;
     world.deliver_ids(&[&dead]).await;
     let found = items(&world, "/v1/causes").await;
     let told: Vec<_> = found

@@ -35,12 +35,12 @@ async fn a_mail_of_a_dead_worker_waits_for_the_claims_end_and_is_called_again_as
 }
 
 #[tokio::test]
-async fn a_lost_answer_of_the_database_makes_no_second_call() {
+async fn a_lost_response_of_the_database_makes_no_second_call() {
     for (step, name) in ["the claim", "the frozen request", "the result"]
         .into_iter()
         .enumerate()
     {
-        for wire in [Wire::LoseAnswer, Wire::GatewayAfterCommit, Wire::Truncate] {
+        for wire in [Wire::LoseResponse, Wire::GatewayAfterCommit, Wire::Truncate] {
             let world = TestWorld::new().await;
             let id = world.notices(1).await.remove(0);
             for _ in 0..step {
@@ -54,7 +54,7 @@ async fn a_lost_answer_of_the_database_makes_no_second_call() {
         }
     }
     // The result, and every repetition of it.
-    for wire in [Wire::LoseAnswer, Wire::Refuse] {
+    for wire in [Wire::LoseResponse, Wire::Refuse] {
         let world = TestWorld::new().await;
         let id = world.notices(1).await.remove(0);
         for wire in [Wire::Pass, Wire::Pass, wire.clone(), wire.clone(), wire.clone()] {
@@ -91,9 +91,11 @@ async fn a_message_that_cannot_be_read_is_kept_for_a_person_and_holds_nobody_bac
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
     assert_eq!(world.deliver_bodies(&bodies).await, [ready; 6]);
     assert_eq!(world.mailer.calls(), 2);
-    let parked = all_pages(&world, "/v1/parking", 100).await;
-    assert_eq!(parked.len(), 4, "{parked:?}");
-    let without_row = parked.iter().filter(|entry| entry["reason"] == "envelope_without_row");
+    let quarantined = all_pages(&world, "/v1/parking", 100).await;
+    assert_eq!(quarantined.len(), 4, "{quarantined:?}");
+    let without_row = quarantined
+        .iter()
+        .filter(|entry| entry["reason"] == "envelope_without_row");
     assert_eq!(without_row.count(), 1);
     assert!(world.notes.alarms().iter().all(|alarm| *alarm == "input_parked"));
     assert!(!world.notes.text().contains("\"v\""), "no message in the log");
@@ -104,7 +106,7 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
     let world = TestWorld::new().await;
     let ids = world.notices(100).await;
     world.suppress("n0@example.com").await;
-    world.spoil_letter(&ids[50], Some("{}")).await;
+    world.spoil_content(&ids[50], Some("{}")).await;
     // Ten of them come twice, and ten not at all.
     let mut list: Vec<&str> = ids.iter().map(String::as_str).collect();
     list.splice(90.., ids[10..20].iter().map(String::as_str));
@@ -118,16 +120,16 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
 
 #[tokio::test]
 async fn an_invocation_makes_no_more_requests_than_the_plan_allows() {
-    for lost_answers in [0, 1] {
+    for lost_responses in [0, 1] {
         let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "50")])).await;
         world.notices(100).await;
         world.transport.take_requests();
-        for _ in 0..lost_answers {
-            world.transport.next(Wire::LoseAnswer);
+        for _ in 0..lost_responses {
+            world.transport.next(Wire::LoseResponse);
         }
         assert_eq!(world.deliver_due().await, 100);
         assert_eq!((world.mailer.calls(), world.broker.len()), (42, 58));
-        assert_eq!(world.transport.take_requests(), 3 + lost_answers);
+        assert_eq!(world.transport.take_requests(), 3 + lost_responses);
         world.run_queue_for(10 * SECOND, 2 * SECOND).await;
         assert_eq!((world.count("sent").await, world.mailer.calls()), (100, 100));
     }
@@ -217,7 +219,7 @@ async fn a_slow_provider_does_not_make_two_workers_call_for_the_last_mails_of_a_
 }
 
 #[tokio::test]
-async fn a_late_answer_counts_where_it_proves_the_mail_and_changes_nothing_where_it_does_not() {
+async fn a_late_response_counts_where_it_proves_the_mail_and_changes_nothing_where_it_does_not() {
     // What the first worker is answered, what the second one is answered meanwhile, and what is right in the end.
     for (first, second, status, lost) in [
         ("slow", "in_progress", "sent", 0),

@@ -3,8 +3,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, MINUTE, SECOND, TestWorld, config_with, hear_from_queue, look, message_ids, notice_to, notice_with_key,
-    refusal, state, with_provider,
+    AckOrRetry, MINUTE, SECOND, TestWorld, config_with, look, message_ids, notice_to, notice_with_key,
+    queue_provider_event, refusal, state, with_provider,
 };
 
 async fn delivery(world: &TestWorld, id: &str) -> Json {
@@ -22,7 +22,7 @@ async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_que
     );
     let message = message_ids(&world).remove(0);
     assert_eq!(
-        hear_from_queue(&world, &message, "email.delivered").await,
+        queue_provider_event(&world, &message, "email.delivered").await,
         AckOrRetry::Acknowledge
     );
     assert_eq!(delivery(&world, &id).await, "delivered");
@@ -30,12 +30,12 @@ async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_que
     world.mailer.fault("accept_then_drop", 1);
     let lost = world.record(&[notice_with_key("lost")]).await.remove(0);
     world.deliver().await;
-    let answer = sealpost_testkit::order(&world, &format!("/v1/unknown/{lost}/look-up"), &json!({})).await;
-    assert_eq!(answer.body["result"], "not_offered");
+    let response = sealpost_testkit::order(&world, &format!("/v1/unknown/{lost}/look-up"), &json!({})).await;
+    assert_eq!(response.body["result"], "not_offered");
 }
 
 #[tokio::test]
-async fn a_mail_whose_answer_was_lost_is_unknown_at_once_until_an_event_proves_it() {
+async fn a_mail_whose_response_was_lost_is_unknown_at_once_until_an_event_proves_it() {
     let world = with_provider("cloudflare").await;
     let same_words = |key: &str| {
         let mut mail = notice_with_key(key);
@@ -58,9 +58,9 @@ async fn a_mail_whose_answer_was_lost_is_unknown_at_once_until_an_event_proves_i
     assert_eq!(world.status(&ids[1]).await, "sent");
     // The second mail's event is its own, though recipient and subject are the same.
     let messages = message_ids(&world);
-    hear_from_queue(&world, &messages[1], "email.delivered").await;
+    queue_provider_event(&world, &messages[1], "email.delivered").await;
     assert_eq!(world.status(&ids[0]).await, "unknown");
-    hear_from_queue(&world, &messages[0], "email.delivered").await;
+    queue_provider_event(&world, &messages[0], "email.delivered").await;
     assert_eq!(world.state(&ids[0]).await, state("sent", "proved_by_receipt"));
     assert_eq!(delivery(&world, &ids[0]).await, "delivered");
     assert_eq!(world.mailer.accepted(), 2);
@@ -74,11 +74,11 @@ async fn an_event_that_may_be_about_a_running_call_comes_again() {
     assert_eq!(dies.await, None);
     let message = message_ids(&world).remove(0);
     let again = AckOrRetry::Retry { delay_seconds: 60 };
-    assert_eq!(hear_from_queue(&world, &message, "email.delivered").await, again);
+    assert_eq!(queue_provider_event(&world, &message, "email.delivered").await, again);
     world.run_for(10 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&id).await, "unknown");
     assert_eq!(
-        hear_from_queue(&world, &message, "email.delivered").await,
+        queue_provider_event(&world, &message, "email.delivered").await,
         AckOrRetry::Acknowledge
     );
     assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
@@ -123,11 +123,11 @@ async fn a_header_that_the_provider_does_not_take_is_refused_before_anything_is_
     let mut mail = notice_with_key("a");
     mail["content"]["headers"] = json!({ "X-Topic": "a", "Disposition": "b" });
     let body = json!({ "intents": [mail] });
-    let answer = world.post("/v1/intents", sealpost_testkit::PRODUCER, &body).await;
-    assert_eq!(refusal(&answer), (422, "intents_invalid"));
-    assert_eq!(answer.body["errors"][0]["code"], "header_not_taken");
+    let response = world.post("/v1/intents", sealpost_testkit::PRODUCER, &body).await;
+    assert_eq!(refusal(&response), (422, "intents_invalid"));
+    assert_eq!(response.body["errors"][0]["code"], "header_not_taken");
     assert_eq!(
-        answer.body["errors"][0]["path"],
+        response.body["errors"][0]["path"],
         "/intents/0/content/headers/Disposition"
     );
 }
@@ -158,14 +158,14 @@ async fn headers_that_pass_its_limits_together_are_refused_on_every_way_in() {
         // Resend has no such limits.
         world.record(std::slice::from_ref(&mail)).await;
         mail["family"] = json!("announcement");
-        let answer = world
+        let response = world
             .submit(sealpost_testkit::PRODUCER, std::slice::from_ref(&mail))
             .await;
-        let error = &answer.body["errors"][0];
+        let error = &response.body["errors"][0];
         assert_eq!(error["code"], "header_not_taken");
         let path = error["path"].as_str().expect("a path");
         assert_eq!(path, format!("/intents/0/content/headers/{name}"));
-        world.put_letter("letter-headers", &mail.to_string()).await;
+        world.put_in_letterbox("letter-headers", &mail.to_string()).await;
         world.tick().await;
         assert_eq!(
             look(&world, "/v1/parking").await.body["items"][0]["reason"],
@@ -215,7 +215,7 @@ async fn a_complaint_suppresses_after_the_account_has_changed() {
     let id = world.notices(1).await.remove(0);
     world.deliver().await;
     "second".clone_into(&mut world.config.provider_scope);
-    hear_from_queue(&world, &message_ids(&world)[0], "email.complained").await;
+    queue_provider_event(&world, &message_ids(&world)[0], "email.complained").await;
     assert_eq!(delivery(&world, &id).await, "complained");
     let next = notice_to("next", "n0@example.com");
     let next = world.record(&[next]).await.remove(0);

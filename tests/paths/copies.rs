@@ -90,8 +90,8 @@ async fn a_cancel_tells_of_the_sent_copy_that_an_earlier_version_made() {
     sent_again(&world, &id, json!({})).await;
     as_released(&world).await;
     for _ in ["at first", "repeated"] {
-        let answer = world.cancel(&id).await.body;
-        assert_eq!(answer, json!({ "id": id, "canceled": false, "status": "sent" }));
+        let response = world.cancel(&id).await.body;
+        assert_eq!(response, json!({ "id": id, "canceled": false, "status": "sent" }));
         assert_eq!(told(&world, &id).await, "sent");
     }
 }

@@ -19,9 +19,9 @@ fn with_tokens(tokens: &str, rules: &str) -> Config {
 }
 
 async fn record(world: &TestWorld, app: &str, intents: &[Json]) -> Vec<String> {
-    let answer = world.submit(&format!("Bearer {app}"), intents).await.body;
-    let receipts = answer["intents"].as_array().unwrap_or_else(|| panic!("{answer}"));
-    Vec::from_iter(receipts.iter().map(|one| one["id"].as_str().unwrap().to_owned()))
+    let response = world.submit(&format!("Bearer {app}"), intents).await.body;
+    let provider_events = response["intents"].as_array().unwrap_or_else(|| panic!("{response}"));
+    Vec::from_iter(provider_events.iter().map(|one| one["id"].as_str().unwrap().to_owned()))
 }
 
 pub async fn submit(world: &TestWorld, app: &str, keys: Range<u32>) -> Vec<String> {
@@ -50,7 +50,7 @@ async fn sent_after(world: &TestWorld, time: Duration) -> usize {
 async fn excess_mails_wait_outside_the_queue_and_everybody_is_told() {
     let mut world = TestWorld::with(config("shop: per_day=5")).await;
     submit(&world, "shop", 0..4).await;
-    world.transport.next_with("INSERT INTO attempts", Wire::LoseAnswer);
+    world.transport.next_with("INSERT INTO attempts", Wire::LoseResponse);
     world.run_queue_for(2 * MINUTE, MINUTE).await;
     assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "app_limit_near");
     let ids = submit(&world, "shop", 4..15).await;
@@ -171,7 +171,7 @@ async fn held_mails_that_are_counted_already_take_no_more_room() {
 #[tokio::test]
 async fn a_call_that_slips_past_midnight_needs_room_on_the_new_day() {
     let mut world = TestWorld::with(config("shop: per_day=2")).await;
-    world.config.timing.pace_per_second = 1;
+    world.config.timing.calls_per_second = 1;
     world.config.policy = policy_with(|family| family.batch = false);
     world.clock.advance(DAY - SECOND / 2);
     for key in 0..5 {
@@ -239,9 +239,9 @@ async fn a_purge_takes_an_apps_mails_out_of_a_shared_call_unless_that_is_in_doub
         world.mailer.fault(fault, 1);
         world.deliver_due().await;
         world.pause("*", HOUR).await;
-        let answer = purge(&world, "shop").await;
+        let response = purge(&world, "shop").await;
         assert_eq!(
-            json!([answer["purged"], answer["passedOver"]]),
+            json!([response["purged"], response["passedOver"]]),
             json!([purged, 3 - purged])
         );
         world.lift("*").await;
@@ -269,8 +269,8 @@ async fn released_bulk_mails_that_are_paused_leave_their_room_to_others() {
 async fn nothing_is_passed_on_that_would_send_past_the_limit() {
     let rules = [("PRODUCER_RULES", "shop: per_day=9 resend=broadcasts")];
     let world = TestWorld::with(crate::passed_on::config(&rules)).await;
-    let answer = world.post("/broadcasts", "Bearer shop", &json!({})).await;
-    assert_eq!(refusal(&answer).1, "resend_would_send");
+    let response = world.post("/broadcasts", "Bearer shop", &json!({})).await;
+    assert_eq!(refusal(&response).1, "resend_would_send");
 }
 
 #[tokio::test]

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use sealpost::operate::catalogue::OPERATIONS;
 use sealpost_testkit::{
-    MINUTE, TestWorld, file, hear, look, message_ids, notice_with_key, one_sent, post_event, unknown_row, without,
+    MINUTE, TestWorld, file, look, message_ids, notice_with_key, one_sent, post_event, post_provider_event,
+    unknown_row, without,
 };
 use serde_json::{Value as Json, json};
 
@@ -27,8 +28,8 @@ pub async fn troubled() -> TestWorld {
     world.deliver().await;
     let mut messages = message_ids(&world);
     let bounce = json!({ "bounce": { "type": "Permanent" } });
-    hear(&world, "e1", &messages.pop().unwrap(), "email.bounced", bounce).await;
-    hear(&world, "e2", &messages.pop().unwrap(), "email.delivered", Json::Null).await;
+    post_provider_event(&world, "e1", &messages.pop().unwrap(), "email.bounced", bounce).await;
+    post_provider_event(&world, "e2", &messages.pop().unwrap(), "email.delivered", Json::Null).await;
     post_event(&world, "e3", "not an event").await;
     world.lose_mails(1).await;
     world.clock.advance(25 * 60 * MINUTE);
@@ -43,7 +44,7 @@ pub async fn troubled() -> TestWorld {
     world.deliver().await;
     world.record(&named(&["due"])).await;
     world.pause("campaign", 60 * MINUTE).await;
-    world.app.answers(|_| Ok(500));
+    world.app.responds(|_| Ok(500));
     world.run_webhook().await;
     world
 }
@@ -196,7 +197,7 @@ async fn personal_data_shows_after_a_deliberate_step_and_each_view_is_logged() {
 #[tokio::test]
 async fn a_bounced_mail_goes_to_a_corrected_address_once() {
     let (world, id, message_id) = one_sent().await;
-    hear(
+    post_provider_event(
         &world,
         "e1",
         &message_id,
@@ -282,7 +283,7 @@ async fn the_page_of_a_mail_to_several_tells_what_is_known_of_each() {
     world.deliver().await;
     for (name, kind) in [("a", "email.delivered"), ("b", "email.bounced")] {
         let to = json!({ "to": [format!("{name}@one.example.com")] });
-        hear(&world, name, &message_ids(&world)[0], kind, to).await;
+        post_provider_event(&world, name, &message_ids(&world)[0], kind, to).await;
     }
     let mut browser = Browser::sign_in(&world).await;
     let page = browser.open(&format!("/dashboard/mail?id={id}")).await;

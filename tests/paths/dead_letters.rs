@@ -39,9 +39,9 @@ async fn a_message_that_the_queue_gave_up_ends_no_mail_and_changes_none_that_doe
     );
     assert_eq!(world.state(&ids[4]).await.1, "queue_exhausted");
     assert_eq!(world.broker.len(), 0, "only the relay publishes");
-    let parked = all_pages(&world, "/v1/parking", 100).await;
+    let quarantined = all_pages(&world, "/v1/parking", 100).await;
     assert_eq!(
-        parked
+        quarantined
             .iter()
             .filter(|entry| entry["source"] == "dead_letter_queue")
             .count(),

@@ -1,8 +1,9 @@
 //! `DELETE_AFTER_DAYS`: what goes, what stays, and what still works afterwards. Also how much one tick removes.
 
 use sealpost_testkit::{
-    AckOrRetry, DAY, HOUR, MINUTE, PRODUCER, Request, TestWorld, config_with, hear, hear_from_queue, integer, items,
-    look, message_ids, notice_to, notice_with_key, ok, order, resolve, try_config, unknown_rows,
+    AckOrRetry, DAY, HOUR, MINUTE, PRODUCER, Request, TestWorld, config_with, integer, items, look, message_ids,
+    notice_to, notice_with_key, ok, order, post_provider_event, queue_provider_event, resolve, try_config,
+    unknown_rows,
 };
 use serde_json::{Value as Json, json};
 
@@ -46,17 +47,19 @@ async fn the_size_stays_level_for_200_days() {
     for day in 0..200 {
         let key = |kind: &str| format!("{kind}-{day:03}");
         let several = notice_to(&key("several"), json!(["ada@example.com", "bo@example.com"]));
-        let news = announcement(&key("news"), &format!("reader{day}@example.com"));
-        world.record(&[notice_with_key(&key("plain")), several, news]).await;
+        let provider_event = announcement(&key("news"), &format!("reader{day}@example.com"));
         world
-            .put_letter(&key("letter"), &notice_with_key(&key("letter")).to_string())
+            .record(&[notice_with_key(&key("plain")), several, provider_event])
+            .await;
+        world
+            .put_in_letterbox(&key("letter"), &notice_with_key(&key("letter")).to_string())
             .await;
         let replay = json!({ "batch": "nightly", "intents": [notice_with_key(&key("replay"))] });
         assert_eq!(world.post("/v1/replays", PRODUCER, &replay).await.status, 202);
         world.tick().await;
         world.deliver().await;
         let last = message_ids(&world).pop().unwrap();
-        hear(&world, &key("event"), &last, "email.delivered", json!({})).await;
+        post_provider_event(&world, &key("event"), &last, "email.delivered", json!({})).await;
         assert_eq!(world.run_webhook().await.len(), 6);
         world.clock.advance(DAY);
         if [39, 199].contains(&day) {
@@ -146,8 +149,8 @@ async fn a_lost_row_is_still_told_from_a_deleted_one() {
 async fn a_link_works_after_the_deletion_whenever_it_was_sent() {
     for (has_subject, kept) in [(true, 0), (false, 1)] {
         let mut world = TestWorld::new().await;
-        let news = |key| announcement(key, "ada@example.com");
-        send(&world, news("first")).await;
+        let provider_event = |key| announcement(key, "ada@example.com");
+        send(&world, provider_event("first")).await;
         let header = world.mailer.messages()[0]["headers"]["List-Unsubscribe"].clone();
         let link = header.as_str().unwrap().trim_matches(['<', '>']);
         let (path, query) = link
@@ -167,7 +170,7 @@ async fn a_link_works_after_the_deletion_whenever_it_was_sent() {
             ),
             (0, kept)
         );
-        let waiting = world.record(&[news("waits")]).await.remove(0);
+        let waiting = world.record(&[provider_event("waits")]).await.remove(0);
         for (body, key, status) in [("", "unwanted", "suppressed"), ("again=yes", "wanted", "sent")] {
             let request = Request {
                 method: "POST",
@@ -178,7 +181,7 @@ async fn a_link_works_after_the_deletion_whenever_it_was_sent() {
             };
             assert_eq!(world.ask(&request).await.status, 200);
             assert_eq!(world.state(&waiting).await.1, "unsubscribed");
-            assert_eq!(send(&world, news(key)).await, status);
+            assert_eq!(send(&world, provider_event(key)).await, status);
         }
     }
 }
@@ -197,9 +200,9 @@ async fn a_late_complaint_suppresses_and_proves_no_other_mail() {
         let alike = unknown_rows(&world, 1).await.remove(0);
         let deleted = message_ids(&world).remove(0);
         if provider == "resend" {
-            hear(&world, "late", &deleted, "email.complained", json!({})).await;
+            post_provider_event(&world, "late", &deleted, "email.complained", json!({})).await;
         } else {
-            hear_from_queue(&world, &deleted, "email.complained").await;
+            queue_provider_event(&world, &deleted, "email.complained").await;
         }
         after_days(&world, 400).await;
         assert_eq!(world.status(&alike).await, "unknown", "{provider}");
@@ -236,7 +239,7 @@ async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
         ])
         .await;
     ok(world.cancel(&ids[0]).await);
-    world.spoil_letter(&ids[1], None).await;
+    world.spoil_content(&ids[1], None).await;
     let deadline = "UPDATE outbox SET not_after = 9e12 WHERE id = ?1";
     world.sql(deadline, vec![ids[3].as_str().into()]).await;
     for (flow, body) in [
@@ -271,7 +274,7 @@ async fn a_mail_waits_for_the_webhook_its_last_receipt_and_a_backup() {
     send(&world, notice_with_key("one")).await;
     after_days(&world, 20).await;
     assert_eq!(world.run_webhook().await.len(), 1);
-    hear(&world, "late", &message_ids(&world)[0], "email.opened", json!({})).await;
+    post_provider_event(&world, "late", &message_ids(&world)[0], "email.opened", json!({})).await;
     assert_eq!(world.run_webhook().await.len(), 1);
     after_days(&world, 6).await;
     world

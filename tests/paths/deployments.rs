@@ -78,19 +78,19 @@ pub fn ids(body: &Json) -> Vec<String> {
 }
 
 pub async fn ask(world: &TestWorld, token: &str, path: &str, body: &Json) -> Vec<String> {
-    let answer = world
+    let response = world
         .call("POST", path, token, &[("idempotency-key", path)], body)
         .await;
-    assert!(answer.status < 300, "{path}: {}", answer.body);
-    ids(&answer.body)
+    assert!(response.status < 300, "{path}: {}", response.body);
+    ids(&response.body)
 }
 
 pub async fn ask_all(world: &TestWorld) -> Vec<Vec<String>> {
-    let mut answers = Vec::new();
+    let mut responses = Vec::new();
     for (path, body) in requests() {
-        answers.push(ask(world, SHOP, path, &body).await);
+        responses.push(ask(world, SHOP, path, &body).await);
     }
-    answers
+    responses
 }
 
 async fn record(world: &TestWorld, token: &str, intent: &Json) -> String {
@@ -203,15 +203,15 @@ async fn what_is_new_or_anothers_is_still_refused() {
     let mut guess = notice_with_key("blogs");
     guess["content"]["text"] = json!("A guess.");
     for other in [notice_with_key("new"), guess] {
-        let answer = world
+        let response = world
             .post(
                 "/v1/intents",
                 SHOP,
                 &json!({ "intents": [notice_with_key("own"), other] }),
             )
             .await;
-        assert_eq!(refusal(&answer), (403, "not_allowed"));
-        assert_eq!(answer.body["errors"][0]["path"], "/intents/1/family");
+        assert_eq!(refusal(&response), (403, "not_allowed"));
+        assert_eq!(response.body["errors"][0]["path"], "/intents/1/family");
     }
     assert_eq!(mails(&world).await, 2);
 }
@@ -269,17 +269,17 @@ async fn a_letter_that_repeats_a_mail_is_adopted_though_its_family_is_gone() {
     world.config = without("notice", &world.config);
     for key in ["k", "new"] {
         world
-            .put_letter(&format!("letter-{key}"), &notice_with_key(key).to_string())
+            .put_in_letterbox(&format!("letter-{key}"), &notice_with_key(key).to_string())
             .await;
     }
     world.tick().await;
-    let letters = world
+    let letterbox_rows = world
         .sql(
             "SELECT coalesce(outbox_id, refused) FROM letterbox ORDER BY seq",
             Vec::new(),
         )
         .await;
-    assert_eq!(letters, [[id.into()], ["family_unknown".into()]]);
+    assert_eq!(letterbox_rows, [[id.into()], ["family_unknown".into()]]);
 }
 
 #[tokio::test]
@@ -363,7 +363,7 @@ async fn an_app_that_is_kept_apart_shares_no_mail_with_the_letterbox_or_with_a_f
             "delay": 3_600_000,
         })
     };
-    world.put_letter("letter-1", &receipt(1, "Bo").to_string()).await;
+    world.put_in_letterbox("letter-1", &receipt(1, "Bo").to_string()).await;
     world.tick().await;
     record(&world, SHOP, &receipt(0, "Bob")).await;
     ask(&world, BLOG, "/v1/flows/pledges", &pledge()).await;
@@ -394,15 +394,15 @@ fn from_three_domains() -> Json {
     json!(["a", "b", "c"].map(from))
 }
 
-fn refused_places(answer: &Response) -> Vec<u64> {
-    let errors = answer.body["errors"]
+fn refused_places(response: &Response) -> Vec<u64> {
+    let errors = response.body["errors"]
         .as_array()
-        .unwrap_or_else(|| panic!("{}", answer.body));
+        .unwrap_or_else(|| panic!("{}", response.body));
     errors.iter().map(|error| error["index"].as_u64().unwrap()).collect()
 }
 
 #[tokio::test]
-async fn a_permissive_batch_gets_its_first_answer_whichever_senders_are_allowed_later() {
+async fn a_permissive_batch_gets_its_first_response_whichever_senders_are_allowed_later() {
     let senders = |domains: &str| {
         let domains: Vec<_> = domains.chars().map(|domain| format!("{domain}.example")).collect();
         deployed(Some("shop"), &format!("senders={}", domains.join(",")))

@@ -72,7 +72,7 @@ async fn the_window_counts_from_the_first_attempt_and_is_looked_at_just_before_t
     assert_eq!(died, None);
     // This claim comes in time, and its place in the pace does not.
     world.clock.advance(HOUR - 20 * SECOND);
-    world.pace_is_taken_for(25 * SECOND).await;
+    world.rate_limit_is_taken_for(25 * SECOND).await;
     assert_eq!(world.deliver_ids(&[&ids[1]]).await, [AckOrRetry::Acknowledge]);
     world.clock.advance(HOUR);
     assert_eq!(world.deliver_ids(&[&ids[0]]).await, [AckOrRetry::Acknowledge]);

@@ -6,7 +6,7 @@ use std::time::Duration;
 use sealpost_testkit::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, release};
 
 #[tokio::test]
-async fn two_thousand_bulk_mails_leave_at_the_pace_and_urgent_ones_overtake_them() {
+async fn two_thousand_bulk_mails_leave_at_the_rate_limit_and_urgent_ones_overtake_them() {
     let release = release(2_000).await;
     println!("{}", release.line());
     assert_eq!((release.unsent, release.twice), (0, 0));

@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use sealpost_testkit::{HOUR, MINUTE, PRODUCER, Response, TestWorld, config_with, envelope, hear, id_of, message_ids};
+use sealpost_testkit::{
+    HOUR, MINUTE, PRODUCER, Response, TestWorld, config_with, envelope, id_of, message_ids, post_provider_event,
+};
 use serde_json::{Value as Json, json};
 
 pub fn email(to: &str) -> Json {
@@ -19,9 +21,9 @@ async fn with_key(world: &TestWorld, path: &str, body: &Json) -> Response {
         .await
 }
 
-fn error(answer: &Response) -> (u16, &str) {
-    assert_eq!(answer.body["statusCode"], answer.status, "{}", answer.body);
-    (answer.status, answer.body["name"].as_str().unwrap())
+fn error(response: &Response) -> (u16, &str) {
+    assert_eq!(response.body["statusCode"], response.status, "{}", response.body);
+    (response.status, response.body["name"].as_str().unwrap())
 }
 
 async fn last_event(world: &TestWorld, id: &str) -> Json {
@@ -79,14 +81,14 @@ async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
         .unwrap()
         .iter_mut()
         .for_each(|mail| mail["html"] = json!("<p class=\"a\">b</p>".repeat(1_500)));
-    let answer = world.post("/emails/batch", PRODUCER, &batch).await;
+    let response = world.post("/emails/batch", PRODUCER, &batch).await;
     let other = id_of(&world.post("/emails", PRODUCER, &email("other")).await);
     let bodies: Vec<String> = world.broker.take().into_iter().map(|message| message.body).collect();
     world.deliver_bodies(&[bodies[57].clone(), envelope(&other)]).await;
     assert_eq!((world.count("sent").await, world.mailer.calls()), (101, 2));
     world.deliver_bodies(&bodies[..100]).await;
     assert_eq!(world.mailer.calls(), 2);
-    let last = answer.body["data"][99]["id"].as_str().unwrap();
+    let last = response.body["data"][99]["id"].as_str().unwrap();
     assert_eq!(
         world.get(&format!("/emails/{last}"), PRODUCER).await.body["to"],
         json!(["p99@example.com"])
@@ -180,7 +182,7 @@ async fn the_last_event_is_true() {
     world.deliver().await;
     for kind in ["delivery_delayed", "delivered", "opened", "clicked", "complained"] {
         world.clock.advance(MINUTE);
-        hear(
+        post_provider_event(
             &world,
             kind,
             &message_ids(&world)[0],
@@ -262,12 +264,12 @@ async fn every_refusal_has_resends_shape() {
     ] {
         let mut mail = email("ada");
         mail[field] = value;
-        let answer = world.post("/emails", PRODUCER, &mail).await;
-        assert_eq!(error(&answer), (422, wanted), "{field}");
+        let response = world.post("/emails", PRODUCER, &mail).await;
+        assert_eq!(error(&response), (422, wanted), "{field}");
         assert!(
-            answer.body["message"].as_str().unwrap().contains(field),
+            response.body["message"].as_str().unwrap().contains(field),
             "{}",
-            answer.body
+            response.body
         );
         let batch = world
             .post("/emails/batch", PRODUCER, &json!([email("eve"), mail]))

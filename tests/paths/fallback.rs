@@ -103,7 +103,7 @@ async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
 }
 
 #[tokio::test]
-async fn one_good_answer_among_errors_ends_no_pause() {
+async fn one_good_response_among_errors_ends_no_pause() {
     let world = world_with(&[], true).await;
     fail(&world, "resend", "service_unavailable");
     code(&world, "a").await;
@@ -112,15 +112,15 @@ async fn one_good_answer_among_errors_ends_no_pause() {
     world.clock.advance(MINUTE);
     world
         .mailer
-        .answers
+        .responses
         .borrow_mut()
-        .push_back(sealpost::ports::MailAnswer::Response {
+        .push_back(sealpost::ports::CallResult::Response {
             status: 422,
             headers: Vec::new(),
             body: None,
         });
     world.tick().await;
-    assert!(world.mailer.answers.borrow().is_empty());
+    assert!(world.mailer.responses.borrow().is_empty());
     assert_eq!(column(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
 }
 
@@ -193,7 +193,7 @@ async fn a_second_copy_is_the_last_and_its_mail_never_fails() {
 #[tokio::test]
 async fn half_an_hour_of_an_outage() {
     for [own, fallback] in [["resend", "cloudflare"], ["cloudflare", "resend"]] {
-        for (fault, answered_after_ms) in [("unverified_domain", 0), ("service_unavailable", 0), ("stall", 10_000)] {
+        for (fault, responded_after_ms) in [("unverified_domain", 0), ("service_unavailable", 0), ("stall", 10_000)] {
             let world = world_with(&[("PROVIDER", own), ("FALLBACK_PROVIDER", fallback)], true).await;
             fail(&world, own, fault);
             for number in 0..10 {
@@ -205,7 +205,7 @@ async fn half_an_hour_of_an_outage() {
             let waits = waits_of_codes(&world).await;
             println!("{own}, {fault}: {waits:?} ms");
             assert!(
-                waits[0] < answered_after_ms + 5_000 && waits[1..] == [20; 9],
+                waits[0] < responded_after_ms + 5_000 && waits[1..] == [20; 9],
                 "{own} {fault} {waits:?}"
             );
         }
@@ -300,7 +300,7 @@ async fn no_mail_waits_behind_a_probe_that_hangs() {
 
 #[tokio::test]
 async fn a_probe_that_others_have_overtaken_goes_first_the_next_time() {
-    let policy = policy_with(|family| family.pace_per_minute = u32::from(family.name == "report"));
+    let policy = policy_with(|family| family.rate_per_minute = u32::from(family.name == "report"));
     let config = config_with(&[SETTINGS, &[("PACE_WAIT_MS", "0")]].concat());
     let world = TestWorld::with(Config { policy, ..config }).await;
     world.mailer.fault("invalid_key", 1);
@@ -361,7 +361,7 @@ async fn ten_minutes_of_an_outage() {
 }
 
 #[tokio::test]
-async fn each_provider_can_have_a_pace_of_its_own() {
+async fn each_provider_can_have_a_rate_limit_of_its_own() {
     let world = world(&[("PACE_PER_SECOND", "8"), ("CLOUDFLARE_PACE_PER_SECOND", "2")]).await;
     world.clock.wake_in_order();
     fail(&world, "resend", "invalid_key");

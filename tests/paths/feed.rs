@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use sealpost_testkit::{
-    DAY, PRODUCER, TestWorld, click, config_with, hear, hear_from_queue, message_ids, notice_with_key, one_sent, order,
-    refusal, tokens_of, unknown_row, unreadable,
+    DAY, PRODUCER, TestWorld, click, config_with, message_ids, notice_with_key, one_sent, order, post_provider_event,
+    queue_provider_event, refusal, tokens_of, unknown_row, unreadable,
 };
 use serde_json::{Value as Json, json};
 
@@ -12,16 +12,16 @@ use serde_json::{Value as Json, json};
 async fn read(world: &TestWorld, token: &str, after: &str, limit: usize) -> (Vec<Json>, String) {
     let (mut events, mut after) = (Vec::new(), after.to_owned());
     loop {
-        let answer = world
+        let response = world
             .get(&format!("/v1/events?limit={limit}&after={after}"), token)
             .await;
-        let items = answer.body["items"]
+        let items = response.body["items"]
             .as_array()
-            .unwrap_or_else(|| panic!("{}", answer.body));
+            .unwrap_or_else(|| panic!("{}", response.body));
         assert!(items.len() <= limit);
         events.extend(items.iter().cloned());
-        answer.body["next"].as_str().unwrap().clone_into(&mut after);
-        if answer.body["hasMore"] == false {
+        response.body["next"].as_str().unwrap().clone_into(&mut after);
+        if response.body["hasMore"] == false {
             return (events, after);
         }
     }
@@ -42,16 +42,16 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
     let mut mail = crate::emails::email("ada");
     mail["tags"] = json!([{ "name": "order", "value": "7" }]);
     let recorded_at = world.clock.now().to_string();
-    let answer = world.post("/emails", PRODUCER, &mail).await;
-    world.finish(&answer).await;
+    let response = world.post("/emails", PRODUCER, &mail).await;
+    world.finish(&response).await;
     world.deliver().await;
-    let (id, message_id) = (answer.body["id"].as_str().unwrap(), message_ids(&world).remove(0));
+    let (id, message_id) = (response.body["id"].as_str().unwrap(), message_ids(&world).remove(0));
     let click =
         json!({ "link": "https://shop.example/7", "timestamp": "t", "ipAddress": "192.0.2.1", "userAgent": "u" });
     let open = json!({ "timestamp": "t", "ipAddress": "192.0.2.1", "userAgent": "u" });
     let bounce = json!({ "type": "Transient", "subType": "MailboxFull", "message": "Full." });
     let suppressed = json!({ "type": "OnAccountSuppressionList", "message": "Listed." });
-    let news = [
+    let provider_event = [
         ("email.sent", json!({})),
         ("email.delivery_delayed", json!({})),
         ("email.delivered", json!({})),
@@ -63,15 +63,18 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
         ("email.suppressed", json!({ "suppressed": suppressed })),
         ("email.complained", json!({})),
     ];
-    for (number, (kind, extra)) in news.iter().enumerate() {
+    for (number, (kind, extra)) in provider_event.iter().enumerate() {
         // The provider repeats each.
         for _ in 0..2 {
-            hear(&world, &format!("e{number}"), &message_id, kind, extra.clone()).await;
+            post_provider_event(&world, &format!("e{number}"), &message_id, kind, extra.clone()).await;
         }
     }
     let events = all(&world).await;
-    assert_eq!(types(&events), news.iter().map(|(kind, _)| *kind).collect::<Vec<_>>());
-    for (event, (_, extra)) in events.iter().zip(news) {
+    assert_eq!(
+        types(&events),
+        provider_event.iter().map(|(kind, _)| *kind).collect::<Vec<_>>()
+    );
+    for (event, (_, extra)) in events.iter().zip(provider_event) {
         let mut data = json!({
             "email_id": id, "created_at": recorded_at, "from": "Shop <shop@example.com>",
             "to": ["ada@example.com"], "subject": "Hello", "tags": { "order": "7" },
@@ -104,7 +107,7 @@ async fn cloudflares_events_have_the_same_shape_and_name_their_recipient() {
     intent["to"] = json!(["ada@example.com", "eve@example.com"]);
     world.record(&[intent]).await;
     world.deliver().await;
-    hear_from_queue(&world, &message_ids(&world)[0], "email.bounced").await;
+    queue_provider_event(&world, &message_ids(&world)[0], "email.bounced").await;
     let events = all(&world).await;
     assert_eq!(types(&events), ["email.sent", "email.bounced"]);
     assert_eq!(events[0]["data"]["to"], json!(["ada@example.com", "eve@example.com"]));
@@ -161,9 +164,9 @@ async fn a_mail_that_an_operator_sends_again_keeps_the_id_that_the_app_knows() {
 #[tokio::test]
 async fn nobody_pays_for_the_feed_before_its_first_read_which_has_what_came_before() {
     let (world, id, message_id) = one_sent().await;
-    hear(&world, "e1", &message_id, "email.bounced", json!({})).await;
+    post_provider_event(&world, "e1", &message_id, "email.bounced", json!({})).await;
     let opened = json!({ "open": { "ipAddress": "192.0.2.1" } });
-    hear(&world, "e2", &message_id, "email.opened", opened).await;
+    post_provider_event(&world, "e2", &message_id, "email.opened", opened).await;
     click(&world, &id).await;
     world.tick().await;
     let rows = "SELECT 1 FROM outbox_feed UNION ALL SELECT 1 FROM events WHERE news IS NOT NULL
@@ -183,7 +186,7 @@ async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() 
     let (_, first) = read(&world, PRODUCER, "", 1).await;
     let ids = world.notices(5).await;
     world.deliver().await;
-    hear(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
+    post_provider_event(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     let (events, end) = read(&world, PRODUCER, &first, 2).await;
     assert_eq!((events.len(), &events), (6, &all(&world).await));
     assert!(
@@ -191,7 +194,7 @@ async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() 
             .all(|id| events.iter().any(|event| event["data"]["email_id"] == *id))
     );
     world.clock.advance(6 * DAY);
-    hear(&world, "e2", &message_ids(&world)[0], "email.opened", json!({})).await;
+    post_provider_event(&world, "e2", &message_ids(&world)[0], "email.opened", json!({})).await;
     world.clock.advance(2 * DAY);
     world.tick().await;
     let ask = async |after: &str| world.get(&format!("/v1/events?after={after}"), PRODUCER).await;
@@ -215,10 +218,10 @@ async fn an_app_that_is_kept_apart_hears_of_its_own_mails_and_nobody_else_does()
     ];
     let world = TestWorld::with(config_with(&settings)).await;
     for app in ["shop", "blog"] {
-        let answer = world
+        let response = world
             .post("/emails", format!("Bearer {app}").as_str(), &crate::emails::email(app))
             .await;
-        world.finish(&answer).await;
+        world.finish(&response).await;
     }
     world.deliver().await;
     for app in ["shop", "blog"] {
@@ -244,8 +247,8 @@ async fn a_token_with_families_reads_only_their_events_whatever_lies_between() {
         FROM n, outbox WHERE id = ?1";
     world.sql(many, vec![foreign[0].clone().into()]).await;
     for to in ["ada", "eve"] {
-        let answer = world.post("/emails", "Bearer blog", &crate::emails::email(to)).await;
-        world.finish(&answer).await;
+        let response = world.post("/emails", "Bearer blog", &crate::emails::email(to)).await;
+        world.finish(&response).await;
         world.deliver().await;
     }
     let (events, _) = read(&world, "Bearer shop", "", 1).await;

@@ -20,8 +20,8 @@ async fn post(world: &TestWorld, run: &str, sizes: &[usize]) -> Response {
 }
 
 async fn record(world: &TestWorld, run: &str) -> String {
-    let answer = post(world, run, &[LARGE]).await;
-    answer.body["intents"][0]["id"].as_str().unwrap().to_owned()
+    let response = post(world, run, &[LARGE]).await;
+    response.body["intents"][0]["id"].as_str().unwrap().to_owned()
 }
 
 #[tokio::test]
@@ -73,15 +73,15 @@ async fn without_the_store_a_refusal_names_the_binding() {
         report("1", json!([file("a", 1_600_000)])),
         report("2", json!([file("a", 1_600_000)])),
     ];
-    for (answer, wanted) in [
+    for (response, wanted) in [
         (
             post(&world, "1", &[2 * 1024 * 1024 + 1]).await,
             (422, "intents_invalid"),
         ),
         (world.submit(PRODUCER, &two).await, (413, "body_too_large")),
     ] {
-        assert_eq!(refusal(&answer), wanted);
-        assert!(answer.body["errors"][0]["detail"].as_str().unwrap().contains("FILES"));
+        assert_eq!(refusal(&response), wanted);
+        assert!(response.body["errors"][0]["detail"].as_str().unwrap().contains("FILES"));
     }
 }
 

@@ -13,8 +13,8 @@ const OWN: &str = "mails=own";
 
 async fn forget_ada(world: &TestWorld) {
     world.run_for(DAY / 24, DAY / 48).await;
-    let answer = order(world, "/v1/recipients/forget", &json!({ "address": "ada@example.com" })).await;
-    assert_eq!(answer.status, 200, "{}", answer.body);
+    let response = order(world, "/v1/recipients/forget", &json!({ "address": "ada@example.com" })).await;
+    assert_eq!(response.status, 200, "{}", response.body);
 }
 
 fn demo_request(email: &str) -> Json {
@@ -33,8 +33,8 @@ async fn post(world: &TestWorld, authorization: Option<&str>, path: &str, form: 
         body: Some(body.as_bytes()),
         ..Request::default()
     };
-    let answer = world.ask(&request).await;
-    assert!(answer.status < 300, "{path}: {}", answer.body);
+    let response = world.ask(&request).await;
+    assert!(response.status < 300, "{path}: {}", response.body);
 }
 
 #[tokio::test]

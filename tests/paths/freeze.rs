@@ -25,7 +25,7 @@ async fn a_frozen_request_outlives_every_change_and_a_new_one_is_made_by_the_ver
         ("MAIL_REPLY_TO", "answers@example.com"),
         ("ENVIRONMENT", "elsewhere"),
     ]);
-    world.change_letters("Ada", "Eve").await;
+    world.change_contents("Ada", "Eve").await;
     ids.extend(world.record(&[notice_with_key("n2")]).await);
     world.run_queue_for(120 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 3]);
@@ -59,7 +59,7 @@ async fn a_deadline_that_passes_after_the_freeze_is_seen_before_the_call() {
     // The mail's place in the pace lies after it.
     let world = TestWorld::with(config_with(&[("PACE_PER_SECOND", "1")])).await;
     let id = world.record(&[late("2026-01-01T00:00:10Z")]).await.remove(0);
-    world.pace_is_taken_for(15 * SECOND).await;
+    world.rate_limit_is_taken_for(15 * SECOND).await;
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!((world.state(&id).await, world.mailer.calls()), (expired.clone(), 0));
     // It passes between two attempts.

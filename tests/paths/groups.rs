@@ -1,14 +1,14 @@
 //! What concurrent requests share, and who waits for whom. The simulation has their conflicts and deaths amid other faults.
 
 use futures_util::future::{join, join_all};
-use sealpost::db::publish::Haste;
+use sealpost::db::publish::InlineSend;
 use sealpost::pipeline::intake::{Accepted, IntakeError, record_intents};
 use sealpost::ports::database::DatabaseError;
 use serde_json::{Value as Json, json};
 
 use crate::emails::email;
 use sealpost_testkit::{
-    MINUTE, PRODUCER, TestWorld, Wire, die_when, hear, message_ids, notice_with_key, policy_with, text,
+    MINUTE, PRODUCER, TestWorld, Wire, die_when, message_ids, notice_with_key, policy_with, post_provider_event, text,
 };
 
 async fn record(world: &TestWorld, intent: Json) -> Result<Accepted, IntakeError> {
@@ -43,7 +43,7 @@ async fn twenty_requests_share_the_transactions_of_each_step() {
         world.transport.take_requests();
         let heard = ids.iter().map(async |id| {
             let extra = json!({ "bounce": { "type": "Permanent", "message": id } });
-            hear(&world, &format!("{kind}-{id}").replace('.', "-"), id, kind, extra).await
+            post_provider_event(&world, &format!("{kind}-{id}").replace('.', "-"), id, kind, extra).await
         });
         assert_eq!(join_all(heard).await, ["heard"; 20]);
         assert_eq!(world.transport.take_requests(), 2);
@@ -71,8 +71,8 @@ async fn a_group_is_bounded_and_a_large_request_runs_alone() {
 async fn a_database_that_is_down_is_not_asked_by_each_caller() {
     let world = TestWorld::new().await.with_groups();
     world.transport.always(Some(Wire::Refuse));
-    for answer in join_all(notices(20).map(|intent| record(&world, intent))).await {
-        assert!(matches!(answer, Err(IntakeError::Database(DatabaseError::Ambiguous))));
+    for response in join_all(notices(20).map(|intent| record(&world, intent))).await {
+        assert!(matches!(response, Err(IntakeError::Database(DatabaseError::Ambiguous))));
     }
     assert_eq!(world.transport.take_requests(), 2 * 3);
 }
@@ -85,8 +85,8 @@ async fn nobody_is_told_that_nothing_was_recorded_after_the_leader_died() {
         assert!(die_when(|| world.transport.executed() == 2, leader).await.is_none());
         world.transport.always(Some(Wire::Instead(429, String::new())));
     };
-    let (_, answer) = join(join(first, leader), member).await;
-    assert!(matches!(answer, Err(IntakeError::Database(DatabaseError::Ambiguous))));
+    let (_, response) = join(join(first, leader), member).await;
+    assert!(matches!(response, Err(IntakeError::Database(DatabaseError::Ambiguous))));
     world.transport.always(None);
     assert_eq!(world.count("pending").await, 3);
 }
@@ -120,8 +120,10 @@ async fn many_mails_of_resends_api_are_left_to_the_queue() {
     for (mails, at_once) in [(5, 5), (6, 1)] {
         let world = TestWorld::new().await.with_groups();
         let all = (0..mails).map(async |number| world.post("/emails", PRODUCER, &email(&format!("p{number}"))).await);
-        let published = Vec::from_iter(join_all(all).await.into_iter().flat_map(|answer| answer.to_publish));
-        let hasty = published.iter().filter(|mail| mail.haste == Haste::IfRoom);
-        assert_eq!((published.len(), hasty.count()), (mails, at_once));
+        let published = Vec::from_iter(join_all(all).await.into_iter().flat_map(|response| response.to_publish));
+        let inline = published
+            .iter()
+            .filter(|mail| mail.inline_send == InlineSend::IfSlotFree);
+        assert_eq!((published.len(), inline.count()), (mails, at_once));
     }
 }

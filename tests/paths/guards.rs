@@ -147,8 +147,8 @@ async fn a_quota_is_tried_within_a_quarter_of_an_hour_while_its_backlog_sleeps()
 }
 
 async fn submit(world: &TestWorld, mails: &[Json]) -> String {
-    let answer = world.submit("Bearer shop", mails).await.body;
-    answer["intents"][0]["id"].as_str().unwrap().to_owned()
+    let response = world.submit("Bearer shop", mails).await.body;
+    response["intents"][0]["id"].as_str().unwrap().to_owned()
 }
 
 async fn shop(rules: &str) -> TestWorld {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{AckOrRetry, PRODUCER, Request, TestWorld, answer, notice_with_key};
+use sealpost_testkit::{AckOrRetry, PRODUCER, Request, TestWorld, notice_with_key, respond};
 
 #[tokio::test]
 async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
@@ -20,9 +20,9 @@ async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
             body: Some(body.as_bytes()),
             ..Request::default()
         };
-        let answer = answer(&world, &world.config, &request).await;
-        assert_eq!((answer.status, world.transport.take_requests()), (202, 1), "{count}");
-        world.finish(&answer).await;
+        let response = respond(&world, &world.config, &request).await;
+        assert_eq!((response.status, world.transport.take_requests()), (202, 1), "{count}");
+        world.finish(&response).await;
         assert_eq!(world.transport.take_requests(), 1, "after the answer, for {count}");
         assert_eq!(world.deliver().await, vec![AckOrRetry::Acknowledge; count]);
         assert_eq!(world.transport.take_requests(), 3, "for a batch of {count}");

@@ -7,10 +7,10 @@ use serde_json::{Value as Json, json};
 use sealpost_testkit::{MINUTE, TestWorld, Wire, notice_with_key};
 
 async fn troubles(world: &TestWorld) -> (u16, Vec<Json>) {
-    let answer = world.get("/health", None).await;
+    let response = world.get("/health", None).await;
     (
-        answer.status,
-        answer.body["troubles"].as_array().expect("a list").clone(),
+        response.status,
+        response.body["troubles"].as_array().expect("a list").clone(),
     )
 }
 
@@ -23,8 +23,8 @@ const WELL: (u16, Vec<Json>) = (200, Vec::new());
 #[tokio::test]
 async fn it_says_the_version_of_the_package() {
     let package: Json = serde_json::from_str(include_str!("../../package.json")).unwrap();
-    let answer = TestWorld::new().await.get("/health", None).await;
-    assert_eq!(answer.body["version"], package["version"]);
+    let response = TestWorld::new().await.get("/health", None).await;
+    assert_eq!(response.body["version"], package["version"]);
 }
 
 #[tokio::test]

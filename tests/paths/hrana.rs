@@ -61,7 +61,7 @@ async fn run(script: &Script, transaction: Transaction) -> Result<Vec<Rows>, Dat
 }
 
 /// Whatever leaves the outcome of a commit open.
-fn lost_answers() -> Vec<Result<Reply, TransportError>> {
+fn lost_responses() -> Vec<Result<Reply, TransportError>> {
     vec![
         Err(TransportError::Disconnected),
         Err(TransportError::TimedOut),
@@ -76,8 +76,8 @@ fn lost_answers() -> Vec<Result<Reply, TransportError>> {
 }
 
 #[tokio::test]
-async fn after_a_lost_answer_only_what_may_run_twice_is_sent_again() {
-    for lost in lost_answers() {
+async fn after_a_lost_response_only_what_may_run_twice_is_sent_again() {
+    for lost in lost_responses() {
         let shown = format!("{lost:?}");
         let script = Script::of(vec![lost.clone()]);
         let result = run(&script, Transaction::write(one())).await;
@@ -100,7 +100,7 @@ async fn after_a_lost_answer_only_what_may_run_twice_is_sent_again() {
 }
 
 #[tokio::test]
-async fn a_refusal_says_nothing_about_an_earlier_try_whose_answer_was_lost() {
+async fn a_refusal_says_nothing_about_an_earlier_try_whose_response_was_lost() {
     for refusal in [http(200, refused_whole("SQLITE_FULL")), http(429, ""), http(401, "")] {
         let script = Script::of([vec![Err(TransportError::TimedOut)], vec![refusal; 5]].concat());
         let result = run(&script, Transaction::repeatable_write(one())).await;
@@ -112,7 +112,7 @@ async fn a_refusal_says_nothing_about_an_earlier_try_whose_answer_was_lost() {
 #[tokio::test]
 async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
     let (busy, refused) = (DatabaseError::Busy, DatabaseError::Refused { status: 200 });
-    for (answer, error, requests) in [
+    for (response, error, requests) in [
         (http(200, failed_at(0, "SQLITE_BUSY")), busy.clone(), 5),
         // A replica passes on what its primary says.
         (
@@ -138,8 +138,8 @@ async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
         // What COMMIT came to is another question.
         (http(200, failed_at(2, "SQLITE_FULL")), DatabaseError::Ambiguous, 1),
     ] {
-        let shown = format!("{answer:?}");
-        let script = Script::of(vec![answer; 5]);
+        let shown = format!("{response:?}");
+        let script = Script::of(vec![response; 5]);
         let result = run(&script, Transaction::write(one())).await;
         assert_eq!((result, script.requests()), (Err(error), requests), "{shown}");
     }
@@ -198,8 +198,8 @@ async fn two_hundred_is_not_success() {
         ("no results", json!({ "results": [] })),
         ("another kind of JSON", json!("ok")),
     ];
-    for (name, answer) in cases {
-        let script = Script::of(vec![http(200, answer)]);
+    for (name, response) in cases {
+        let script = Script::of(vec![http(200, response)]);
         let result = run(&script, Transaction::write(one())).await;
         assert!(result.is_err(), "{name}: {result:?}");
         assert_eq!(script.requests(), 1, "{name}");
@@ -212,11 +212,11 @@ async fn a_stream_that_the_server_kept_is_closed_at_the_address_it_named() {
         (committed(), json!("http://127.0.0.1:9")),
         (failed_at(1, "SQLITE_CONSTRAINT"), Json::Null),
     ] {
-        let mut answer = kept_by;
-        answer["baton"] = json!("b1");
-        answer["base_url"] = base_url.clone();
+        let mut response = kept_by;
+        response["baton"] = json!("b1");
+        response["base_url"] = base_url.clone();
         // What the closing comes to does not change the answer we have.
-        let script = Script::of(vec![http(200, answer), http(400, "Received an invalid baton")]);
+        let script = Script::of(vec![http(200, response), http(400, "Received an invalid baton")]);
         let _ = run(&script, Transaction::write(one())).await;
         let seen = script.seen.borrow();
         assert_eq!(seen[0].0, None, "the first request goes to the configured address");

@@ -7,15 +7,15 @@ use serde_json::{Value as Json, json};
 use sealpost_testkit::{PRODUCER, Response, TestWorld, Wire, config_with, file, notice_with_key, report};
 
 /// Status and code of the answer, and whether it says that the first intent is a duplicate.
-fn told(answer: &Response) -> (u16, Option<&str>, Option<bool>) {
-    let duplicate = answer.body["intents"][0]["duplicate"].as_bool();
-    (answer.status, answer.body["code"].as_str(), duplicate)
+fn told(response: &Response) -> (u16, Option<&str>, Option<bool>) {
+    let duplicate = response.body["intents"][0]["duplicate"].as_bool();
+    (response.status, response.body["code"].as_str(), duplicate)
 }
 
 #[tokio::test]
-async fn a_lost_answer_and_a_repetition_make_one_mail_under_one_id() {
+async fn a_lost_response_and_a_repetition_make_one_mail_under_one_id() {
     let world = TestWorld::new().await;
-    let wires = [Wire::LoseAnswer, Wire::GatewayAfterCommit, Wire::Truncate];
+    let wires = [Wire::LoseResponse, Wire::GatewayAfterCommit, Wire::Truncate];
     for (number, wire) in wires.into_iter().enumerate() {
         let fact = [notice_with_key(&format!("n{number}"))];
         world.transport.next(wire.clone());
@@ -97,13 +97,13 @@ async fn a_mail_that_its_template_cannot_write_is_refused_with_the_place_of_the_
             "subject_invalid",
         ),
     ] {
-        let answer = world.submit(PRODUCER, &[notice_with_key("good"), with(data)]).await;
-        let error = &answer.body["errors"][0];
+        let response = world.submit(PRODUCER, &[notice_with_key("good"), with(data)]).await;
+        let error = &response.body["errors"][0];
         assert_eq!(
-            (answer.status, &error["path"], &error["code"]),
+            (response.status, &error["path"], &error["code"]),
             (422, &json!(path), &json!(code))
         );
-        assert_eq!(answer.body["errors"].as_array().unwrap().len(), 1);
+        assert_eq!(response.body["errors"].as_array().unwrap().len(), 1);
     }
     assert_eq!(world.count("pending").await, 0, "nothing was written");
 
@@ -116,13 +116,13 @@ async fn a_mail_that_its_template_cannot_write_is_refused_with_the_place_of_the_
 }
 
 #[tokio::test]
-async fn an_answer_says_whether_anything_may_have_been_written_and_a_repetition_is_always_right() {
+async fn a_response_says_whether_anything_may_have_been_written_and_a_repetition_is_always_right() {
     let world = TestWorld::new().await;
     let busy = Wire::Instead(429, "too many".to_owned());
     for (key, wire, code, says, known) in [
         (
             "n0",
-            Wire::LoseAnswer,
+            Wire::LoseResponse,
             "database_ambiguous",
             "Repeat the very same request",
             true,
@@ -130,15 +130,15 @@ async fn an_answer_says_whether_anything_may_have_been_written_and_a_repetition_
         ("n1", busy, "database_busy", "Nothing was written", false),
     ] {
         world.transport.always(Some(wire));
-        let answer = world.submit(PRODUCER, &[notice_with_key(key)]).await;
+        let response = world.submit(PRODUCER, &[notice_with_key(key)]).await;
         world.transport.always(None);
-        assert_eq!(told(&answer), (503, Some(code), None));
+        assert_eq!(told(&response), (503, Some(code), None));
         assert!(
-            answer.body["detail"].as_str().unwrap().contains(says),
+            response.body["detail"].as_str().unwrap().contains(says),
             "{}",
-            answer.body
+            response.body
         );
-        assert!(answer.headers.iter().any(|(name, _)| *name == "retry-after"));
+        assert!(response.headers.iter().any(|(name, _)| *name == "retry-after"));
         assert_eq!(
             told(&world.submit(PRODUCER, &[notice_with_key(key)]).await),
             (202, None, Some(known))
@@ -170,8 +170,8 @@ async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
         other["content"]["text"] = json!("Bad news.");
         for (step, secrets) in order.iter().enumerate() {
             world.config = config_with(&[("KEY_SECRETS", secrets)]);
-            let answer = world.submit(PRODUCER, std::slice::from_ref(&fact)).await;
-            assert_eq!(told(&answer), (202, None, Some(step > 0)), "{order:?}, step {step}");
+            let response = world.submit(PRODUCER, std::slice::from_ref(&fact)).await;
+            assert_eq!(told(&response), (202, None, Some(step > 0)), "{order:?}, step {step}");
             // What a fact means is compared by the secret under which it was recorded.
             let recorded_by = order[0].split(',').next().expect("a secret");
             if !secrets.contains(recorded_by) {
@@ -192,7 +192,7 @@ async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
 type Case = (&'static str, fn(&mut Json), (u16, Option<bool>));
 
 const DUPLICATE: (u16, Option<bool>) = (202, Some(true));
-const OTHER_MEANING: (u16, Option<bool>) = (409, None);
+const OTHER_FINGERPRINT: (u16, Option<bool>) = (409, None);
 const OTHER_FACT: (u16, Option<bool>) = (202, Some(false));
 
 #[tokio::test]
@@ -207,24 +207,24 @@ async fn every_part_of_the_meaning_counts_and_the_way_to_write_it_does_not() {
         (
             "recipient",
             |it| it["to"]["email"] = json!("other@example.com"),
-            OTHER_MEANING,
+            OTHER_FINGERPRINT,
         ),
-        ("name", |it| it["to"]["name"] = json!("Bob"), OTHER_MEANING),
+        ("name", |it| it["to"]["name"] = json!("Bob"), OTHER_FINGERPRINT),
         (
             "subject",
             |it| it["content"]["subject"] = json!("Another"),
-            OTHER_MEANING,
+            OTHER_FINGERPRINT,
         ),
         (
             "html",
             |it| it["content"]["html"] = json!("<p>Good news.</p>"),
-            OTHER_MEANING,
+            OTHER_FINGERPRINT,
         ),
-        ("tags", |it| it["tags"] = json!({ "a": "b" }), OTHER_MEANING),
+        ("tags", |it| it["tags"] = json!({ "a": "b" }), OTHER_FINGERPRINT),
         (
             "window",
             |it| it["notAfter"] = json!("2027-01-01T00:00:00Z"),
-            OTHER_MEANING,
+            OTHER_FINGERPRINT,
         ),
         ("revision", |it| it["revision"] = json!(1), OTHER_FACT),
         ("family", |it| it["family"] = json!("announcement"), OTHER_FACT),
@@ -242,27 +242,27 @@ async fn every_part_of_the_meaning_counts_and_the_way_to_write_it_does_not() {
         (
             "file name",
             |it| it["attachments"][0]["filename"] = json!("month.pdf"),
-            OTHER_MEANING,
+            OTHER_FINGERPRINT,
         ),
         (
             "content type",
             |it| it["attachments"][1]["contentType"] = json!("text/csv"),
-            OTHER_MEANING,
+            OTHER_FINGERPRINT,
         ),
         (
             "content",
             |it| it["attachments"][1]["content"] = json!("QUJE"),
-            OTHER_MEANING,
+            OTHER_FINGERPRINT,
         ),
         (
             "order of files",
             |it| it["attachments"].as_array_mut().unwrap().reverse(),
-            OTHER_MEANING,
+            OTHER_FINGERPRINT,
         ),
         (
             "no files",
             |it| drop(it.as_object_mut().unwrap().remove("attachments")),
-            OTHER_MEANING,
+            OTHER_FINGERPRINT,
         ),
         ("a number in the key", |it| it["key"]["period"] = json!(7), OTHER_FACT),
         ("its digits as text", |it| it["key"]["period"] = json!("7"), OTHER_FACT),
@@ -274,9 +274,9 @@ async fn every_part_of_the_meaning_counts_and_the_way_to_write_it_does_not() {
         for (what, change, expected) in cases {
             let mut other = base.clone();
             change(&mut other);
-            let answer = world.submit(PRODUCER, &[other]).await;
-            let (status, _, duplicate) = told(&answer);
-            assert_eq!((status, duplicate), *expected, "{what}: {}", answer.body);
+            let response = world.submit(PRODUCER, &[other]).await;
+            let (status, _, duplicate) = told(&response);
+            assert_eq!((status, duplicate), *expected, "{what}: {}", response.body);
         }
     }
 }
@@ -296,8 +296,8 @@ async fn a_request_is_recorded_whole_or_not_at_all_and_has_one_mail_for_one_fact
     assert_eq!(world.broker.take().len(), 1, "none of the others");
 
     let twice = [notice_with_key("n0"), notice_with_key("n1"), notice_with_key("n0")];
-    let answer = world.submit(PRODUCER, &twice).await;
-    let shown = answer.body["intents"].as_array().unwrap();
+    let response = world.submit(PRODUCER, &twice).await;
+    let shown = response.body["intents"].as_array().unwrap();
     let duplicates: Vec<&Json> = shown.iter().map(|one| &one["duplicate"]).collect();
     assert_eq!(
         duplicates,

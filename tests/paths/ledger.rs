@@ -28,15 +28,15 @@ fn renewal(revision: u32, to: &str) -> Json {
 
 /// Records one mail and returns what was said of it.
 async fn send(world: &TestWorld, intent: &Json) -> Json {
-    let answer = world.submit(PRODUCER, std::slice::from_ref(intent)).await;
-    assert_eq!(answer.status, 202, "{}", answer.body);
-    answer.body["intents"][0].clone()
+    let response = world.submit(PRODUCER, std::slice::from_ref(intent)).await;
+    assert_eq!(response.status, 202, "{}", response.body);
+    response.body["intents"][0].clone()
 }
 
 async fn replay(world: &TestWorld, body: &Json) -> Json {
-    let answer = world.post("/v1/replays", PRODUCER, body).await;
-    assert!(answer.status < 300, "{}", answer.body);
-    answer.body
+    let response = world.post("/v1/replays", PRODUCER, body).await;
+    assert!(response.status < 300, "{}", response.body);
+    response.body
 }
 
 /// The program with the family `notice` in another mode.
@@ -79,7 +79,7 @@ async fn a_later_mail_says_the_code_that_its_recipient_may_have_in_hand() {
             &json!({ "address": "ada@example.com" }),
         )
         .await;
-        world.transport.next(Wire::LoseAnswer);
+        world.transport.next(Wire::LoseResponse);
         let second = send(&world, &renewal(1, "ada@example.com")).await;
         let other = send(&world, &renewal(2, "bob@example.com")).await;
         for mail in [&second, &other] {
@@ -102,7 +102,7 @@ async fn a_later_mail_says_the_code_that_its_recipient_may_have_in_hand() {
 
 /// The name of a send keeps another one back while it waits; the fact that it kept back is owed afterwards.
 #[tokio::test]
-async fn an_answer_says_whether_the_fact_or_only_the_name_of_its_send_was_known() {
+async fn a_response_says_whether_the_fact_or_only_the_name_of_its_send_was_known() {
     let world = TestWorld::new().await;
     let intents = ["n0", "n1"].map(|key| {
         let mut intent = notice_with_key(key);
@@ -110,15 +110,15 @@ async fn an_answer_says_whether_the_fact_or_only_the_name_of_its_send_was_known(
         intent
     });
     let ask = async || {
-        let answer = world.submit(PRODUCER, &intents).await;
+        let response = world.submit(PRODUCER, &intents).await;
         [0, 1].map(|at| {
-            answer.body["intents"][at]["duplicateOf"]
+            response.body["intents"][at]["duplicateOf"]
                 .as_str()
                 .unwrap_or("new")
                 .to_owned()
         })
     };
-    world.transport.next(Wire::LoseAnswer);
+    world.transport.next(Wire::LoseResponse);
     assert_eq!(ask().await, ["new", "id"]);
     assert_eq!(ask().await, ["key", "id"]);
     world.deliver().await;
@@ -155,7 +155,7 @@ async fn a_replay_does_what_its_dry_run_foretold() {
     let foretold = replay(&world, &body).await["forecast"].clone();
     assert!(world.everything().await == before, "nothing is written");
     body["dryRun"] = json!(false);
-    world.transport.next(Wire::LoseAnswer);
+    world.transport.next(Wire::LoseResponse);
     let done = replay(&world, &body).await;
     let kept = look(&world, "/v1/replays/outage").await.body["modes"][0].clone();
     for (name, count) in [("new", 2), ("known", 2), ("changed", 1)] {

@@ -5,14 +5,14 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    HOUR, MailAnswer, Millis, Response, TestWorld, config_with, look, notice_with_key, order, state, unknown_row,
+    CallResult, HOUR, Millis, Response, TestWorld, config_with, look, notice_with_key, order, state, unknown_row,
     unknown_rows,
 };
 
 async fn look_up(world: &TestWorld, id: &str) -> Response {
-    let answer = order(world, &format!("/v1/unknown/{id}/look-up"), &json!({})).await;
-    assert_eq!(answer.status, 200, "{}", answer.body);
-    answer
+    let response = order(world, &format!("/v1/unknown/{id}/look-up"), &json!({})).await;
+    assert_eq!(response.status, 200, "{}", response.body);
+    response
 }
 
 /// How many calls looked something up.
@@ -20,8 +20,8 @@ fn looked(world: &TestWorld) -> usize {
     world.mailer.looked_up.borrow().len()
 }
 
-fn response(status: u16, body: &Json) -> MailAnswer {
-    MailAnswer::Response {
+fn response(status: u16, body: &Json) -> CallResult {
+    CallResult::Response {
         status,
         headers: sealpost::provider::retry_after::as_headers(Some("120")),
         body: Some(body.to_string().into_bytes()),
@@ -42,14 +42,14 @@ fn tagged(id: &str, row: &str, environment: &str) -> Json {
 async fn a_mail_that_the_providers_list_has_is_sent_and_nothing_is_sent_for_it() {
     let world = TestWorld::new().await;
     let id = unknown_row(&world).await;
-    let answer = look_up(&world, &id).await;
+    let response = look_up(&world, &id).await;
     assert_eq!(world.transport.take_requests(), 2, "one round trip before, one after");
     let first = json!("00000000-0000-4000-8000-000000000001");
     assert_eq!(
-        (&answer.body["result"], &answer.body["messageId"]),
+        (&response.body["result"], &response.body["messageId"]),
         (&json!("sent"), &first)
     );
-    assert_eq!(answer.body["looked"], json!({ "pages": 1, "candidates": 1 }));
+    assert_eq!(response.body["looked"], json!({ "pages": 1, "candidates": 1 }));
     assert_eq!(world.state(&id).await, state("sent", "look_up_found"));
     // Asked again, the program itself knows.
     let calls = looked(&world);
@@ -64,13 +64,13 @@ async fn nothing_else_proves_a_mail_or_that_none_went_out() {
     let ids = unknown_rows(&world, 1).await;
     let row = ids[0].as_str();
     let found = page("m1", "n0@example.com");
-    let garbled = MailAnswer::Response {
+    let garbled = CallResult::Response {
         status: 200,
         headers: Vec::new(),
         body: Some(b"<html>".to_vec()),
     };
     let of_another = json!([{ "id": "m0" }]);
-    let cases: Vec<(&str, Vec<MailAnswer>, &str)> = vec![
+    let cases: Vec<(&str, Vec<CallResult>, &str)> = vec![
         (
             "an empty list",
             vec![response(200, &json!({ "data": [], "has_more": false }))],
@@ -124,7 +124,7 @@ async fn nothing_else_proves_a_mail_or_that_none_went_out() {
         ),
         ("no list", vec![garbled], "not_now"),
         ("a failure", vec![response(500, &json!(null))], "not_now"),
-        ("no answer", vec![MailAnswer::TimedOut], "not_now"),
+        ("no answer", vec![CallResult::TimedOut], "not_now"),
         (
             "a rate limit",
             vec![response(429, &json!({ "name": "rate_limit_exceeded" }))],
@@ -136,14 +136,14 @@ async fn nothing_else_proves_a_mail_or_that_none_went_out() {
             "restricted_key",
         ),
     ];
-    for (what, answers, expected) in cases {
-        let calls = looked(&world) + answers.len();
-        world.mailer.look_up_answers.borrow_mut().extend(answers);
-        let answer = look_up(&world, row).await;
-        assert_eq!(answer.body["result"], expected, "{what}: {}", answer.body);
+    for (what, responses, expected) in cases {
+        let calls = looked(&world) + responses.len();
+        world.mailer.look_up_results.borrow_mut().extend(responses);
+        let looked_up = look_up(&world, row).await;
+        assert_eq!(looked_up.body["result"], expected, "{what}: {}", looked_up.body);
         assert_eq!(looked(&world), calls, "{what}");
         assert_eq!(world.status(row).await, "unknown", "{what}");
-        let shown = format!("{} {}", answer.body, world.notes.text());
+        let shown = format!("{} {}", looked_up.body, world.notes.text());
         assert!(
             !shown.contains('@') && !shown.contains("Subject"),
             "no personal data: {shown}"
@@ -189,8 +189,8 @@ async fn a_long_list_is_begun_behind_a_later_mail_of_ours() {
 }
 
 /// Settings with which the relay looks mails up.
-fn reading(pace: &str) -> [(&str, &str); 2] {
-    [("RESEND_READ_KEY", "re_full"), ("PACE_PER_SECOND", pace)]
+fn reading(rate_limit: &str) -> [(&str, &str); 2] {
+    [("RESEND_READ_KEY", "re_full"), ("PACE_PER_SECOND", rate_limit)]
 }
 
 #[tokio::test]
@@ -229,11 +229,11 @@ async fn the_relay_asks_about_one_mail_a_tick_waits_longer_each_time_and_gives_u
 }
 
 #[tokio::test]
-async fn look_ups_keep_to_the_pace_and_to_the_requests_of_an_invocation() {
+async fn look_ups_keep_to_the_rate_limit_and_to_the_requests_of_an_invocation() {
     let world = TestWorld::with(config_with(&reading("1"))).await;
     let id = unknown_row(&world).await;
     let began = world.clock.now();
-    world.pace_is_taken_for(Duration::from_secs(7)).await;
+    world.rate_limit_is_taken_for(Duration::from_secs(7)).await;
     look_up(&world, &id).await;
     let times: Vec<i64> = world
         .mailer

@@ -96,8 +96,8 @@ async fn many_stalled_uploads_that_are_repeated_at_once_cost_another_app_one_tur
     }));
     let victims = async {
         for _ in 0..3 {
-            let (answer, waited) = world.upload(SECOND / 10, &victim).await;
-            assert!(answer.status == 200 && waited <= 5 * SECOND, "{waited:?}");
+            let (response, waited) = world.upload(SECOND / 10, &victim).await;
+            assert!(response.status == 200 && waited <= 5 * SECOND, "{waited:?}");
         }
     };
     select(Box::pin(stalls), Box::pin(victims)).await;
@@ -131,9 +131,9 @@ async fn the_share_of_an_invocation_that_the_platform_has_ended_runs_out() {
     select(ended.as_mut(), Box::pin(world.clock.sleep(SECOND))).await;
     std::mem::forget(ended);
     world.clock.forget_sleepers();
-    let (answer, waited) = world.upload(NOW, &chunked(with_file("blog", LARGE))).await;
+    let (response, waited) = world.upload(NOW, &chunked(with_file("blog", LARGE))).await;
     assert!(
-        answer.status == 200 && (4..=5).contains(&waited.as_secs()),
+        response.status == 200 && (4..=5).contains(&waited.as_secs()),
         "{waited:?}"
     );
 }
@@ -154,8 +154,8 @@ async fn a_request_that_gets_no_memory_is_told_to_come_again_and_health_says_so(
     };
     let victim = chunked(with_file("blog", LARGE));
     let both = join(world.upload(NOW, &victim), looks);
-    let ((answer, waited), ()) = sealpost::ports::memory::holding(Some(&holder), &world.clock, both).await;
-    assert_eq!((refusal(&answer), waited), ((503, "worker_busy"), 60 * SECOND));
+    let ((response, waited), ()) = sealpost::ports::memory::holding(Some(&holder), &world.clock, both).await;
+    assert_eq!((refusal(&response), waited), ((503, "worker_busy"), 60 * SECOND));
     assert!(is_short().await);
     world.clock.advance(61 * SECOND);
     assert!(!is_short().await);
@@ -174,9 +174,9 @@ async fn a_request_without_files_waits_neither_for_files_nor_for_half_of_a_text(
     ];
     let plain = [with_html("blog", LARGE), with_html("blog", 2 * MIB)];
     let slow = join_all(slow.iter().map(|sending| world.upload(NOW, sending)));
-    let (_, answers) = join(slow, join_all(plain.iter().map(|one| world.upload(SECOND / 10, one)))).await;
-    for (answer, waited) in answers {
-        assert_eq!((answer.status, waited), (200, NOW));
+    let (_, responses) = join(slow, join_all(plain.iter().map(|one| world.upload(SECOND / 10, one)))).await;
+    for (response, waited) in responses {
+        assert_eq!((response.status, waited), (200, NOW));
     }
 }
 

@@ -3,8 +3,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    PRODUCER, SECOND, TestWorld, click, file, hear, look, message_ids, notice_with_key, ok, one_sent, order, refusal,
-    report,
+    PRODUCER, SECOND, TestWorld, click, file, look, message_ids, notice_with_key, ok, one_sent, order,
+    post_provider_event, refusal, report,
 };
 
 pub async fn message(world: &TestWorld, id: &str) -> Json {
@@ -120,11 +120,11 @@ async fn the_timeline_tells_attempts_news_and_events_for_the_app_in_their_order(
     world.run_for(180 * SECOND, 60 * SECOND).await;
     world.run_webhook().await;
     let message_id = message_ids(&world).remove(0);
-    world.app.answers(|_| Ok(500));
-    hear(&world, "e1", &message_id, "email.delivered", json!({})).await;
+    world.app.responds(|_| Ok(500));
+    post_provider_event(&world, "e1", &message_id, "email.delivered", json!({})).await;
     world.run_webhook().await;
     world.clock.advance(SECOND);
-    hear(&world, "e2", &message_id, "email.opened", json!({})).await;
+    post_provider_event(&world, "e2", &message_id, "email.opened", json!({})).await;
     world.clock.advance(SECOND);
     click(&world, &id).await;
     let told = look(&world, &format!("/v1/intents/{id}/timeline")).await.body;
@@ -155,7 +155,7 @@ async fn the_timeline_tells_attempts_news_and_events_for_the_app_in_their_order(
 #[tokio::test]
 async fn after_the_retention_it_says_that_the_text_is_gone_and_still_tells_what_became_of_the_mail() {
     let (world, id, message_id) = one_sent().await;
-    hear(&world, "e1", &message_id, "email.delivered", json!({})).await;
+    post_provider_event(&world, "e1", &message_id, "email.delivered", json!({})).await;
     world.clock.advance(8 * 86_400 * SECOND);
     world.tick().await;
     let mail = message(&world, &id).await;

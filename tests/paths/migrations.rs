@@ -82,11 +82,11 @@ async fn a_migration_that_fails_half_way_leaves_nothing_and_a_second_run_converg
 }
 
 #[tokio::test]
-async fn each_migration_is_applied_once_however_its_answer_is_lost_or_who_runs_at_the_same_time() {
+async fn each_migration_is_applied_once_however_its_response_is_lost_or_who_runs_at_the_same_time() {
     let busy =
         r#"{"baton":null,"results":[{"type":"error","error":{"message":"database is locked","code":"SQLITE_BUSY"}}]}"#;
     for wire in [
-        Wire::LoseAnswer,
+        Wire::LoseResponse,
         Wire::GatewayAfterCommit,
         Wire::Truncate,
         Wire::Instead(200, busy.to_owned()),

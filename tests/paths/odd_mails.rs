@@ -33,7 +33,7 @@ async fn a_mail_whose_end_the_database_refuses_keeps_no_other_one_from_its_end()
 }
 
 #[tokio::test]
-async fn letters_that_double_in_json_are_recorded_and_sent_in_requests_that_the_database_takes() {
+async fn contents_that_double_in_json_are_recorded_and_sent_in_requests_that_the_database_takes() {
     let world = TestWorld::new().await;
     // 4 MB as the request writes them.
     let intents: Vec<_> = (0..40)

@@ -3,7 +3,9 @@
 use serde_json::{Value as Json, json};
 
 use crate::send_again::{again, run_to_the_end, sent_again};
-use sealpost_testkit::{PRODUCER, TestWorld, hear, id_of, look, message_ids, ok, order, resolve, unknown_row};
+use sealpost_testkit::{
+    PRODUCER, TestWorld, id_of, look, message_ids, ok, order, post_provider_event, resolve, unknown_row,
+};
 
 /// The state of an id, after checking that every way of asking gives the same.
 async fn polled(world: &TestWorld, id: &str) -> Json {
@@ -39,7 +41,7 @@ async fn an_unknown_mail_is_sent_once_its_resend_is() {
     run_to_the_end(&world).await;
     assert_eq!(polled(&world, &id).await, "sent");
     assert_eq!(world.intent(&id).await["stateOf"], resend);
-    hear(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
+    post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     assert_eq!(
         heard(&world, &id).await,
         ["sealpost.unknown", "email.sent", "email.delivered"]
@@ -70,7 +72,7 @@ async fn it_stays_unknown_however_its_resend_ends() {
 #[tokio::test]
 async fn a_proved_mail_stays_sent_when_its_resend_ends_and_a_further_copy_is_a_second_mail() {
     let (world, id, resend) = resent().await;
-    hear(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
+    post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     run_to_the_end(&world).await;
     assert_eq!(world.status(&resend).await, "canceled");
     assert_eq!(polled(&world, &id).await, "sent");
@@ -90,11 +92,11 @@ async fn a_cancel_stops_the_copy_of_a_mail_that_had_ended() {
         ok(order(&world, "/v1/queues/main/purge", &json!({ "note": "wrong" })).await);
         again(&world, &id, json!({})).await;
         assert_eq!(polled(&world, &id).await, "enqueued");
-        let answer = match is_by_app {
+        let response = match is_by_app {
             true => world.cancel(&id).await,
             false => order(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await,
         };
-        assert_eq!(answer.body["canceled"], true);
+        assert_eq!(response.body["canceled"], true);
         run_to_the_end(&world).await;
         assert_eq!(
             (polled(&world, &id).await, world.mailer.accepted()),

@@ -30,12 +30,12 @@ async fn an_operation_that_is_only_tried_leaves_nothing() {
     world.broker.take();
     world.deliver_bodies(&["what?".to_owned()]).await;
     let entries = look(&world, "/v1/parking").await.body["items"].clone();
-    let parked = entries
+    let quarantined = entries
         .as_array()
         .expect("a list")
         .iter()
         .find(|entry| entry["source"] == "queue");
-    let parked = parked.expect("an entry")["hash"].as_str().expect("a hash");
+    let quarantined = quarantined.expect("an entry")["hash"].as_str().expect("a hash");
     world.suppress("gone@example.com").await;
     let pause = json!({ "scope": "report", "until": in_an_hour(&world), "reason": "manual" });
     assert_eq!(order(&world, "/v1/pauses", &pause).await.status, 200);
@@ -67,7 +67,7 @@ async fn an_operation_that_is_only_tried_leaves_nothing() {
             json!({ "address": "gone@example.com" }),
         ),
         (format!("/v1/parking/row-{dead}/replay"), json!({})),
-        (format!("/v1/parking/{parked}/discard"), json!({})),
+        (format!("/v1/parking/{quarantined}/discard"), json!({})),
         (
             "/v1/suppressions/import".to_owned(),
             json!({ "addresses": ["old@example.com"], "reason": "bounced" }),
@@ -85,12 +85,12 @@ async fn an_operation_that_is_only_tried_leaves_nothing() {
         if !path.ends_with("look-up") {
             tried["note"] = json!("a try");
         }
-        let answer = order(&world, &path, &tried).await;
+        let response = order(&world, &path, &tried).await;
         assert_eq!(
-            (answer.status, &answer.body["dryRun"]),
+            (response.status, &response.body["dryRun"]),
             (200, &json!(true)),
             "{path}: {}",
-            answer.body
+            response.body
         );
         let after = world.everything().await;
         let left: Vec<&String> = after.symmetric_difference(&before).collect();
@@ -105,7 +105,7 @@ async fn an_operation_with_an_id_is_carried_out_once_however_its_answers_are_los
     let purge = |id: &str| json!({ "limit": 2, "note": "over", "orderId": id });
     // It reads first, and then writes.
     world.transport.next(Wire::Pass);
-    world.transport.next(Wire::LoseAnswer);
+    world.transport.next(Wire::LoseResponse);
     assert_eq!(
         refusal(&order(&world, PURGE, &purge("tuesday-1")).await),
         (503, "database_ambiguous")
@@ -140,8 +140,8 @@ async fn a_misspelt_family_is_no_family_without_mails() {
     let misspelt = json!({ "family": "notices", "note": "over" });
     assert_eq!(refusal(&order(&world, PURGE, &misspelt).await), (422, "family_unknown"));
     for list in ["/v1/mails", "/v1/queues/main/dead-letters"] {
-        let answer = look(&world, &format!("{list}?family=notices")).await;
-        assert_eq!(refusal(&answer), (422, "family_unknown"), "{list}");
+        let response = look(&world, &format!("{list}?family=notices")).await;
+        assert_eq!(refusal(&response), (422, "family_unknown"), "{list}");
         assert_eq!(
             look(&world, &format!("{list}?family=campaign")).await.status,
             200,
@@ -172,8 +172,8 @@ async fn after_an_outage_an_order_spares_the_mails_their_wait() {
         "{explained}"
     );
     let try_now = async |body: &serde_json::Value| {
-        let answer = order(&world, "/v1/queues/main/try-now", body).await.body;
-        [answer["woken"].as_i64(), answer["remaining"].as_i64()]
+        let response = order(&world, "/v1/queues/main/try-now", body).await.body;
+        [response["woken"].as_i64(), response["remaining"].as_i64()]
     };
     assert_eq!(try_now(&json!({ "family": "campaign" })).await, [Some(0), Some(0)]);
     assert_eq!(try_now(&json!({ "ids": [ids[0], late] })).await, [Some(1), Some(0)]);
@@ -194,8 +194,8 @@ async fn mails_are_listed_by_family_and_time_and_purged_from_a_time_on() {
         world.clock.advance(HOUR);
     }
     let listed = async |query: String| {
-        let answer = look(&world, &format!("/v1/mails?which=sent&{query}")).await.body;
-        let items = answer["items"].as_array().expect("a list").iter();
+        let response = look(&world, &format!("/v1/mails?which=sent&{query}")).await.body;
+        let items = response["items"].as_array().expect("a list").iter();
         items
             .map(|item| item["id"].as_str().unwrap_or_default().to_owned())
             .collect::<Vec<_>>()

@@ -39,23 +39,23 @@ async fn causes(world: &TestWorld) -> Json {
 }
 
 #[tokio::test]
-async fn a_request_goes_to_resend_with_the_accounts_key_and_gets_its_answer() {
+async fn a_request_goes_to_resend_with_the_accounts_key_and_gets_its_response() {
     let world = TestWorld::with(config(&[])).await;
     let headers = [
         ("content-type", "text/html"),
         ("retry-after", "2"),
         ("set-cookie", "a=b"),
     ];
-    *world.account.answer.borrow_mut() = Some(Returned {
+    *world.account.response.borrow_mut() = Some(Returned {
         status: 404,
         headers: headers
             .map(|(name, value)| (name.to_owned(), value.to_owned()))
             .to_vec(),
         body: b"<p>No such contact for re_account".to_vec(),
     });
-    let answer = call(&world, SHOP, "DELETE //contacts/ada+1@example.org").await;
+    let response = call(&world, SHOP, "DELETE //contacts/ada+1@example.org").await;
     assert_eq!(
-        (answer.status, answer.bytes()),
+        (response.status, response.bytes()),
         (404, b"<p>No such contact for ******".to_vec())
     );
     let passed_back = [
@@ -63,10 +63,10 @@ async fn a_request_goes_to_resend_with_the_accounts_key_and_gets_its_answer() {
         ("cache-control", "no-store".to_owned()),
     ];
     assert_eq!(
-        (answer.content_type, &*answer.headers),
+        (response.content_type, &*response.headers),
         ("text/plain; charset=utf-8", &passed_back[..])
     );
-    world.account.answer.take();
+    world.account.response.take();
     assert_eq!(
         refusal(&world.get("/contacts?limit=2", SHOP).await),
         (503, "resend_unreachable")
@@ -122,17 +122,17 @@ async fn what_is_not_passed_on_says_why_and_shows_among_the_causes() {
 }
 
 #[tokio::test]
-async fn requests_keep_the_pace_with_mails_and_a_flood_leaves_them_room() {
-    let pace = [("PACE_PER_SECOND", "4")];
-    let world = TestWorld::with(config(&pace)).await;
+async fn requests_keep_the_rate_limit_with_mails_and_a_flood_leaves_them_room() {
+    let rate_limit = [("PACE_PER_SECOND", "4")];
+    let world = TestWorld::with(config(&rate_limit)).await;
     world.clock.wake_in_order();
     let began = world.clock.now();
     let notices = Vec::from_iter((0..40).map(|number| notice_with_key(&number.to_string())));
     world.submit(SHOP, &notices).await;
     let flood = join_all((0..30).map(|_| call(&world, SHOP, "GET /contacts")));
-    let (answers, _) = join(flood, world.deliver()).await;
-    let passed = answers.iter().filter(|answer| answer.status == 200).count();
-    let last = answers.last().unwrap();
+    let (responses, _) = join(flood, world.deliver()).await;
+    let passed = responses.iter().filter(|response| response.status == 200).count();
+    let last = responses.last().unwrap();
     assert_eq!(
         (passed, last.status, &last.body["name"]),
         (24, 429, &json!("rate_limit_exceeded"))
@@ -153,7 +153,7 @@ async fn requests_keep_the_pace_with_mails_and_a_flood_leaves_them_room() {
     world.clock.advance(5 * SECOND);
 
     // Behind a backlog, a request waits and is not refused.
-    world.pace_is_taken_for(30 * SECOND).await;
+    world.rate_limit_is_taken_for(30 * SECOND).await;
     let asked = world.clock.now();
     assert_eq!(call(&world, SHOP, "GET /contacts").await.status, 200);
     assert_eq!(world.clock.now().since(asked), 30 * SECOND);

@@ -166,16 +166,16 @@ async fn a_right_guess_at_hidden_text_is_answered_like_a_wrong_one() {
             "#otp-481516",
             "a https://example.com/48\u{200b}1516",
         ] {
-            let mut answers = Vec::new();
+            let mut responses = Vec::new();
             for q in [guess.to_owned(), guess.replace("48", "49")] {
                 store_text(&world, &ids[0], "\u{1f}ada@example.com code 481516").await;
                 store_text(&world, &ids[1], "ada@example.com code 481516").await;
                 store_text(&world, &ids[3], "ada@example.com code 481516").await;
                 world.transport.take_requests();
-                let answer = ok(order(&world, path, &json!({ "q": q, "limit": 1 })).await);
-                answers.push((answer, world.transport.take_requests()));
+                let response = ok(order(&world, path, &json!({ "q": q, "limit": 1 })).await);
+                responses.push((response, world.transport.take_requests()));
             }
-            assert_eq!(answers[0], answers[1], "{path} {guess}");
+            assert_eq!(responses[0], responses[1], "{path} {guess}");
         }
     }
     assert_eq!(found(&world, "ada").await.len(), 4);

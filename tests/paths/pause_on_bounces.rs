@@ -6,8 +6,8 @@ use sealpost::config::Config;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    DAY, TestWorld, Wire, config_with, hear, items, look, message_ids, notice_to, notice_with_key, ok, order,
-    policy_with, refusal, report, state, unknown_rows,
+    DAY, TestWorld, Wire, config_with, items, look, message_ids, notice_to, notice_with_key, ok, order, policy_with,
+    post_provider_event, refusal, report, state, unknown_rows,
 };
 
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -40,8 +40,8 @@ async fn come_back(world: &TestWorld, mails: &[String], kind: &str) {
     for id in mails {
         let bounce = json!({ "bounce": { "type": kind, "subType": "General", "message": "No." } });
         match kind {
-            "Complaint" => hear(world, id, id, "email.complained", json!({})).await,
-            _ => hear(world, id, id, "email.bounced", bounce).await,
+            "Complaint" => post_provider_event(world, id, id, "email.complained", json!({})).await,
+            _ => post_provider_event(world, id, id, "email.bounced", bounce).await,
         };
     }
 }
@@ -131,7 +131,7 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
 #[tokio::test]
 async fn everybody_is_told_and_only_a_lift_of_the_family_ends_the_pause() {
     let (mut world, _) = bouncing().await;
-    world.transport.next_with("suspects", Wire::LoseAnswer);
+    world.transport.next_with("suspects", Wire::LoseResponse);
     assert_eq!(pauses(&world).await, "notice bounces_high");
     let mut code = notice_with_key("code");
     code["notAfter"] = json!(world.clock.now().plus(HOUR).to_string());

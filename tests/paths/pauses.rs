@@ -299,7 +299,7 @@ async fn a_probe_that_is_canceled_leaves_its_turn_to_the_next_mail() {
 
 /// Its own mail waits for the end of its lease, as after every death.
 #[tokio::test]
-async fn a_probe_whose_worker_dies_holds_the_others_until_its_answer_is_overdue_or_somebody_lifts() {
+async fn a_probe_whose_worker_dies_holds_the_others_until_its_response_is_overdue_or_somebody_lifts() {
     for lifts in [false, true] {
         let world = TestWorld::new().await;
         after_a_wrong_key(&world, 4).await;
@@ -326,7 +326,7 @@ async fn a_probe_whose_worker_dies_holds_the_others_until_its_answer_is_overdue_
 }
 
 #[tokio::test]
-async fn the_answer_to_a_probe_with_the_old_key_does_not_undo_a_lift() {
+async fn the_response_to_a_probe_with_the_old_key_does_not_undo_a_lift() {
     let world = TestWorld::new().await;
     after_a_wrong_key(&world, 4).await;
     let before = world.mailer.calls();
@@ -359,8 +359,8 @@ async fn a_lift_admits_bulk_mails_and_its_dry_run_hands_nothing_over() {
 
 /// The cookie of an operator's session.
 pub async fn sign_in(world: &TestWorld) -> String {
-    let answer = send(world, "/dashboard/sign-in", None, Some("token=operator")).await;
-    let (_, cookie) = answer
+    let response = send(world, "/dashboard/sign-in", None, Some("token=operator")).await;
+    let (_, cookie) = response
         .headers
         .iter()
         .find(|(name, _)| *name == "set-cookie")

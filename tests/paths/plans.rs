@@ -13,9 +13,9 @@ use serde_json::{Value as Json, json};
 use crate::flows::PAGE;
 use crate::json_reads::{STORED, has, reads};
 use sealpost_testkit::{
-    PRODUCER, Request, TestWorld, bulk, click, config_with, envelope, event, file, hear_from_queue,
+    PRODUCER, Request, TestWorld, bulk, click, config_with, envelope, event, file,
     inside::{once, prune_early, samples, statements},
-    look, message_ids, notice_with_key, order, policy_with, post_event, report, text,
+    look, message_ids, notice_with_key, order, policy_with, post_event, queue_provider_event, report, text,
 };
 
 /// The tables that may be scanned, because they stay small. `parking` is only counted, and only up to a limit; `tallies` has a few
@@ -126,28 +126,28 @@ impl Tour {
     }
 
     async fn look(&mut self, path: &str) -> Json {
-        let answer = look(&self.world, path).await;
-        assert!([200, 503].contains(&answer.status), "{path}: {}", answer.body);
+        let response = look(&self.world, path).await;
+        assert!([200, 503].contains(&response.status), "{path}: {}", response.body);
         self.keep().await;
-        answer.body
+        response.body
     }
 
     async fn order(&mut self, path: &str, mut body: Json) -> Json {
         if body["note"].is_null() && !path.ends_with("look-up") {
             body["note"] = json!("a test");
         }
-        let answer = order(&self.world, path, &body).await;
-        assert!(answer.status < 500, "{path}: {}", answer.body);
+        let response = order(&self.world, path, &body).await;
+        assert!(response.status < 500, "{path}: {}", response.body);
         self.keep().await;
-        answer.body
+        response.body
     }
 
     /// A producer's request, which is refused only where `wanted` says so.
     async fn produce(&mut self, path: &str, body: Json, wanted: u16) -> Json {
-        let answer = self.world.post(path, PRODUCER, &body).await;
-        assert_eq!(answer.status, wanted, "{path}: {}", answer.body);
+        let response = self.world.post(path, PRODUCER, &body).await;
+        assert_eq!(response.status, wanted, "{path}: {}", response.body);
         self.keep().await;
-        answer.body
+        response.body
     }
 
     async fn tick_and_deliver(&mut self) {
@@ -199,11 +199,11 @@ impl Tour {
             .await;
         for (to, status) in [("ada", 200), ("eve", 409)] {
             let batch = json!([to, "bo"].map(crate::emails::email));
-            let answer = self
+            let response = self
                 .world
                 .call("POST", "/emails/batch", PRODUCER, &[("idempotency-key", "k")], &batch)
                 .await;
-            assert_eq!(answer.status, status);
+            assert_eq!(response.status, status);
         }
         let passing_on = crate::passed_on::config(&[("PACE_PER_SECOND", "8")]);
         let usual = std::mem::replace(&mut self.world.config, passing_on);
@@ -261,7 +261,9 @@ impl Tour {
         self.world.call("PATCH", &path, PRODUCER, &[], &later).await;
         self.keep().await;
         // A refused letter names somebody who is then forgotten.
-        self.world.put_letter("letter-eve", r#"{"to":"eve@example.com"}"#).await;
+        self.world
+            .put_in_letterbox("letter-eve", r#"{"to":"eve@example.com"}"#)
+            .await;
         self.produce("/v1/wake", json!({ "ids": ["letter-eve"] }), 200).await;
         self.order("/v1/recipients/forget", json!({ "address": "eve@example.com" }))
             .await;
@@ -269,9 +271,9 @@ impl Tour {
 
     /// Sends the statement that a restore puts together. The database refuses it, because no restore has begun.
     async fn restore(&mut self) {
-        let letters = TABLES.iter().find(|table| table.name == "letters").unwrap();
+        let contents = TABLES.iter().find(|table| table.name == "letters").unwrap();
         let (columns, row) = (["outbox_id", "body"].map(String::from), vec![json!("id"), json!("{}")]);
-        let loaded = load::insert(self.world.database(), "bkp_1", letters, &columns, vec![row], false).await;
+        let loaded = load::insert(self.world.database(), "bkp_1", contents, &columns, vec![row], false).await;
         assert_eq!(loaded.unwrap_err().refused_by(), Some(REPLACED));
         self.keep().await;
     }
@@ -298,7 +300,7 @@ impl Tour {
     async fn events(&mut self) {
         assert_eq!(self.world.get("/v1/events", PRODUCER).await.status, 200);
         self.world.config = crate::webhook::config();
-        self.world.app.answers(|_| Ok(500));
+        self.world.app.responds(|_| Ok(500));
         self.tick_and_deliver().await;
         assert!(!self.world.run_webhook().await.is_empty());
         self.look("/v1/webhook/undelivered").await;
@@ -368,9 +370,9 @@ impl Tour {
 
     async fn flows(&mut self) {
         for id in ["letter-a", "letter-b"] {
-            self.world.put_letter(id, &notice_with_key(id).to_string()).await;
+            self.world.put_in_letterbox(id, &notice_with_key(id).to_string()).await;
         }
-        self.world.put_letter("letter-bad", "{}").await;
+        self.world.put_in_letterbox("letter-bad", "{}").await;
         let person = |id: &str| json!({ "id": id, "name": "Ada", "email": "ada@example.com" });
         let with = |id: &str, more: Json| {
             let mut form = person(id);
@@ -462,7 +464,7 @@ impl Tour {
         self.order(&format!("/v1/unknown/{}/look-up", ids[3]), json!({})).await;
         self.tick_and_deliver().await;
         let message_id = message_ids(&self.world).remove(0);
-        hear_from_queue(&self.world, &message_id, "email.delivered").await;
+        queue_provider_event(&self.world, &message_id, "email.delivered").await;
         self.keep().await;
         let known = event(&self.world, &message_id, "email.bounced", &json!({}));
         let strange = known.replace("email.bounced", "email.teleported");
@@ -496,7 +498,7 @@ impl Tour {
         self.produce("/v1/intents", json!({ "intents": [invalid_data] }), 422)
             .await;
         let dead = self.world.record(&[notice_with_key("dead")]).await.remove(0);
-        self.world.spoil_letter(&dead, None).await;
+        self.world.spoil_content(&dead, None).await;
         self.world.deliver_ids(&[&dead]).await;
         let replaced = self.world.record(&[notice_with_key("replaced")]).await.remove(0);
         let dies = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1";

@@ -4,8 +4,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    DAY, MINUTE, PRODUCER, TestWorld, Wire, copy_rows, event, hear, look, message_ids, notice_with_key, order,
-    post_event, refusal, text,
+    DAY, MINUTE, PRODUCER, TestWorld, Wire, copy_rows, event, look, message_ids, notice_with_key, order, post_event,
+    post_provider_event, refusal, text,
 };
 
 /// Stands in the address, its international domain, the name, the subject, the text and the one-time link of the mails here.
@@ -167,7 +167,7 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
     world.deliver_bodies(&strange).await;
     world.deliver_dead(&strange).await;
     let spoilt = world.record(&[personal("spoilt")]).await.remove(0);
-    world.spoil_letter(&spoilt, Some(r#"{"v":1,"to":"needle"#)).await;
+    world.spoil_content(&spoilt, Some(r#"{"v":1,"to":"needle"#)).await;
     deliver(&mut shown).await;
     // What operators ask about a person.
     let who = json!({ "address": "Ada Needle <needle@example.com>" });
@@ -218,9 +218,9 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
         "/v1/suppressions?all=true",
         "/v1/unknown",
     ] {
-        let answer = look(&world, path).await;
-        assert!([200, 503].contains(&answer.status), "{path}");
-        shown.push(String::from_utf8(answer.bytes()).expect("text"));
+        let response = look(&world, path).await;
+        assert!([200, 503].contains(&response.status), "{path}");
+        shown.push(String::from_utf8(response.bytes()).expect("text"));
     }
     shown.push(world.notes.text());
     let tells = |line: &&str| line.to_lowercase().contains(NEEDLE) || line.contains(NEEDLE_IN_BASE64);
@@ -254,15 +254,15 @@ async fn a_person_who_is_forgotten_leaves_no_word_and_gets_no_second_mail() {
         for (name, value) in more.as_object().expect("an object") {
             form[name] = value.clone();
         }
-        let answer = world.post(&format!("/v1/flows/{path}"), PRODUCER, &form).await;
-        assert_eq!(answer.status, 202, "{path}: {}", answer.body);
+        let response = world.post(&format!("/v1/flows/{path}"), PRODUCER, &form).await;
+        assert_eq!(response.status, 202, "{path}: {}", response.body);
     }
     let invitation = json!({ "programmeId": "mentoring-2027", "programme": "M", "inviterName": "Grace",
         "acceptUrl": "https://www.example.com/i/{invitation}", "colleagues": [ada] });
-    let answer = world.post("/v1/flows/invitations", PRODUCER, &invitation).await;
-    assert_eq!(answer.status, 202, "{}", answer.body);
+    let response = world.post("/v1/flows/invitations", PRODUCER, &invitation).await;
+    assert_eq!(response.status, 202, "{}", response.body);
     world
-        .put_letter("letter-0001", &format!(r#"{{"family":"none","to":"{ada}"}}"#))
+        .put_in_letterbox("letter-0001", &format!(r#"{{"family":"none","to":"{ada}"}}"#))
         .await;
     world.deliver_bodies(&[format!(r#"{{"to":"{ada}"}}"#)]).await;
     let forget = async |more: Json| {
@@ -331,14 +331,14 @@ async fn after_the_retention_the_words_are_gone_and_a_second_mail_is_still_preve
     assert_eq!(world.record(&[sent]).await, ids[..1]);
     assert_eq!(world.mailer.accepted(), 1);
     assert_eq!(
-        hear(&world, "evt_2", &message_id, "email.complained", json!({})).await,
+        post_provider_event(&world, "evt_2", &message_id, "email.complained", json!({})).await,
         "heard"
     );
     assert_eq!(world.intent(&ids[0]).await["delivery"], "complained");
 }
 
 #[tokio::test]
-async fn a_tick_removes_as_many_old_letters_as_its_requests_allow() {
+async fn a_tick_removes_as_many_old_contents_as_its_requests_allow() {
     let mut world = TestWorld::new().await;
     world.notices(1).await;
     world.deliver().await;
@@ -351,16 +351,16 @@ async fn a_tick_removes_as_many_old_letters_as_its_requests_allow() {
     .await;
     copy_rows(&world, "letters", "'outbox_id'", 1_049).await;
     world.clock.advance(8 * DAY);
-    let letters = async |world: &TestWorld| world.sql("SELECT outbox_id FROM letters", vec![]).await.len();
+    let contents = async |world: &TestWorld| world.sql("SELECT outbox_id FROM letters", vec![]).await.len();
 
     // Large letters go in the smallest portions.
     world.sql("UPDATE outbox SET letter_bytes = 1000000", vec![]).await;
     world.config.timing.subrequest_budget = 10;
     world.tick().await;
-    assert_eq!(letters(&world).await, 750, "two requests were left for it");
+    assert_eq!(contents(&world).await, 750, "two requests were left for it");
     world.config.timing.subrequest_budget = 50;
     world.tick().await;
-    assert_eq!(letters(&world).await, 0);
+    assert_eq!(contents(&world).await, 0);
 }
 
 #[tokio::test]
@@ -376,8 +376,8 @@ async fn only_texts_with_the_whole_address_are_forgotten() {
     for (number, to) in own.iter().chain(&others).enumerate() {
         // The first letter fills a page of the search.
         let filling = "x".repeat(if number == 0 { 2_100_000 } else { 0 });
-        let letter = format!(r#"{{"family":"none","to":"{to}","text":"{filling}"}}"#);
-        world.put_letter(&format!("letter-000{number}"), &letter).await;
+        let content = format!(r#"{{"family":"none","to":"{to}","text":"{filling}"}}"#);
+        world.put_in_letterbox(&format!("letter-000{number}"), &content).await;
         world.deliver_bodies(&[format!(r#"{{"to":"{to}"#)]).await;
     }
     for (number, email) in [own[0], others[0]].into_iter().enumerate() {

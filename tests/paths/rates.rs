@@ -5,7 +5,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    DAY, TestWorld, Wire, hear, look, message_ids, notice_with_key, ok, one_sent, order, refusal, report, unknown_rows,
+    DAY, TestWorld, Wire, look, message_ids, notice_with_key, ok, one_sent, order, post_provider_event, refusal,
+    report, unknown_rows,
 };
 
 fn counts(of: &Json) -> [i64; 4] {
@@ -38,11 +39,11 @@ async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_re
     world.deliver().await;
     let ids = message_ids(&world);
     for _ in 0..2 {
-        hear(&world, "e0", &ids[0], "email.delivered", json!({})).await;
-        hear(&world, "e1", &ids[0], "email.opened", json!({})).await;
-        hear(&world, "e2", &ids[1], "email.bounced", bounce("Permanent")).await;
-        hear(&world, "e3", &ids[2], "email.delivered", json!({})).await;
-        hear(&world, "e4", &ids[2], "email.complained", json!({})).await;
+        post_provider_event(&world, "e0", &ids[0], "email.delivered", json!({})).await;
+        post_provider_event(&world, "e1", &ids[0], "email.opened", json!({})).await;
+        post_provider_event(&world, "e2", &ids[1], "email.bounced", bounce("Permanent")).await;
+        post_provider_event(&world, "e3", &ids[2], "email.delivered", json!({})).await;
+        post_provider_event(&world, "e4", &ids[2], "email.complained", json!({})).await;
         assert_eq!(total(&world).await, [5, 2, 1, 1]);
     }
     let all = rates(&world, "").await;
@@ -54,7 +55,7 @@ async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_re
     world.clock.advance(9 * DAY);
     world.tick().await;
     assert_eq!(world.sql("SELECT 1 FROM letters", vec![]).await.len(), 0);
-    hear(&world, "e5", &ids[3], "email.delivered", json!({})).await;
+    post_provider_event(&world, "e5", &ids[3], "email.delivered", json!({})).await;
     let notice = rates(&world, "days=30&family=notice").await["items"].clone();
     assert_eq!(
         (notice.as_array().unwrap().len(), counts(&notice[0])),
@@ -78,13 +79,13 @@ async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_re
 #[tokio::test]
 async fn a_later_event_takes_a_count_back_and_a_repeated_tick_adds_nothing() {
     let (world, _, message_id) = one_sent().await;
-    hear(&world, "e1", &message_id, "email.bounced", bounce("Transient")).await;
-    world.transport.next_with("outbox_rates_position", Wire::LoseAnswer);
+    post_provider_event(&world, "e1", &message_id, "email.bounced", bounce("Transient")).await;
+    world.transport.next_with("outbox_rates_position", Wire::LoseResponse);
     world.tick().await;
     assert_eq!(total(&world).await, [1, 0, 1, 0]);
-    hear(&world, "e2", &message_id, "email.delivered", json!({})).await;
+    post_provider_event(&world, "e2", &message_id, "email.delivered", json!({})).await;
     assert_eq!(total(&world).await, [1, 1, 0, 0]);
-    hear(&world, "e3", &message_id, "email.bounced", bounce("Permanent")).await;
+    post_provider_event(&world, "e3", &message_id, "email.bounced", bounce("Permanent")).await;
     assert_eq!(total(&world).await, [1, 0, 1, 0]);
 }
 
@@ -98,7 +99,7 @@ async fn a_verdict_that_is_disproved_is_taken_back_from_its_own_day() {
     let resolved = order(&world, &format!("/v1/unknown/{}/resolve", ids[0]), &verdict).await;
     assert_eq!(resolved.status, 200);
     world.clock.advance(DAY);
-    hear(&world, "e1", &of_the_other, "email.delivered", json!({})).await;
+    post_provider_event(&world, "e1", &of_the_other, "email.delivered", json!({})).await;
     assert_eq!(world.statuses(&ids).await, ["unknown", "sent"]);
     assert_eq!(total(&world).await, [1, 1, 0, 0]);
     let today = rates(&world, "days=1").await["total"].clone();
@@ -145,7 +146,7 @@ async fn a_mail_writes_nothing_for_the_rates_and_reading_them_visits_no_mail() {
     };
     world.record(&[notice_with_key("first")]).await;
     world.deliver().await;
-    hear(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
+    post_provider_event(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     assert_eq!(world.sql("SELECT 1 FROM outbox_rates", vec![]).await.len(), 0);
     let few = visited().await;
     world.notices(100).await;
@@ -168,13 +169,13 @@ async fn an_alarm_comes_before_the_limits_of_the_provider_and_ends_with_its_week
         names
     };
     for id in &ids[..2] {
-        hear(&world, id, id, "email.bounced", bounce("Permanent")).await;
+        post_provider_event(&world, id, id, "email.bounced", bounce("Permanent")).await;
     }
-    hear(&world, &ids[2], &ids[2], "email.complained", json!({})).await;
+    post_provider_event(&world, &ids[2], &ids[2], "email.complained", json!({})).await;
     assert_eq!(alarms().await, [""; 0], "2% bounced, and one complaint may be chance");
-    hear(&world, &ids[3], &ids[3], "email.bounced", bounce("Permanent")).await;
+    post_provider_event(&world, &ids[3], &ids[3], "email.bounced", bounce("Permanent")).await;
     assert_eq!(alarms().await, ["bounces_high"]);
-    hear(&world, &ids[4], &ids[4], "email.complained", json!({})).await;
+    post_provider_event(&world, &ids[4], &ids[4], "email.complained", json!({})).await;
     world.clock.advance(6 * DAY);
     assert_eq!(alarms().await, ["bounces_high", "complaints_high"]);
     world.clock.advance(DAY);

@@ -31,8 +31,8 @@ async fn its_requests_are_accepted_and_their_mails_are_sent() {
     assert!(requests.len() >= 3, "{requests:?}");
     let world = TestWorld::new().await;
     for body in &requests {
-        let answer = world.post("/v1/intents", PRODUCER, body).await;
-        assert_eq!(answer.status, 202, "{body}: {}", answer.body);
+        let response = world.post("/v1/intents", PRODUCER, body).await;
+        assert_eq!(response.status, 202, "{body}: {}", response.body);
     }
     world
         .run_for(std::time::Duration::from_secs(120), std::time::Duration::from_secs(60))

@@ -37,8 +37,8 @@ fn to_ada(keys: std::ops::Range<u32>) -> Vec<Json> {
 
 /// Records the intents, and tells of each whether the limit has let it through.
 async fn passes(world: &TestWorld, intents: &[Json]) -> Vec<bool> {
-    let receipts = world.intake(intents).await.unwrap().receipts;
-    receipts.iter().map(|receipt| receipt.cause.is_none()).collect()
+    let provider_events = world.intake(intents).await.unwrap().provider_events;
+    provider_events.iter().map(|receipt| receipt.cause.is_none()).collect()
 }
 
 #[tokio::test]
@@ -50,7 +50,7 @@ async fn an_excess_mail_is_never_published_everybody_is_told_and_support_can_sen
         notice_to("loud", "Ada <ADA@Example.com>"),
         notice_to("other", "bo@example.com"),
     ]);
-    world.transport.next(Wire::LoseAnswer);
+    world.transport.next(Wire::LoseResponse);
     let stopped = world.submit(PRODUCER, &intents).await.body["intents"][2].clone();
     assert_eq!(
         [&stopped["status"], &stopped["cause"]],
@@ -171,8 +171,8 @@ async fn only_those_in_to_have_a_limit_each_their_own_also_in_a_new_request() {
         mail("ada", "team"),
         email("eve")
     ]);
-    let answer = ok(world.post("/emails/batch", PRODUCER, &batch).await);
-    let ids = [0, 1, 2, 3].map(|at| answer["data"][at]["id"].as_str().unwrap().to_owned());
+    let response = ok(world.post("/emails/batch", PRODUCER, &batch).await);
+    let ids = [0, 1, 2, 3].map(|at| response["data"][at]["id"].as_str().unwrap().to_owned());
     // The shared request is given up, and each mail gets another.
     world.mailer.fault("refuse", 1);
     world.run_for(5 * MINUTE, MINUTE).await;

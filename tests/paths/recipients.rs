@@ -1,12 +1,12 @@
 //! A mail with several recipients: who gets it, whom an event suppresses, and whom `forget` reaches.
 
 use sealpost::pipeline::consume::ReceivedMessage;
-use sealpost::pipeline::receipts::consume_events;
+use sealpost::pipeline::provider_events::consume_events;
 use sealpost::provider::cloudflare::Cloudflare;
 use sealpost_provider_model::binding::event_of;
 use sealpost_testkit::{
-    MINUTE, PRODUCER, TestWorld, config_with, hear, message_ids, notice_with_key, order, policy_with, refusal, state,
-    with_provider,
+    MINUTE, PRODUCER, TestWorld, config_with, message_ids, notice_with_key, order, policy_with, post_provider_event,
+    refusal, state, with_provider,
 };
 use serde_json::{Value as Json, json};
 
@@ -167,9 +167,9 @@ async fn what_cannot_go_out_is_refused_by_its_field() {
     ] {
         let mut intent = notice_with_key("k");
         (intent["family"], intent[field]) = (json!(family), value);
-        let answer = world.submit(PRODUCER, &[intent]).await;
-        assert_eq!(refusal(&answer), (422, "intents_invalid"));
-        let error = &answer.body["errors"][0];
+        let response = world.submit(PRODUCER, &[intent]).await;
+        assert_eq!(refusal(&response), (422, "intents_invalid"));
+        let error = &response.body["errors"][0];
         assert_eq!(
             (&error["path"], &error["code"]),
             (&json!(format!("/intents/0{path}")), &json!(code))
@@ -228,7 +228,7 @@ async fn resends_bounce_suppresses_nobody_if_a_copy_may_be_meant_and_the_mail_sa
     intent["to"] = json!("a@one.example.com");
     let id = world.record(&[intent]).await.remove(0);
     world.deliver().await;
-    hear(&world, "e1", &message_ids(&world)[0], "email.bounced", Json::Null).await;
+    post_provider_event(&world, "e1", &message_ids(&world)[0], "email.bounced", Json::Null).await;
     let story = world.intent(&id).await;
     assert_eq!(
         (&story["delivery"], &story["receipts"][0]["recipientUnclear"]),
@@ -249,7 +249,7 @@ async fn unclear_events(world: &TestWorld) -> Vec<Json> {
 }
 
 #[tokio::test]
-async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_answer_was_lost() {
+async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_response_was_lost() {
     let world = with_provider("cloudflare").await;
     let id = world.record(&[to_four("1")]).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
@@ -308,7 +308,7 @@ async fn the_search_for_a_person_and_forget_see_a_blind_copy() {
 }
 
 #[tokio::test]
-async fn the_pace_of_a_domain_counts_a_copy() {
+async fn the_rate_limit_of_a_domain_counts_a_copy() {
     let world = TestWorld::with(config_with(&[("PACE_PER_DOMAIN_PER_MINUTE", "1")])).await;
     world.record(&[to_four("1")]).await;
     world.deliver().await;

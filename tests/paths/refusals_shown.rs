@@ -1,6 +1,6 @@
 //! What people are told of refusals and pauses: advice, and a link to the server's words in the place of the words.
 
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 use sealpost_testkit::{DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, items, look, notice_with_key, ok};
 use serde_json::json;
 
@@ -12,7 +12,7 @@ const WORDS: &str = "5.7.1 not today, says the gatekeeper";
 async fn refused(world: &TestWorld, key: &str) -> String {
     let id = world.record(&[notice_with_key(key)]).await.remove(0);
     let report = json!({ "id": "m", "step": "End", "reply": { "code": 554, "text": WORDS }, "refused": [] });
-    world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
+    world.mailer.responses.borrow_mut().push_back(CallResult::Response {
         status: 554,
         headers: Vec::new(),
         body: Some(report.to_string().into_bytes()),

@@ -1,6 +1,6 @@
 //! What the app and people are told of recipients whom a mail server refuses while it takes the mail for others.
 
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 use sealpost_testkit::{DAY, MINUTE, PRODUCER, TestWorld, config_with, id_of, items, look, ok, order, resolve};
 use serde_json::{Value as Json, json};
 
@@ -15,7 +15,7 @@ async fn refusing(refused: (&str, &str), code: u16) -> (TestWorld, String) {
     let (status, text) = refused.1.split_once(' ').unwrap();
     let refusal = json!([refused.0, { "code": status.parse::<u16>().unwrap(), "text": text }]);
     let report = json!({ "id": "m", "step": "End", "reply": { "code": code, "text": "" }, "refused": [refusal] });
-    world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
+    world.mailer.responses.borrow_mut().push_back(CallResult::Response {
         status: code,
         headers: Vec::new(),
         body: Some(report.to_string().into_bytes()),

@@ -22,10 +22,10 @@ fn incomplete(to: &str) -> Json {
 
 /// The family, the code and the count of each refusal that a search for this person finds.
 async fn found(world: &TestWorld, name: &str) -> Json {
-    let answer = order(world, "/v1/mails/find", &json!({ "q": format!("{name}@example.com") }))
+    let response = order(world, "/v1/mails/find", &json!({ "q": format!("{name}@example.com") }))
         .await
         .body;
-    let all = answer["refused"].as_array().unwrap().iter();
+    let all = response["refused"].as_array().unwrap().iter();
     all.map(|one| json!([one["family"], one["code"], one["times"]]))
         .collect()
 }

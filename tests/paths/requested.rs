@@ -4,7 +4,9 @@ use std::cell::Cell;
 use std::time::Duration;
 
 use sealpost_testkit::inside::MIGRATIONS;
-use sealpost_testkit::{HOUR, PRODUCER, TestWorld, hear, message_ids, notice_with_key, order, policy_with};
+use sealpost_testkit::{
+    HOUR, PRODUCER, TestWorld, message_ids, notice_with_key, order, policy_with, post_provider_event,
+};
 use serde_json::{Value as Json, json};
 
 /// The first stands for a newsletter. The others are requested.
@@ -59,7 +61,7 @@ impl Person {
     async fn event(&self, kind: &str, family: usize) {
         self.world.clock.advance(Duration::from_secs(1));
         let id = format!("e{}", self.keys.replace(self.keys.get() + 1));
-        hear(&self.world, &id, &message_ids(&self.world)[family], kind, Json::Null).await;
+        post_provider_event(&self.world, &id, &message_ids(&self.world)[family], kind, Json::Null).await;
     }
 
     async fn operator(&self, lasts: Option<Duration>) {

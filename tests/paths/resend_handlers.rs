@@ -6,8 +6,8 @@ use sealpost::mail::message::unsubscribe::token;
 use sealpost::ports::webhook::PostError;
 use sealpost_provider_model::webhook::sign;
 use sealpost_testkit::{
-    MINUTE, PRODUCER, Posted, TestWorld, config_with, event, hear, id_of, look, message_ids, ok, order, post_event,
-    refusal, resolve,
+    MINUTE, PRODUCER, Posted, TestWorld, config_with, event, id_of, look, message_ids, ok, order, post_event,
+    post_provider_event, refusal, resolve,
 };
 use serde_json::{Value as Json, json};
 
@@ -71,7 +71,7 @@ async fn a_uuid_works_wherever_an_id_does() {
     mail["headers"] = json!({ "List-Unsubscribe": "<https://app.example/out>" });
     let id = send(&world, "1", &mail).await;
     world.run_for(2 * MINUTE, MINUTE).await;
-    hear(&world, "e", &message_ids(&world)[0], "email.delivered", Json::Null).await;
+    post_provider_event(&world, "e", &message_ids(&world)[0], "email.delivered", Json::Null).await;
     let shown = ok(world.get(&format!("/emails/{}", id.to_uppercase()), PRODUCER).await);
     assert_eq!((&shown["id"], &shown["last_event"]), (&json!(id), &json!("delivered")));
     let found = ok(order(&world, "/v1/mails/search", &json!({ "q": id })).await);
@@ -129,7 +129,7 @@ async fn an_event_has_the_message_id_the_headers_and_the_opening() {
     world.deliver().await;
     world.run_webhook().await;
     let open = json!({ "ipAddress": "192.0.2.1", "timestamp": "2026-01-01T00:00:01.000Z", "userAgent": "A reader" });
-    hear(
+    post_provider_event(
         &world,
         "e",
         &message_ids(&world)[0],
@@ -155,12 +155,12 @@ async fn an_endpoint_gets_only_the_types_that_it_wants_and_the_feed_has_all() {
     let mut world = TestWorld::with(config(&[])).await;
     let ids = world.notices(70).await;
     world.cancel(&ids[0]).await;
-    world.app.answers(|_| Ok(400));
+    world.app.responds(|_| Ok(400));
     assert_eq!(types(&world.run_webhook().await), ["sealpost.canceled"]);
     world.config = config(&[("APP_WEBHOOK_EVENTS", "email.delivered, email.bounced contact.*")]);
-    world.app.answers(|_| Ok(200));
+    world.app.responds(|_| Ok(200));
     world.deliver().await;
-    hear(&world, "e", &message_ids(&world)[0], "email.delivered", Json::Null).await;
+    post_provider_event(&world, "e", &message_ids(&world)[0], "email.delivered", Json::Null).await;
     world.clock.advance(MINUTE);
     assert_eq!(types(&world.run_webhook().await), ["email.delivered"]);
     assert!(world.sql("SELECT 1 FROM outbox_deliveries", vec![]).await.is_empty());
@@ -189,12 +189,12 @@ async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are
     assert!(world.app.take_posted().is_empty());
 
     world.config = config(&[FORWARD, ("APP_WEBHOOK_EVENTS", "email.*, contact.updated")]);
-    world.app.answers(|_| Err(PostError::Unreachable));
+    world.app.responds(|_| Err(PostError::Unreachable));
     assert_eq!(
         refusal(&post_event(&world, "a", &broadcast).await),
         (503, "event_not_forwarded")
     );
-    world.app.answers(|_| Ok(204));
+    world.app.responds(|_| Ok(204));
     for (id, body) in [
         ("a", &broadcast),
         ("b", &contact),

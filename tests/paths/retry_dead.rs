@@ -17,9 +17,9 @@ fn report(key: &str) -> Json {
 
 /// What a retry did with each mail.
 async fn retry(world: &TestWorld, body: &Json) -> Vec<String> {
-    let answer = order(world, RETRY, body).await;
-    assert_eq!(answer.status, 200, "{}", answer.body);
-    let items = answer.body["items"].as_array().expect("a list").iter();
+    let response = order(world, RETRY, body).await;
+    assert_eq!(response.status, 200, "{}", response.body);
+    let items = response.body["items"].as_array().expect("a list").iter();
     items
         .map(|item| item["result"].as_str().expect("a result").to_owned())
         .collect()
@@ -63,11 +63,11 @@ async fn a_mail_that_cannot_be_written_is_a_dead_letter_and_touches_no_other() {
     });
     let [lost, spoilt, good] = ["lost", "spoilt", "good"].map(notice_with_key);
     let ids = world.record(&[lost, spoilt, pledge, good]).await;
-    world.spoil_letter(&ids[0], None).await;
-    world.spoil_letter(&ids[1], Some("no letter")).await;
+    world.spoil_content(&ids[0], None).await;
+    world.spoil_content(&ids[1], Some("no letter")).await;
     // As after a change of its template.
     let without_data = r#"{"v":1,"data":{},"to":{"email":"p@example.com"}}"#;
-    world.spoil_letter(&ids[2], Some(without_data)).await;
+    world.spoil_content(&ids[2], Some(without_data)).await;
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 4]);
     for (id, cause) in ids
         .iter()

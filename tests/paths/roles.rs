@@ -52,7 +52,7 @@ async fn every_operation_with_every_role_on_every_surface() {
         for operation in OPERATIONS {
             let (name, may, before) = (operation.name, may(role, operation.name), world.everything().await);
             let call = operation.call(&arguments(operation, &id)).unwrap();
-            let answer = match &call.body {
+            let response = match &call.body {
                 Some(body) => {
                     world
                         .post(&call.path, token.as_str(), &serde_json::from_str(body).unwrap())
@@ -64,8 +64,8 @@ async fn every_operation_with_every_role_on_every_surface() {
                         .await
                 }
             };
-            assert_eq!(answer.body["code"] == "role_too_low", !may, "{role} {name}");
-            assert_eq!(answer.status == 403, !may, "{role} {name}");
+            assert_eq!(response.body["code"] == "role_too_low", !may, "{role} {name}");
+            assert_eq!(response.status == 403, !may, "{role} {name}");
 
             for form in [None, Some(format!("{csrf_token}&id={id}"))] {
                 browser

@@ -5,8 +5,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    PRODUCER, TestWorld, config_with, copy_rows, hear, look, message_ids, notice_to, notice_with_key, ok, one_sent,
-    order, refusal, report, tokens_of,
+    PRODUCER, TestWorld, config_with, copy_rows, look, message_ids, notice_to, notice_with_key, ok, one_sent, order,
+    post_provider_event, refusal, report, tokens_of,
 };
 
 const SEARCH: &str = "/v1/mails/search";
@@ -75,7 +75,7 @@ async fn filters_and_pages_hold_with_and_without_a_text() {
     let mut ids = world.record(&["a", "b"].map(|run| report(run, json!(null)))).await;
     world.deliver_ids(&[&ids[0]]).await;
     world.deliver_ids(&[&ids[1]]).await;
-    hear(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
+    post_provider_event(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     world.clock.advance(Duration::from_secs(1));
     let notice = notice_to("c", "ada@example.com");
     ids.extend(world.record(&[notice]).await);
@@ -147,7 +147,7 @@ async fn a_search_among_many_mails_costs_no_more_than_among_few() {
 async fn recipients_and_subjects_of_a_page_cost_one_round_trip_and_one_line_of_the_log() {
     let world = TestWorld::new().await;
     let ids = world.notices(3).await;
-    world.spoil_letter(&ids[1], None).await;
+    world.spoil_content(&ids[1], None).await;
     let asked = json!({ "ids": [ids[2], "ntc_nobody123", ids[1], ids[0]], "note": "ticket 7" });
     world.transport.take_requests();
     let shown = order(&world, "/v1/mails/reveal", &asked).await.body;
@@ -163,7 +163,7 @@ async fn recipients_and_subjects_of_a_page_cost_one_round_trip_and_one_line_of_t
     assert_eq!(line, ["mails_revealed", r#"{"seqs":[3,1]}"#, "ticket 7"]);
     assert_eq!(log.as_array().unwrap().len(), 1);
     for wrong in [json!([]), json!(["ada@example.com"]), json!(vec![&ids[0]; 101])] {
-        let answer = order(&world, "/v1/mails/reveal", &json!({ "ids": wrong })).await;
-        assert_eq!(refusal(&answer), (422, "ids_invalid"));
+        let response = order(&world, "/v1/mails/reveal", &json!({ "ids": wrong })).await;
+        assert_eq!(refusal(&response), (422, "ids_invalid"));
     }
 }

@@ -17,10 +17,10 @@ pub async fn again(world: &TestWorld, id: &str, arguments: Json) -> Response {
 
 /// Sends a mail again, lets the new one go its way, and returns its id.
 pub async fn sent_again(world: &TestWorld, id: &str, arguments: Json) -> String {
-    let answer = again(world, id, arguments).await;
-    assert_eq!(answer.status, 202, "{}", answer.body);
+    let response = again(world, id, arguments).await;
+    assert_eq!(response.status, 202, "{}", response.body);
     world.deliver().await;
-    answer.body["id"].as_str().unwrap().to_owned()
+    response.body["id"].as_str().unwrap().to_owned()
 }
 
 /// For each mail that went out, whether its addresses or headers have this text.
@@ -30,13 +30,13 @@ pub fn mentions(world: &TestWorld, text: &str) -> Vec<bool> {
 }
 
 #[tokio::test]
-async fn each_order_makes_one_new_mail_that_names_the_first_even_if_its_answer_is_lost() {
+async fn each_order_makes_one_new_mail_that_names_the_first_even_if_its_response_is_lost() {
     let (world, id, _) = one_sent().await;
     let path = format!("/v1/intents/{id}/send-again");
     assert_eq!(world.post(&path, PRODUCER, &json!({})).await.status, 401);
     let once = json!({ "orderId": "ticket-0001" });
     world.transport.next(Wire::Pass);
-    world.transport.next(Wire::LoseAnswer);
+    world.transport.next(Wire::LoseResponse);
     assert_eq!(
         refusal(&again(&world, &id, once.clone()).await),
         (503, "database_ambiguous")
@@ -149,9 +149,9 @@ async fn a_mail_that_is_not_finished_or_whose_text_is_gone_is_refused() {
         (&ids[1], "letter_gone"),
         (&ids[2], "letter_gone"),
     ] {
-        let answer = again(&world, id, json!({})).await;
-        assert_eq!(refusal(&answer), (409, code));
-        assert_eq!(message(&world, id).await["sendAgain"]["why"], answer.body["detail"]);
+        let response = again(&world, id, json!({})).await;
+        assert_eq!(refusal(&response), (409, code));
+        assert_eq!(message(&world, id).await["sendAgain"]["why"], response.body["detail"]);
     }
 }
 
@@ -204,8 +204,8 @@ async fn the_new_mail_does_not_repeat_a_message_id_that_a_mailbox_would_drop() {
 }
 
 pub async fn retry(world: &TestWorld, id: &str) -> Json {
-    let answer = order(world, "/v1/queues/main/retry-dead", &json!({ "ids": [id] })).await;
-    answer.body["items"][0]["result"].clone()
+    let response = order(world, "/v1/queues/main/retry-dead", &json!({ "ids": [id] })).await;
+    response.body["items"][0]["result"].clone()
 }
 
 /// Long enough for the relay to retry dead letters that this version can read.
@@ -321,11 +321,11 @@ async fn the_app_hears_of_the_copy_of_its_dead_letter_under_the_id_that_it_was_g
         .collect();
     assert_eq!(told, [json!(["sealpost.dead_letter", id]), json!(["email.sent", id])]);
     let repeated = json!({ "intents": [sealpost_testkit::notice_with_key("n0")] });
-    for answer in [
+    for response in [
         world.get(&format!("/v1/intents?ids={id}"), producer).await,
         world.post("/v1/intents", producer, &repeated).await,
     ] {
-        let mail = &answer.body["intents"][0];
+        let mail = &response.body["intents"][0];
         assert_eq!(json!([mail["id"], mail["status"]]), json!([id, "sent"]));
     }
 }
@@ -344,7 +344,7 @@ async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() 
     world.config = known;
     let copy = again(&world, resend["id"].as_str().unwrap(), json!({})).await.body;
     let message_id = sealpost_testkit::message_ids(&world).remove(0);
-    sealpost_testkit::hear(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
+    sealpost_testkit::post_provider_event(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
     run_to_the_end(&world).await;
     assert_eq!(world.state(copy["id"].as_str().unwrap()).await.1, "first_was_sent");
     assert_eq!(world.mailer.accepted(), 1);
@@ -369,8 +369,8 @@ async fn the_dry_run_of_a_replay_tells_the_state_of_a_dead_letters_copy() {
     let id = unreadable(&mut world, 1).await.remove(0);
     sent_again(&world, &id, json!({})).await;
     let replay = json!({ "batch": "b", "dryRun": true, "intents": [notice_with_key("n0")] });
-    let answer = world.post("/v1/replays", PRODUCER, &replay).await.body;
-    assert_eq!(answer["forecast"]["known"]["samples"][0]["status"], "sent");
+    let response = world.post("/v1/replays", PRODUCER, &replay).await.body;
+    assert_eq!(response["forecast"]["known"]["samples"][0]["status"], "sent");
 }
 
 #[tokio::test]

@@ -2,8 +2,8 @@
 
 use sealpost::config::policy::Policy;
 use sealpost_testkit::{
-    PRODUCER, TestWorld, config_with, event, file, hear, look, message_ids, notice_with_key, ok, order, policy_with,
-    post_event, refusal,
+    PRODUCER, TestWorld, config_with, event, file, look, message_ids, notice_with_key, ok, order, policy_with,
+    post_event, post_provider_event, refusal,
 };
 use serde_json::{Value as Json, json};
 
@@ -12,15 +12,15 @@ use crate::message::{message, send, with_link};
 use crate::send_again::again;
 
 async fn send_email(world: &TestWorld, email: &Json) -> String {
-    let answer = world.post("/emails", PRODUCER, email).await;
-    world.finish(&answer).await;
+    let response = world.post("/emails", PRODUCER, email).await;
+    world.finish(&response).await;
     world.deliver().await;
-    ok(answer)["id"].as_str().unwrap().to_owned()
+    ok(response)["id"].as_str().unwrap().to_owned()
 }
 
 async fn bounce(world: &TestWorld, words: &str) {
     let bounce = json!({ "bounce": { "type": "Transient", "message": words } });
-    hear(world, "b", &message_ids(world)[0], "email.bounced", bounce).await;
+    post_provider_event(world, "b", &message_ids(world)[0], "email.bounced", bounce).await;
 }
 
 async fn assert_no_redirect(world: &TestWorld, id: &str) {
@@ -60,7 +60,7 @@ async fn a_stored_mail_is_closed_once_its_family_is_sensitive_or_gone() {
     });
     let id = send_email(&world, &mail).await;
     let sent = message_ids(&world).remove(0);
-    hear(
+    post_provider_event(
         &world,
         "c",
         &sent,
@@ -76,7 +76,7 @@ async fn a_stored_mail_is_closed_once_its_family_is_sensitive_or_gone() {
     )
     .await;
     world
-        .put_letter(
+        .put_in_letterbox(
             "letter-bad",
             r#"{"family":"emails","to":"nobody","content":{"text":"otter"}}"#,
         )
@@ -119,7 +119,9 @@ async fn the_sender_of_a_sensitive_mail_shows_no_secret() {
 async fn input_that_names_no_family_and_no_mail_may_be_sensitive() {
     let mut world = TestWorld::new().await;
     let id = send(&world, notice_with_key("ada")).await;
-    world.put_letter("letter-cut", r#"{"content":{"text":"otter"#).await;
+    world
+        .put_in_letterbox("letter-cut", r#"{"content":{"text":"otter"#)
+        .await;
     post_event(&world, "t", r#"{"type":"email.sent","data":{"subject":"otter"}}"#).await;
     world.tick().await;
     assert_eq!(everything(&world, &id).await.concat().matches("otter").count(), 2);

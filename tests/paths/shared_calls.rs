@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 use sealpost_testkit::{
-    Config, TestWorld, click, config_with, die_when, file, hear, message_ids, notice_with_key, order, policy_with,
-    refusal, text,
+    Config, TestWorld, click, config_with, die_when, file, message_ids, notice_with_key, order, policy_with,
+    post_provider_event, refusal, text,
 };
 use serde_json::json;
 
@@ -89,9 +89,9 @@ fn refuse_second(world: &TestWorld) {
 }
 
 /// The next call takes nothing, and gets this answer.
-fn answer_next(world: &TestWorld, name: &str, message: &str) {
+fn respond_next(world: &TestWorld, name: &str, message: &str) {
     world.mailer.fault("refuse", 1);
-    world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
+    world.mailer.responses.borrow_mut().push_back(CallResult::Response {
         status: 422,
         headers: Vec::new(),
         body: Some(json!({ "name": name, "message": message }).to_string().into_bytes()),
@@ -131,7 +131,7 @@ async fn a_call_in_doubt_is_repeated_unchanged_after_a_refusal_that_blames_no_ma
     let ids = world.notices(2).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
-    answer_next(&world, "validation_error", "The domain is invalid");
+    respond_next(&world, "validation_error", "The domain is invalid");
     run_to_the_end(&world).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
     assert_eq!((world.mailer.calls(), world.mailer.accepted()), (3, 2));
@@ -152,7 +152,7 @@ async fn other_refusals_and_signs_of_acceptance_leave_the_doubt() {
         let ids = world.notices(2).await;
         world.mailer.fault(first, 1);
         world.deliver().await;
-        answer_next(&world, name, message);
+        respond_next(&world, name, message);
         run_to_the_end(&world).await;
         assert_eq!(world.statuses(&ids).await, ["unknown"; 2], "{first}");
         assert_eq!(world.mailer.calls(), 2);
@@ -166,13 +166,13 @@ async fn an_event_outweighs_a_refusal_even_if_it_comes_during_the_call() {
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     world.clock.advance(Duration::from_secs(600));
-    answer_next(&world, "validation_error", "Invalid `to` field.");
+    respond_next(&world, "validation_error", "Invalid `to` field.");
     world.mailer.hold_next.set(true);
     let event = async {
         while world.mailer.hold_next.get() {
             tokio::task::yield_now().await;
         }
-        hear(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
+        post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
         world.mailer.let_go.set(true);
     };
     let first = [ids[0].as_str()];
@@ -195,7 +195,7 @@ async fn a_mail_leaves_a_shared_call_after_its_retention_though_another_is_still
     world.deliver().await;
     world.clock.advance(Duration::from_secs(25 * 3_600));
     world.deliver_ids(&[&ids[0]]).await;
-    hear(&world, "evt_0", &message_ids(&world)[0], "email.delivered", json!({})).await;
+    post_provider_event(&world, "evt_0", &message_ids(&world)[0], "email.delivered", json!({})).await;
     assert!(stored_requests(&world).await.contains("n0@"));
     world.clock.advance(world.config.timing.retention);
     world.tick().await;
@@ -216,7 +216,7 @@ async fn a_forgotten_mail_leaves_a_shared_call_as_soon_as_that_is_not_repeated_a
             .body
     };
 
-    hear(&world, "evt_0", &messages[0], "email.delivered", json!({})).await;
+    post_provider_event(&world, "evt_0", &messages[0], "email.delivered", json!({})).await;
     let before = stored_requests(&world).await;
     let said = forget("n0@example.com").await;
     assert_eq!((&said["removed"]["letters"], &said["open"]), (&json!(1), &json!(1)));
@@ -230,7 +230,7 @@ async fn a_forgotten_mail_leaves_a_shared_call_as_soon_as_that_is_not_repeated_a
     let said = forget("n0@example.com").await;
     assert_eq!((&said["open"], &said["warning"]), (&json!(0), &json!(null)));
 
-    hear(&world, "evt_1", &messages[1], "email.delivered", json!({})).await;
+    post_provider_event(&world, "evt_1", &messages[1], "email.delivered", json!({})).await;
     let said = forget("n1@example.com").await;
     assert_eq!((&said["removed"]["sharedCalls"], &said["open"]), (&json!(1), &json!(0)));
     assert!(!stored_requests(&world).await.contains("n1@"));

@@ -1,6 +1,6 @@
 //! What follows for a mail from a mail server's replies, and from having no events. The dialogue is tested beside its code.
 
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 use sealpost_testkit::{DAY, HOUR, SECOND, TestWorld, config_with, items, look, notice_to, notice_with_key, state};
 use serde_json::{Value as Json, json};
 
@@ -19,9 +19,9 @@ pub fn ends(world: &TestWorld, step: &str, code: u16, refused: &[(&str, &str)]) 
             .iter()
             .map(|(email, text)| json!([email, { "code": 550, "text": text }])),
     );
-    let id = format!("m{}", world.mailer.calls() + world.mailer.answers.borrow().len());
+    let id = format!("m{}", world.mailer.calls() + world.mailer.responses.borrow().len());
     let report = json!({ "id": id, "step": step, "reply": { "code": code, "text": "" }, "refused": refused });
-    world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
+    world.mailer.responses.borrow_mut().push_back(CallResult::Response {
         status: code,
         headers: Vec::new(),
         body: Some(report.to_string().into_bytes()),
@@ -90,7 +90,7 @@ async fn a_limit_in_unknown_words_pauses_with_an_alarm_and_loses_no_mail() {
     assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "sending_paused");
     world.run_queue_for(HOUR / 3, 30 * SECOND).await;
     assert!(world.mailer.calls() <= 8 + 20, "one probe a minute at most");
-    world.mailer.answers.take();
+    world.mailer.responses.take();
     ids.iter().for_each(|_| ends(&world, "End", 250, &[]));
     // A refused mail waits five minutes at most, and then for the next tick.
     world.run_queue_for(310 * SECOND, 10 * SECOND).await;
@@ -186,7 +186,7 @@ async fn a_sender_that_is_refused_at_each_recipient_keeps_sending_paused() {
     for _ in 0..3 {
         let reply = json!({ "code": 553, "text": "5.7.1 Sender address rejected: not owned by user" });
         let report = json!({ "id": "m", "step": "Recipient", "reply": reply, "refused": [] });
-        world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
+        world.mailer.responses.borrow_mut().push_back(CallResult::Response {
             status: 553,
             headers: Vec::new(),
             body: Some(report.to_string().into_bytes()),
@@ -203,7 +203,7 @@ async fn a_mail_that_cannot_move_on_does_not_keep_the_fallback_paused() {
     let settings = [("PROVIDER", "resend"), ("FALLBACK_PROVIDER", "smtp"), SETTINGS[1]];
     let world = TestWorld::with(config_with(&settings)).await;
     let id = world.notices(1).await.remove(0);
-    world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
+    world.mailer.responses.borrow_mut().push_back(CallResult::Response {
         status: 401,
         headers: Vec::new(),
         body: Some(br#"{"statusCode":401,"name":"missing_api_key","message":""}"#.to_vec()),

@@ -1,7 +1,7 @@
 //! `ALLOWED_RECIPIENTS`: an environment mails nobody else, however and whenever the mail came in.
 
 use sealpost::config::Config;
-use sealpost_testkit::{MINUTE, PRODUCER, TestWorld, config_with, hear, message_ids, notice_to};
+use sealpost_testkit::{MINUTE, PRODUCER, TestWorld, config_with, message_ids, notice_to, post_provider_event};
 use serde_json::{Value as Json, json};
 
 use crate::recipients::{to_four, went_to};
@@ -18,7 +18,7 @@ async fn by_every_way(world: &TestWorld) {
     world.record(&[to_four("1")]).await;
     let email = json!({ "to": "x@example.com", "subject": "s", "text": "t" });
     assert_eq!(world.post("/emails", PRODUCER, &email).await.status, 200);
-    world.put_letter("letter-1", &to_four("2").to_string()).await;
+    world.put_in_letterbox("letter-1", &to_four("2").to_string()).await;
     world.run_for(MINUTE, MINUTE).await;
 }
 
@@ -59,7 +59,7 @@ async fn everybody_else_is_replaced_and_is_not_blamed_for_a_bounce() {
         ],
     ]);
     assert_eq!(Json::from_iter(world.mailer.messages().iter().map(meant)), wanted);
-    hear(
+    post_provider_event(
         &world,
         "e1",
         &message_ids(&world)[0],

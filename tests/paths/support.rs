@@ -1,7 +1,8 @@
 //! What support asks of one mail or one person: the words of a refusal, the files, and erasing in one step.
 
 use sealpost_testkit::{
-    DAY, Request, TestWorld, config_with, file, hear, items, message_ids, notice_to, ok, order, refusal, report, state,
+    DAY, Request, TestWorld, config_with, file, items, message_ids, notice_to, ok, order, post_provider_event, refusal,
+    report, state,
 };
 use serde_json::{Value as Json, json};
 
@@ -27,7 +28,7 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
     let id = world.record(&[intent]).await.remove(0);
     world.deliver().await;
     let bounce = json!({ "bounce": { "type": "Permanent", "message": "Refused.", "diagnosticCode": ["550 5.7.26 <b>DMARC</b> failed"] } });
-    hear(&world, "e1", &message_ids(&world)[0], "email.bounced", bounce).await;
+    post_provider_event(&world, "e1", &message_ids(&world)[0], "email.bounced", bounce).await;
     assert_eq!(
         reports(&world, &id).await,
         json!([["bounced", "550 5.7.26 <b>DMARC</b> failed\nRefused."]])
@@ -134,7 +135,7 @@ async fn a_file_is_only_ever_a_download_and_none_is_given_out_beside_a_secret() 
 }
 
 #[tokio::test]
-async fn the_words_of_a_refusal_are_kept_as_long_as_the_letter() {
+async fn the_words_of_a_refusal_are_kept_as_long_as_the_content() {
     let world = TestWorld::new().await;
     world.mailer.fault("refuse", 1);
     let id = world.notices(1).await.remove(0);
@@ -204,7 +205,7 @@ async fn erasing_cancels_what_waits_for_the_person_alone_and_never_calls_a_doubt
 }
 
 #[tokio::test]
-async fn erasing_by_hash_can_be_repeated_after_a_lost_answer() {
+async fn erasing_by_hash_can_be_repeated_after_a_lost_response() {
     let (world, id, _) = sealpost_testkit::one_sent().await;
     let hash = &sealpost_testkit::look(&world, &format!("/v1/explain/{id}")).await.body["recipientHash"];
     let arguments = json!({ "recipientHash": hash, "orderId": "ticket-4711" });
@@ -341,8 +342,8 @@ async fn an_order_for_the_first_recipient_alone_is_not_one_for_all() {
             (first, (200, None)),
             (other, (409, Some("order_known"))),
         ] {
-            let answer = crate::send_again::again(&world, &id, json!({ "orderId": order_id, "to": to })).await;
-            assert_eq!((answer.status, answer.body["code"].as_str()), wanted, "{order_id}");
+            let response = crate::send_again::again(&world, &id, json!({ "orderId": order_id, "to": to })).await;
+            assert_eq!((response.status, response.body["code"].as_str()), wanted, "{order_id}");
         }
     }
 }

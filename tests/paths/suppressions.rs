@@ -3,8 +3,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    MINUTE, PRODUCER, Request, TestWorld, Wire, config_with, hear, look, notice_to, notice_with_key, one_sent, order,
-    state,
+    MINUTE, PRODUCER, Request, TestWorld, Wire, config_with, look, notice_to, notice_with_key, one_sent, order,
+    post_provider_event, state,
 };
 
 fn announcement(key: &str, to: &str) -> Json {
@@ -73,7 +73,7 @@ async fn whoever_is_suppressed_when_a_mail_is_due_does_not_get_it_however_long_i
         (world.status(&ids[2]).await.as_str(), world.mailer.calls()),
         ("retry", 2)
     );
-    hear(&world, "evt_1", &message_id, "email.complained", json!({})).await;
+    post_provider_event(&world, "evt_1", &message_id, "email.complained", json!({})).await;
     world.run_queue_for(40 * MINUTE, 10 * MINUTE).await;
     for id in &ids {
         assert_eq!(world.state(id).await, ended("recipient_suppressed"));
@@ -118,7 +118,7 @@ async fn a_click_ends_what_waits_of_this_family_for_this_person_and_nothing_else
     ];
     let ids = world.record(&others).await;
     let calls = world.mailer.calls();
-    world.transport.next(Wire::LoseAnswer);
+    world.transport.next(Wire::LoseResponse);
     for _ in 0..2 {
         click(&world, &path).await;
     }

@@ -15,8 +15,8 @@ const OUTAGE: Duration = Duration::from_secs(600);
 
 #[tokio::test]
 async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
-    let paced = [("PACE_PER_SECOND", "5"), ("PACE_WAIT_MS", "30000")];
-    let settings = [&paced[..], ONE_BY_ONE].concat();
+    let rate_limited = [("PACE_PER_SECOND", "5"), ("PACE_WAIT_MS", "30000")];
+    let settings = [&rate_limited[..], ONE_BY_ONE].concat();
     let world = TestWorld::with(config_with(&settings)).await;
     let mails: Vec<Json> = (0..MAILS)
         .map(|number| notice_to(&format!("s{number}"), format!("s{number}@d{}.example", number % 50)))
@@ -36,10 +36,10 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     assert!((1..MAILS / 20).contains(&crowd), "{crowd} are due within a second");
 
     world.mailer.clear_faults();
-    let mended = world.clock.now();
+    let fixed = world.clock.now();
     while world.mailer.accepted() < MAILS {
         world.run_queue_for(STEP, STEP).await;
-        assert!(world.clock.now().since(mended) < 3 * OUTAGE, "it never ends");
+        assert!(world.clock.now().since(fixed) < 3 * OUTAGE, "it never ends");
     }
     assert_eq!(
         (world.count("sent").await, world.mailer.accepted()),

@@ -369,13 +369,13 @@ async fn a_stored_zone_that_cannot_be_read_ends_its_own_mail_and_can_be_mended()
         .mailer
         .rule(&json!({ "kind": "accept_then_drop", "match": { "to": "doubtful@" } }));
     world.deliver_ids(&[&ids[1]]).await;
-    world.change_letters("Africa/Lagos", "Mars/Olympus").await;
+    world.change_contents("Africa/Lagos", "Mars/Olympus").await;
     world.clock.advance(10 * MINUTE);
     world.deliver_ids(&[&ids[0], &ids[1], &ids[2]]).await;
     assert_eq!(world.state(&ids[0]).await, state("dead_letter", "time_zone_unknown"));
     assert_eq!(world.state(&ids[1]).await, state("unknown", "time_zone_unknown"));
     assert_eq!(world.status(&ids[2]).await, "sent");
-    world.change_letters("Mars/Olympus", "Asia/Tokyo").await;
+    world.change_contents("Mars/Olympus", "Asia/Tokyo").await;
     let retried = order(&world, "/v1/queues/outbox/retry-dead", &json!({ "ids": [&ids[0]] })).await;
     assert_eq!(retried.body["items"][0]["result"], "retried", "{}", retried.body);
     // In Tokyo it is night now.
@@ -455,13 +455,13 @@ async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
         ("/v1/replays", replay),
     ];
     world
-        .put_letter("letter-1", &notice_with_key("letter").to_string())
+        .put_in_letterbox("letter-1", &notice_with_key("letter").to_string())
         .await;
-    let mut answers = Vec::new();
+    let mut responses = Vec::new();
     for lifetime in [Some(600), Some(86_400), None] {
         world.config.policy = policy_with(|family| family.expires_after_s = lifetime);
         for (path, body) in &requests {
-            answers.extend(crate::deployments::ask(&world, PRODUCER, path, body).await);
+            responses.extend(crate::deployments::ask(&world, PRODUCER, path, body).await);
         }
         world.run_for(HOUR, 20 * MINUTE).await;
     }
@@ -469,12 +469,12 @@ async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
         (crate::deployments::mails(&world).await, world.count("expired").await),
         (5, 5)
     );
-    let again = order(&world, &format!("/v1/intents/{}/send-again", answers[0]), &json!({})).await;
+    let again = order(&world, &format!("/v1/intents/{}/send-again", responses[0]), &json!({})).await;
     assert_eq!(refusal(&again).1, "window_closed");
 }
 
 #[tokio::test]
-async fn the_default_deadline_of_a_letter_counts_from_when_the_app_wrote_it() {
+async fn the_default_deadline_of_a_content_counts_from_when_the_app_wrote_it() {
     for (minutes_ago, unit_ms, deadline, status) in [
         (4, 1, "01T12:06", "sent"),
         (180, 1, "01T09:10", "expired"),
@@ -482,7 +482,9 @@ async fn the_default_deadline_of_a_letter_counts_from_when_the_app_wrote_it() {
         (0, 1_000, "01T12:10", "sent"),
     ] {
         let world = expiring_world().await;
-        world.put_letter("letter-1", &notice_with_key("a").to_string()).await;
+        world
+            .put_in_letterbox("letter-1", &notice_with_key("a").to_string())
+            .await;
         let written: i64 = (world.clock.now().get() - minutes_ago * 60_000) / unit_ms;
         world
             .sql("UPDATE letterbox SET created_at = ?1", vec![written.into()])

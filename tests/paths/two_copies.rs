@@ -1,8 +1,8 @@
 //! `at_least_once`: what is shown of a mail that was sent twice, and what the events of either copy lead to.
 
 use sealpost_testkit::{
-    Config, HOUR, MINUTE, SECOND, TestWorld, config_with, hear, hear_from_queue, items, look, message_ids,
-    notice_with_key, ok, order, policy_with, resolve,
+    Config, HOUR, MINUTE, SECOND, TestWorld, config_with, items, look, message_ids, notice_with_key, ok, order,
+    policy_with, post_provider_event, queue_provider_event, resolve,
 };
 use serde_json::{Value as Json, json};
 
@@ -40,7 +40,7 @@ async fn second_copy(world: &TestWorld, id: &str) {
 async fn tell(world: &TestWorld, provider: &str, copy: usize, kind: &str) {
     let message = &message_ids(world)[copy];
     if provider == "resend" {
-        hear(
+        post_provider_event(
             world,
             &format!("e{copy}{}", kind.replace('.', "_")),
             message,
@@ -49,7 +49,7 @@ async fn tell(world: &TestWorld, provider: &str, copy: usize, kind: &str) {
         )
         .await;
     } else {
-        hear_from_queue(world, message, kind).await;
+        queue_provider_event(world, message, kind).await;
     }
 }
 

@@ -57,7 +57,7 @@ async fn the_printed_command_brings_back_one_purge_with_its_dates() {
     dry_run["dryRun"] = json!(true);
     assert_eq!(undo(&world, dry_run).await, ["retried_by_operator"; 3]);
     assert_eq!(world.count("canceled").await, 5);
-    for wire in [Wire::Pass, Wire::Pass, Wire::LoseAnswer] {
+    for wire in [Wire::Pass, Wire::Pass, Wire::LoseResponse] {
         world.transport.next(wire);
     }
     assert_eq!(order(&world, RETRY, &selection).await.status, 503);

@@ -15,9 +15,9 @@ fn send_again() -> Json {
 
 /// Has the mail sent again, and returns the id of the new one.
 async fn sent_again(world: &TestWorld, id: &str) -> String {
-    let answer = resolve(world, id, &send_again()).await;
-    assert_eq!(answer.status, 202, "{}", answer.body);
-    answer.body["id"].as_str().expect("a new mail").to_owned()
+    let response = resolve(world, id, &send_again()).await;
+    assert_eq!(response.status, 202, "{}", response.body);
+    response.body["id"].as_str().expect("a new mail").to_owned()
 }
 
 #[tokio::test]
@@ -31,7 +31,7 @@ async fn a_verdict_is_carried_out_once_however_often_it_is_given() {
     for (verdict, status, mails) in &verdicts {
         let world = TestWorld::new().await;
         let id = unknown_row(&world).await;
-        world.transport.next(Wire::LoseAnswer);
+        world.transport.next(Wire::LoseResponse);
         let lost = resolve(&world, &id, verdict).await;
         assert_eq!(refusal(&lost), (503, "database_ambiguous"), "{verdict}");
         assert_eq!(world.status(&id).await, *status);
@@ -61,7 +61,7 @@ async fn a_verdict_is_carried_out_once_however_often_it_is_given() {
 }
 
 #[tokio::test]
-async fn an_answer_that_comes_after_a_verdict_is_still_proof() {
+async fn a_response_that_comes_after_a_verdict_is_still_proof() {
     for verdict in [not_sent(), send_again()] {
         let world = TestWorld::new().await;
         let id = world.notices(1).await.remove(0);

@@ -7,11 +7,11 @@ use serde_json::{Value as Json, json};
 
 use crate::emails::email;
 
-const PACED: &[(&str, &str)] = &[("PACE_PER_SECOND", "8"), ("PACE_PER_DOMAIN_PER_MINUTE", "300")];
+const RATE_LIMITED: &[(&str, &str)] = &[("PACE_PER_SECOND", "8"), ("PACE_PER_DOMAIN_PER_MINUTE", "300")];
 
 async fn world() -> TestWorld {
     let (config, policy) = (
-        config_with(PACED),
+        config_with(RATE_LIMITED),
         policy_with(|family| family.urgent = family.name == "notice"),
     );
     let timing = config.timing.for_families(policy);
@@ -35,13 +35,13 @@ fn calls(world: &TestWorld, start: i64) -> Vec<i64> {
 }
 
 async fn send(world: &TestWorld, mail: &Json) -> String {
-    let answer = world.post("/emails", PRODUCER, mail).await;
-    world.finish(&answer).await;
-    answer.body["id"].as_str().unwrap().to_owned()
+    let response = world.post("/emails", PRODUCER, mail).await;
+    world.finish(&response).await;
+    response.body["id"].as_str().unwrap().to_owned()
 }
 
 /// Other consumers have taken the ordinary slots, and those of the recipients' domain, for half a minute.
-async fn fill_the_pace(world: &TestWorld) {
+async fn fill_the_rate_limit(world: &TestWorld) {
     let fill = "REPLACE INTO pace SELECT 'resend', ?1 UNION SELECT 'domain:' || domain_hash, ?1 FROM outbox";
     world.sql(fill, vec![(world.clock.now().get() + 30_000).into()]).await;
 }
@@ -58,11 +58,11 @@ async fn an_urgent_mail_is_sent_before_its_message_comes_and_a_scheduled_one_is_
 }
 
 #[tokio::test]
-async fn urgent_mails_pass_a_backlog_within_their_share_of_the_pace() {
+async fn urgent_mails_pass_a_backlog_within_their_share_of_the_rate_limit() {
     let world = world().await;
     world.record(&[notice_with_key("first")]).await;
     world.clock.advance(Duration::from_secs(1));
-    fill_the_pace(&world).await;
+    fill_the_rate_limit(&world).await;
     let start = world.clock.now().get();
     for number in 0..7 {
         world.record(&[notice_with_key(&format!("code{number}"))]).await;
@@ -74,7 +74,7 @@ async fn urgent_mails_pass_a_backlog_within_their_share_of_the_pace() {
         "{times:?}"
     );
     // The other mails have the other four calls of a second.
-    assert_eq!(world.config.timing.pace_interval_ms(), 255);
+    assert_eq!(world.config.timing.call_interval_ms(), 255);
 }
 
 #[tokio::test]
@@ -108,10 +108,10 @@ async fn after_a_death_or_a_failure_a_message_brings_the_mail() {
 
 #[tokio::test]
 async fn single_mails_of_resends_api_leave_at_once_or_else_share_a_call() {
-    let world = TestWorld::with(config_with(PACED)).await;
+    let world = TestWorld::with(config_with(RATE_LIMITED)).await;
     let alone = send(&world, &email("alone")).await;
     assert_eq!(world.status(&alone).await, "sent");
-    fill_the_pace(&world).await;
+    fill_the_rate_limit(&world).await;
     for number in 0..5 {
         let id = send(&world, &email(&format!("p{number}"))).await;
         assert_eq!(world.state(&id).await, ("enqueued".into(), "published".into()));

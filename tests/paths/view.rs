@@ -2,8 +2,8 @@
 
 use sealpost::mail::message::unsubscribe;
 use sealpost_testkit::{
-    DAY, PRODUCER, TestWorld, config_with, event, file, hear, hear_from_queue, look, message_ids, notice_with_key,
-    order, policy_with, post_event,
+    DAY, PRODUCER, TestWorld, config_with, event, file, look, message_ids, notice_with_key, order, policy_with,
+    post_event, post_provider_event, queue_provider_event,
 };
 use serde_json::{Value as Json, json};
 
@@ -22,7 +22,7 @@ async fn feed(world: &TestWorld) -> Vec<Json> {
 async fn clicked(world: &TestWorld, link: &str) -> Json {
     let (id, mail) = (feed(world).await.len(), message_ids(world).pop().unwrap());
     let click = json!({ "click": { "link": link } });
-    hear(world, &format!("e{id}"), &mail, "email.clicked", click).await;
+    post_provider_event(world, &format!("e{id}"), &mail, "email.clicked", click).await;
     feed(world).await.pop().unwrap()["click"]["link"].clone()
 }
 
@@ -47,7 +47,7 @@ async fn hear_of(world: &TestWorld, address: &str, kind: &str, mut extra: Json) 
     extra["to"] = json!([format!("{address}.example.com")]);
     let mail = message_ids(world).pop().unwrap();
     let id = format!("{mail}-{address}-{kind}").replace('.', "-");
-    hear(world, &id, &mail, kind, extra).await;
+    post_provider_event(world, &id, &mail, kind, extra).await;
 }
 
 #[tokio::test]
@@ -72,8 +72,8 @@ async fn a_secret_is_hidden_wherever_the_app_or_the_provider_repeats_it() {
     );
     let (mail, quote) = (message_ids(&world).remove(0), link.replace('&', "&amp;"));
     let bounce = json!({ "bounce": { "type": "Transient", "message": format!("Blocked: {quote}") } });
-    hear(&world, "b", &mail, "email.bounced", bounce).await;
-    hear(
+    post_provider_event(&world, "b", &mail, "email.bounced", bounce).await;
+    post_provider_event(
         &world,
         "f",
         &mail,
@@ -89,8 +89,13 @@ async fn a_secret_is_hidden_wherever_the_app_or_the_provider_repeats_it() {
     let strange = event(&world, &mail, "email.opened", &Json::Null).replace("opened", "teleported");
     post_event(&world, "t", &strange).await;
     let entry = look(&world, "/v1/parking").await.body["items"][0]["hash"].clone();
-    let parked = look(&world, &format!("/v1/parking/{}", entry.as_str().unwrap())).await;
-    assert!(parked.body["body"].as_str().unwrap().contains("Your code is ******"));
+    let quarantined = look(&world, &format!("/v1/parking/{}", entry.as_str().unwrap())).await;
+    assert!(
+        quarantined.body["body"]
+            .as_str()
+            .unwrap()
+            .contains("Your code is ******")
+    );
     let posts: Vec<_> = world.run_webhook().await.into_iter().map(|post| post.body).collect();
     assert_eq!(posts.len(), events.len());
     let shown = message(&world, &id).await;
@@ -109,9 +114,12 @@ async fn an_unreadable_event_shows_no_unsubscribe_link_of_a_mail_without_a_templ
     let token = unsubscribe::token(&world.config.recipient_secret, &id);
     post_event(&world, "t", &strange).await;
     let entry = look(&world, "/v1/parking").await.body["items"][0]["hash"].clone();
-    let parked = look(&world, &format!("/v1/parking/{}", entry.as_str().unwrap())).await;
+    let quarantined = look(&world, &format!("/v1/parking/{}", entry.as_str().unwrap())).await;
     assert!(strange.contains(&token));
-    assert_eq!(parked.body["body"], strange.replace(&token, &format!("{id}.******")));
+    assert_eq!(
+        quarantined.body["body"],
+        strange.replace(&token, &format!("{id}.******"))
+    );
 }
 
 fn with_code(revision: u32, code: &str) -> Json {
@@ -174,7 +182,7 @@ async fn what_may_be_a_secret_is_hidden_when_nobody_can_tell() {
     assert_eq!(clicked(&world, "https://example.com/old/11tsrif").await, HIDDEN);
     let harmless = "https://example.com/manage?a=1&b=2";
     assert_eq!(clicked(&world, harmless).await, harmless);
-    world.spoil_letter(&id, Some(r#"{"v":2}"#)).await;
+    world.spoil_content(&id, Some(r#"{"v":2}"#)).await;
     assert_eq!(clicked(&world, "https://example.com/c/first11").await, "");
     assert!(!json!(feed(&world).await).to_string().contains("first11"));
 }
@@ -188,10 +196,10 @@ async fn who_was_left_out_is_told_as_it_was_when_the_mail_went_out() {
     for field in ["to", "cc", "bcc"] {
         email[field] = to_four("1")[field].clone();
     }
-    let answer = world.post("/emails", PRODUCER, &email).await;
-    world.finish(&answer).await;
+    let response = world.post("/emails", PRODUCER, &email).await;
+    world.finish(&response).await;
     world.deliver().await;
-    let id = answer.body["id"].as_str().unwrap();
+    let id = response.body["id"].as_str().unwrap();
     hear_of(&world, "b@one", "email.delivered", json!({})).await;
     let lift = json!({ "address": "a@one.example.com", "note": "asked" });
     assert_eq!(order(&world, "/v1/suppressions/lift", &lift).await.status, 200);
@@ -307,7 +315,7 @@ async fn a_delivery_to_everybody_makes_anybodys_bounce_an_absence_note() {
     let id = world.record(&[to_four("1")]).await.remove(0);
     world.deliver().await;
     let everybody = json!({ "to": ["a@one.example.com", "b@one.example.com"] });
-    hear(&world, "evt_all", &message_ids(&world)[0], "email.delivered", everybody).await;
+    post_provider_event(&world, "evt_all", &message_ids(&world)[0], "email.delivered", everybody).await;
     hear_of(
         &world,
         "b@one",
@@ -325,7 +333,7 @@ async fn cloudflares_soft_bounce_is_no_absence_note() {
     let id = world.record(&[notice_with_key("ada")]).await.remove(0);
     world.deliver().await;
     let mail = message_ids(&world).remove(0);
-    hear_from_queue(&world, &mail, "email.delivered").await;
+    queue_provider_event(&world, &mail, "email.delivered").await;
     let soft = event(
         &world,
         &mail,
@@ -335,6 +343,6 @@ async fn cloudflares_soft_bounce_is_no_absence_note() {
     let body = sealpost_provider_model::binding::event_of(&soft, "soft");
     let soft = [sealpost::pipeline::consume::ReceivedMessage { body, attempts: 1 }];
     let provider = sealpost::provider::cloudflare::Cloudflare;
-    sealpost::pipeline::receipts::consume_events(&world, &world.config, &provider, &soft).await;
+    sealpost::pipeline::provider_events::consume_events(&world, &world.config, &provider, &soft).await;
     assert_eq!(world.intent(&id).await["delivery"], "bounced");
 }

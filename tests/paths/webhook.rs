@@ -59,7 +59,7 @@ async fn each_event_is_posted_once_as_the_feed_has_it_and_signed_with_each_secre
 async fn a_refused_event_holds_no_other_back_raises_an_alarm_and_is_sent_again_after_its_day() {
     let (world, ids) = sent(3).await;
     let refused = ids[0].clone();
-    world.app.answers(move |post| {
+    world.app.responds(move |post| {
         Ok(if post.event["data"]["email_id"] == refused {
             500
         } else {
@@ -92,7 +92,7 @@ async fn a_refused_event_holds_no_other_back_raises_an_alarm_and_is_sent_again_a
         json!([1, [ids[0], "email.sent", "http_500", null]])
     );
 
-    world.app.answers(|_| Ok(200));
+    world.app.responds(|_| Ok(200));
     let retry = async |event: &Json| order(&world, "/v1/webhook/retry", &json!({ "event": event })).await;
     assert_eq!(refusal(&retry(&json!(ids[0])).await), (422, "selection_invalid"));
     assert_eq!(retry(&listed[0]["event"]).await.body["retried"], 1);
@@ -130,7 +130,7 @@ async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
             .await;
         world.deliver().await;
     }
-    world.app.answers(|post| {
+    world.app.responds(|post| {
         if post.url.contains("shop") {
             Err(PostError::TimedOut)
         } else {
@@ -150,7 +150,7 @@ async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
         ["wiki@example.com", "https://app.internal/", "APP_WEBHOOK"],
     ]);
     assert_eq!(json!(routes), wanted);
-    world.app.answers(|_| Ok(200));
+    world.app.responds(|_| Ok(200));
     world.clock.advance(60 * MINUTE);
     assert_eq!(world.run_webhook().await.len(), 40);
 }
@@ -164,7 +164,7 @@ async fn retention_takes_no_event_from_the_webhook_and_a_new_webhook_gets_no_old
     assert_ne!(later, ids[0]);
     world.deliver().await;
     world.config.timing.retention = 60 * MINUTE;
-    world.app.answers(|_| Err(PostError::Unreachable));
+    world.app.responds(|_| Err(PostError::Unreachable));
     // First before the webhook has taken the event, then while it waits for its next try.
     for _ in 0..2 {
         world.clock.advance(120 * MINUTE);

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures_util::future::join;
-use sealpost::pipeline::app_events::webhook::{Handover, deliver_events};
+use sealpost::pipeline::app_events::webhook::{RunState, deliver_events};
 use sealpost::ports::webhook::PostError;
 use sealpost_testkit::{Posted, SECOND, TestWorld, config_with, integer, tokens_of};
 use serde_json::json;
@@ -36,7 +36,7 @@ async fn world(apps: &[(&str, usize)]) -> TestWorld {
     let hangs = |post: &Posted| post.url.contains("hangs");
     world
         .app
-        .answers(move |post| if hangs(post) { Err(PostError::TimedOut) } else { Ok(200) });
+        .responds(move |post| if hangs(post) { Err(PostError::TimedOut) } else { Ok(200) });
     world
         .app
         .takes
@@ -77,7 +77,7 @@ async fn an_endpoint_that_hangs_costs_a_healthy_one_with_several_runs_of_events_
     let (posts, took) = run(&world).await;
     assert!(posts == 100 && took < 2 * SECOND, "{posts} in {took:?}");
     assert_eq!(left(&world).await, (20, 0));
-    world.app.answers(|_| Ok(200));
+    world.app.responds(|_| Ok(200));
     world.clock.advance(3_600 * SECOND);
     assert_eq!((world.run_webhook().await.len(), left(&world).await), (20, (0, 0)));
 }
@@ -142,7 +142,7 @@ async fn a_run_keeps_to_its_subrequests_and_to_the_time_that_the_platform_gives_
         world.config.timing.subrequest_budget = budget;
         world.transport.take_requests();
         let (began, mut started) = (world.clock.now(), 0);
-        deliver_events(&world, &world.config, Handover::default(), async |_| started += 1).await;
+        deliver_events(&world, &world.config, RunState::default(), async |_| started += 1).await;
         let (requests, posts) = (world.transport.take_requests(), world.app.take_posted().len());
         assert!(
             posts >= 2 && requests + posts + started <= budget as usize,

@@ -92,9 +92,9 @@ async fn correct_renewals(program: &Program, record: &Json) -> Vec<String> {
             let mut request = mail["request"].clone();
             request["body"]["notices"][0]["revision"] = 1.into();
             request["body"]["notices"][0]["cancelUrl"] = "https://www.example.org/cancel/corrected".into();
-            let (_, answer) = program.request(&request).await;
+            let (_, response) = program.request(&request).await;
             let first = program.get(&format!("/v1/explain/{}", text(&mail["id"]))).await;
-            let found = json!({ "secret": answer["notices"][0]["secret"], "status": first["status"] });
+            let found = json!({ "secret": response["notices"][0]["secret"], "status": first["status"] });
             compare(
                 &stage,
                 &json!({ "secret": secret, "status": status }),
@@ -125,8 +125,12 @@ async fn a_repeated_order_finds_the_same_copy() {
             ("dead_recipient_copied", to_the_same, "copy_of_dead"),
         ] {
             let path = format!("/v1/intents/{}/send-again", text(&mails[first]["id"]));
-            let (status, answer) = program.order(&path, &order).await;
-            assert_eq!((status, &answer["id"]), (200, &mails[copy]["id"]), "{copy}: {answer}");
+            let (status, response) = program.order(&path, &order).await;
+            assert_eq!(
+                (status, &response["id"]),
+                (200, &mails[copy]["id"]),
+                "{copy}: {response}"
+            );
         }
     }
 }
@@ -179,10 +183,10 @@ async fn after_a_change_of_settings_a_repeated_request_finds_the_same_mail() {
                 &record["mails"][stage],
                 format!("{}@example.com", stage.replace('_', "-")),
             );
-            let (_, answer) = program.request(&mail["request"]).await;
+            let (_, response) = program.request(&mail["request"]).await;
             let (_, found) = program.order("/v1/mails/search", &json!({ "q": address })).await;
-            if list(&found["items"]).len() != 1 || !answer.to_string().contains(text(&mail["id"])) {
-                faults.push(format!("{stage}: the same request makes another mail: {answer}"));
+            if list(&found["items"]).len() != 1 || !response.to_string().contains(text(&mail["id"])) {
+                faults.push(format!("{stage}: the same request makes another mail: {response}"));
             }
         }
         faults.extend(correct_renewals(&program, &record).await);
@@ -195,9 +199,9 @@ async fn a_dead_letter_that_was_sent_again_is_not_retried() {
     for record in records_with_apps() {
         let program = open_whole(&record).await;
         let dead = json!({ "ids": [record["mails"]["dead_recipient_copied"]["id"]] });
-        let (_, answer) = program.order("/v1/queues/main/retry-dead", &dead).await;
-        assert_ne!(answer["items"][0]["result"], "retried");
-        assert_eq!(answer["items"][0]["id"], dead["ids"][0], "{answer}");
+        let (_, response) = program.order("/v1/queues/main/retry-dead", &dead).await;
+        assert_ne!(response["items"][0]["result"], "retried");
+        assert_eq!(response["items"][0]["id"], dead["ids"][0], "{response}");
     }
 }
 

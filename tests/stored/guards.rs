@@ -15,8 +15,8 @@ async fn a_limit_that_was_reached_still_holds() {
             assert_eq!(stored["cause"], cause, "{stage}");
             let mut request = mail["request"].clone();
             request["body"]["intents"][0]["idempotencyKey"] = "one more".into();
-            let (_, answer) = program.request(&request).await;
-            assert_eq!(answer["intents"][0]["cause"], cause, "{stage}: {answer}");
+            let (_, response) = program.request(&request).await;
+            assert_eq!(response["intents"][0]["cause"], cause, "{stage}: {response}");
         }
     }
 }

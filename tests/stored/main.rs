@@ -202,13 +202,13 @@ async fn repeat_all(program: &Program, record: &Json) -> Vec<String> {
         .filter(|(_, mail)| !mail["request"].is_null())
     {
         let (request, before) = (&mail["request"], count().await);
-        let (status, answer) = program.request(request).await;
-        if status >= 300 || !answer.to_string().contains(text(&mail["id"])) || count().await != before {
+        let (status, response) = program.request(request).await;
+        if status >= 300 || !response.to_string().contains(text(&mail["id"])) || count().await != before {
             faults.push(format!(
-                "{stage}: the same request makes another mail: {status} {answer}"
+                "{stage}: the same request makes another mail: {status} {response}"
             ));
         } else if !request["answer"].is_null() {
-            compare(&format!("{stage}/request"), &request["answer"], &answer, &mut faults);
+            compare(&format!("{stage}/request"), &request["answer"], &response, &mut faults);
         }
     }
     faults
@@ -241,8 +241,8 @@ async fn faults(program: &Program, record: &Json) -> Vec<String> {
         compare(table, was, &rows.into(), &mut faults);
     }
     for (stage, mail) in members(&record["mails"]) {
-        let answer = program.get(&format!("/v1/intents/{}", text(&mail["id"]))).await;
-        compare(stage, &mail["answer"], &answer, &mut faults);
+        let response = program.get(&format!("/v1/intents/{}", text(&mail["id"]))).await;
+        compare(stage, &mail["answer"], &response, &mut faults);
     }
     faults.extend(apps::faults(program, record).await);
     faults.extend(repeat_all(program, record).await);
@@ -363,8 +363,8 @@ async fn every_mail_comes_to_its_end() {
         // The name of a send that waits: another fact under the same name records nothing.
         let mut named = mails["waiting_for_later"]["request"].clone();
         named["body"]["intents"][0]["idempotencyKey"] = "another fact".into();
-        let (_, answer) = program.request(&named).await;
-        assert_eq!(answer["intents"][0]["duplicateOf"], "id", "{answer}");
+        let (_, response) = program.request(&named).await;
+        assert_eq!(response["intents"][0]["duplicateOf"], "id", "{response}");
 
         program.run_for(8 * HOUR, HOUR / 2).await;
         program.run_for(40 * HOUR, 4 * HOUR).await;
@@ -419,13 +419,13 @@ async fn every_mail_comes_to_its_end() {
         }
         // The event that nobody could tell whose it was, and the letter that nobody had read.
         let path = format!("/v1/intents?ids=letter-waiting,{}", text(&mails["answer_lost"]["id"]));
-        let answers = program.get(&path).await;
+        let responses = program.get(&path).await;
         let expected =
             json!([{ "asked": "letter-waiting", "status": "sent" }, { "status": "sent", "delivery": "delivered" }]);
         compare(
             "letter_waiting and answer_lost",
             &expected,
-            &answers["intents"],
+            &responses["intents"],
             &mut faults,
         );
         assert_eq!(faults, Vec::<String>::new());
@@ -437,8 +437,8 @@ async fn what_waits_for_a_person_can_still_be_decided() {
     for record in records() {
         let program = open_whole(&record).await;
         program.run_for(12 * HOUR, 4 * HOUR).await;
-        let mend = "UPDATE letterbox SET intent = json_set(intent, '$.to', 'mended@example.com') WHERE id = 'letter-refused' RETURNING '0'";
-        program.app(mend.to_owned()).await;
+        let fix = "UPDATE letterbox SET intent = json_set(intent, '$.to', 'mended@example.com') WHERE id = 'letter-refused' RETURNING '0'";
+        program.app(fix.to_owned()).await;
         // The letter was mended, and the event's time has come; the other input is as strange as it was.
         let mut replayed = Vec::new();
         for entry in list(&record["lists"]["/v1/parking"]["items"])
@@ -481,11 +481,11 @@ async fn what_is_only_counted_or_remembered_stays() {
         let mut pauses = list(&record["lists"]["/v1/pauses"]["items"]).iter();
         let until = &pauses.find(|pause| pause["scope"] == "invitation").expect("its pause")["until"];
         let order = json!({ "scope": "invitation", "until": until, "reason": "wrong_content", "note": "a wrong link", "orderId": "pause-invitations" });
-        let (_, answer) = program.order("/v1/pauses", &order).await;
-        assert_eq!(answer["code"], "order_known", "{answer}");
+        let (_, response) = program.order("/v1/pauses", &order).await;
+        assert_eq!(response["code"], "order_known", "{response}");
         let whom = json!({ "address": "lifted@example.com" });
-        let (_, answer) = program.order("/v1/suppressions/look-up", &whom).await;
-        let history: Vec<&str> = list(&answer["history"])
+        let (_, response) = program.order("/v1/suppressions/look-up", &whom).await;
+        let history: Vec<&str> = list(&response["history"])
             .iter()
             .map(|change| text(&change["change"]))
             .collect();

@@ -86,8 +86,8 @@ impl Program {
             .map(|(name, value)| (name.as_str(), value.as_str().expect("a text")))
             .collect();
         let path = request["path"].as_str().expect("a path");
-        let answer = self.world.call("POST", path, &token, &headers, &request["body"]).await;
-        (answer.status, answer.body)
+        let response = self.world.call("POST", path, &token, &headers, &request["body"]).await;
+        (response.status, response.body)
     }
 
     /// Puts a file that was stored into the file store.
@@ -113,8 +113,8 @@ impl Program {
 
     /// What an operator is answered to an order.
     pub async fn order(&self, path: &str, body: &Json) -> (u16, Json) {
-        let answer = self.world.post(path, OPERATOR, body).await;
-        (answer.status, answer.body)
+        let response = self.world.post(path, OPERATOR, body).await;
+        (response.status, response.body)
     }
 
     /// One figure of the metrics.

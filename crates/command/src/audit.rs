@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 use super::client::Client;
 use super::exit::{BROKEN, DONE};
 use super::host::{Host, Stream};
-use super::operate::answer;
+use super::operate::respond;
 use sealpost::mail::proof::chain::{BEGINNING, Line, link};
 use sealpost::mail::time::Millis;
 use sealpost::operate::catalogue::Operation;
@@ -34,7 +34,7 @@ pub(super) async fn verify(
         arguments.insert("after".to_owned(), after);
         let response = client.ask(&operation.call(&arguments)?).await?;
         if response.is_refused() {
-            return Ok(answer(client.host, operation, &response, false));
+            return Ok(respond(client.host, operation, &response, false));
         }
         let items = response.body.get("items").and_then(Value::as_array);
         for item in items.context("the answer has no lines of the log")? {

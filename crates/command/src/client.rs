@@ -12,7 +12,7 @@ use sealpost::operate::catalogue::{Call, Method};
 /// The timeout of one request, its body included. A look-up may wait a minute and a half for the provider's pace.
 const TIMEOUT: Duration = Duration::from_secs(120);
 /// Bytes of an answer that are read: a page of a hundred entries has far fewer.
-pub(super) const ANSWER_BYTES_MAX: u32 = 4 * 1024 * 1024;
+pub(super) const RESPONSE_BYTES_MAX: u32 = 4 * 1024 * 1024;
 
 pub(super) struct Client<'a, H> {
     pub(super) host: &'a H,
@@ -48,7 +48,7 @@ impl<H: Host> Client<'_, H> {
         &self,
         call: &Call,
         accept: &'static str,
-        answer_bytes_max: u32,
+        response_bytes_max: u32,
     ) -> anyhow::Result<Reply> {
         let url = &self.settings.url;
         let mark = if call.query.is_empty() { "" } else { "?" };
@@ -63,7 +63,7 @@ impl<H: Host> Client<'_, H> {
             body,
             timeout: TIMEOUT,
             accept,
-            answer_bytes_max,
+            response_bytes_max,
         };
         let sent = self.host.exchange(request).await;
         sent.with_context(|| format!("the Worker at {url} did not answer"))
@@ -72,7 +72,7 @@ impl<H: Host> Client<'_, H> {
     /// Makes one call for JSON.
     pub(super) async fn ask(&self, call: &Call) -> anyhow::Result<Response> {
         let url = &self.settings.url;
-        let reply = self.exchange(call, "application/json", ANSWER_BYTES_MAX).await?;
+        let reply = self.exchange(call, "application/json", RESPONSE_BYTES_MAX).await?;
         let status = reply.status;
         let body = serde_json::from_slice::<Value>(&reply.body)
             .ok()

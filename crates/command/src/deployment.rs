@@ -6,7 +6,7 @@ use anyhow::{Context as _, ensure};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::client::ANSWER_BYTES_MAX;
+use super::client::RESPONSE_BYTES_MAX;
 use super::host::{Host, Request};
 use super::settings::Settings;
 use sealpost::api::secret_proof;
@@ -112,7 +112,7 @@ async fn best<'a>(host: &impl Host, pairs: &[(&'a str, &'a str)]) -> Option<(&'a
             body: Some("{}".to_owned()),
             timeout: PROBE_TIMEOUT,
             accept: "application/json",
-            answer_bytes_max: ANSWER_BYTES_MAX,
+            response_bytes_max: RESPONSE_BYTES_MAX,
         };
         let Ok(reply) = host.exchange(request).await else {
             continue;

@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::client::Client;
 use super::command_line::JSON;
 use super::host::{Host, Stream};
-use super::operate::answer;
+use super::operate::respond;
 use sealpost::operate::catalogue::{Call, Operation};
 
 /// The operation.
@@ -32,7 +32,7 @@ pub(super) async fn give(
     let mut response = client.ask(call).await?;
     let is_printable = path.is_none() && response.body.get(CONTENT).is_some_and(Value::is_string);
     if response.is_refused() || is_printable {
-        return Ok(answer(host, operation, &response, json));
+        return Ok(respond(host, operation, &response, json));
     }
     let members = response.body.as_object_mut().context("the answer has another shape")?;
     let bytes = if let Some(Value::String(content)) = members.remove(CONTENT) {
@@ -54,7 +54,7 @@ pub(super) async fn give(
     } else if json {
         members.insert(CONTENT.to_owned(), STANDARD.encode(&bytes).into());
     }
-    let code = answer(host, operation, &response, json);
+    let code = respond(host, operation, &response, json);
     if path.is_none() && !json {
         // It is too long for a table.
         host.write(Stream::Output, &format!("{}\n", STANDARD.encode(&bytes)));

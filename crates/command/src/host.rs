@@ -31,7 +31,7 @@ pub struct Request {
     /// The timeout of the whole exchange, the answer's body included.
     pub timeout: Duration,
     /// Bytes of an answer that are read; a longer one is an error.
-    pub answer_bytes_max: u32,
+    pub response_bytes_max: u32,
 }
 
 /// An answer over HTTP.

@@ -62,10 +62,10 @@ fn table(entries: &[Vec<Fact>]) -> Table {
 
 fn block(facts: &[Fact], names: usize, width: Option<usize>) -> String {
     let next_line = format!("\n{}", " ".repeat(names + AROUND_NAME));
-    let room = width.map(|width| width.saturating_sub(names + AROUND_NAME));
+    let capacity = width.map(|width| width.saturating_sub(names + AROUND_NAME));
     lines(facts.iter().map(|(name, value)| {
-        let value = match room {
-            Some(room) if SENTENCES.contains(&name.as_str()) => wrapped(value, room.max(SENTENCE_COLUMNS_MIN)),
+        let value = match capacity {
+            Some(capacity) if SENTENCES.contains(&name.as_str()) => wrapped(value, capacity.max(SENTENCE_COLUMNS_MIN)),
             _ => value.clone(),
         };
         format!(" {:<names$}  {}", label(name), value.replace('\n', &next_line))
@@ -86,11 +86,11 @@ fn lines(lines: impl Iterator<Item = String>) -> String {
 }
 
 /// Wraps a sentence between its words.
-fn wrapped(sentence: &str, room: usize) -> String {
+fn wrapped(sentence: &str, capacity: usize) -> String {
     let (mut text, mut used) = (String::new(), 0);
     for word in sentence.split_whitespace() {
         let long = word.chars().count();
-        if used > 0 && used + 1 + long > room {
+        if used > 0 && used + 1 + long > capacity {
             text.push('\n');
             used = 0;
         } else if used > 0 {

@@ -15,7 +15,7 @@ use sealpost::ports::database::DatabaseError;
 /// One request to the database, its body included. A migration may take a while.
 const TIMEOUT: Duration = Duration::from_secs(60);
 /// Bytes of an answer that are read.
-const ANSWER_BYTES_MAX: u32 = 16 * 1024 * 1024;
+const RESPONSE_BYTES_MAX: u32 = 16 * 1024 * 1024;
 
 /// Hrana over HTTP.
 struct Server<H> {
@@ -33,7 +33,7 @@ impl<H: Host> Transport for Server<H> {
             body: Some(body),
             timeout: TIMEOUT,
             accept: "application/json",
-            answer_bytes_max: ANSWER_BYTES_MAX,
+            response_bytes_max: RESPONSE_BYTES_MAX,
         };
         match self.host.exchange(request).await {
             Ok(reply) => Ok(Reply {

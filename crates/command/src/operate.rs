@@ -58,7 +58,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
             }
         }
         return Ok(match send(&client, operation, &arguments).await? {
-            Outcome::Answered(mut response) => {
+            Outcome::Responded(mut response) => {
                 if let Some(Value::String(undo)) = response.body.get_mut("undo") {
                     // The undo must reach the same Worker.
                     let given = [settings::ENV, URL]
@@ -78,7 +78,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
         });
     }
     let Some(seconds) = command_line::watch(operation, matches) else {
-        return Ok(answer(
+        return Ok(respond(
             host,
             operation,
             &ask(&client, operation, &arguments).await?,
@@ -120,19 +120,19 @@ pub(super) fn say(host: &impl Host, sentence: &str) {
 /// Shows the result of a dry run, and asks for confirmation.
 pub(super) async fn is_confirmed(host: &impl Host, dry_run: &Value) -> bool {
     let preview = show::text(dry_run, width(host, Stream::Errors));
-    let answer = host.ask(&format!("{preview}\nDo it? [y/N] ")).await;
-    if answer.is_none() {
+    let response = host.ask(&format!("{preview}\nDo it? [y/N] ")).await;
+    if response.is_none() {
         say(
             host,
             "nothing was changed. Say --yes to do it, or --dry-run to see what it would do.",
         );
     }
-    matches!(answer.as_deref().map(str::trim), Some("y" | "Y" | "yes"))
+    matches!(response.as_deref().map(str::trim), Some("y" | "Y" | "yes"))
 }
 
 /// Prints an operation's answer and returns the exit code, which also tells whether it had any effect.
 fn outcome(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
-    let code = answer(host, operation, response, json);
+    let code = respond(host, operation, response, json);
     if !response.is_refused() && had_no_effect(&response.body) {
         NO_EFFECT
     } else {
@@ -140,7 +140,7 @@ fn outcome(host: &impl Host, operation: &Operation, response: &Response, json: b
     }
 }
 
-pub(super) fn answer(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
+pub(super) fn respond(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
     print(host, operation, response, json);
     code(response)
 }

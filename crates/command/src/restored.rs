@@ -11,7 +11,7 @@ use super::client::Client;
 use super::command_line::{DRY, JSON, YES};
 use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::{Host, Stream};
-use super::operate::{answer, is_confirmed, say, width};
+use super::operate::{is_confirmed, respond, say, width};
 use super::send::{Outcome, send};
 use super::show;
 use sealpost::operate::catalogue::Operation;
@@ -75,7 +75,7 @@ pub(super) async fn resolve(
     loop {
         let listed = client.ask(&list.call(&page)?).await?;
         if listed.is_refused() {
-            return Ok(answer(host, list, &listed, as_json));
+            return Ok(respond(host, list, &listed, as_json));
         }
         for mail in listed.body.get("items").and_then(Value::as_array).into_iter().flatten() {
             let text = |name| mail.get(name).and_then(Value::as_str).unwrap_or_default();
@@ -110,13 +110,13 @@ pub(super) async fn resolve(
         }
         arguments.insert(ID.to_owned(), id.as_str().into());
         match send(client, operation, &arguments).await? {
-            Outcome::Answered(response) if response.is_conflict() => {
+            Outcome::Responded(response) if response.is_conflict() => {
                 refused.push(json!({ "id": id, "refused": response.body.get("code") }));
             }
-            Outcome::Answered(response) if response.is_refused() => {
-                return Ok(answer(host, operation, &response, as_json));
+            Outcome::Responded(response) if response.is_refused() => {
+                return Ok(respond(host, operation, &response, as_json));
             }
-            Outcome::Answered(_) | Outcome::Done => {}
+            Outcome::Responded(_) | Outcome::Done => {}
         }
     }
     let resolved = ids.len() - refused.len();

@@ -19,7 +19,7 @@ const ID_BYTES: usize = 12;
 /// The outcome of an operation.
 pub(super) enum Outcome {
     /// The Worker's answer.
-    Answered(Response),
+    Responded(Response),
     /// It ran, and its answer was lost.
     Done,
 }
@@ -40,7 +40,7 @@ pub(super) async fn send(
     loop {
         match client.ask(&call).await {
             Ok(response) if tries > 1 && response.has_code("order_known") => return Ok(Outcome::Done),
-            Ok(response) => return Ok(Outcome::Answered(response)),
+            Ok(response) => return Ok(Outcome::Responded(response)),
             Err(error) if tries == 1 && error.is::<NothingWritten>() => return Err(error),
             Err(_) if tries < TRIES_MAX => {
                 tries += 1;

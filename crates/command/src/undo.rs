@@ -10,7 +10,7 @@ use super::client::{Client, Response};
 use super::command_line::{DRY, JSON, YES};
 use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::Host;
-use super::operate::{answer, is_confirmed, say};
+use super::operate::{is_confirmed, respond, say};
 use super::send::{Outcome, send};
 use sealpost::operate::catalogue::{DRY_RUN, Operation};
 
@@ -40,7 +40,7 @@ pub(super) async fn run(
         total = all_pages(client, operation, arguments, false).await?;
     }
     let is_zero = |name| total.body.get(name) == Some(&json!(0));
-    Ok(match answer(client.host, operation, &total, matches.get_flag(JSON)) {
+    Ok(match respond(client.host, operation, &total, matches.get_flag(JSON)) {
         DONE if is_zero("retried") && !is_zero("stayed") => NO_EFFECT,
         code => code,
     })
@@ -59,7 +59,7 @@ async fn all_pages(
         let sent = send(client, operation, &arguments)
             .await
             .context("it is safe to run this command again")?;
-        let Outcome::Answered(mut page) = sent else {
+        let Outcome::Responded(mut page) = sent else {
             say(client.host, "a response was lost, so the count will be too low");
             continue;
         };

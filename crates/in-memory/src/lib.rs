@@ -3,13 +3,13 @@
 pub mod files;
 pub mod queue;
 
-use sealpost::api::{BodyReader, answer};
+use sealpost::api::{BodyReader, respond};
 use sealpost::config::Config;
 use sealpost::http::{Request, Response};
 use sealpost::ports::World;
 
 /// Answers a request whose body has arrived whole. As in the Worker, the files are taken out of the body first.
-pub async fn answer_whole(world: &impl World, config: &Config, request: &Request<'_>) -> Response {
+pub async fn respond_whole(world: &impl World, config: &Config, request: &Request<'_>) -> Response {
     let mut reader = BodyReader::new(config, request);
     let body = request.body.map(|body| {
         reader.push(body);
@@ -21,5 +21,5 @@ pub async fn answer_whole(world: &impl World, config: &Config, request: &Request
         uploads: &body.uploads,
         ..request.clone()
     };
-    answer(world, config, &request).await
+    respond(world, config, &request).await
 }

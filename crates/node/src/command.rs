@@ -80,15 +80,15 @@ impl Host for Machine {
             "body": request.body,
             "accept": request.accept,
             "timeoutMs": u64::try_from(request.timeout.as_millis()).unwrap_or(u64::MAX),
-            "answerBytesMax": request.answer_bytes_max,
+            "answerBytesMax": request.response_bytes_max,
         });
         // Status and body, or the code of the error.
         match self.exchange(&asked.to_string()).await {
-            Ok(answer) => {
-                let answer = Array::from(&answer);
+            Ok(response) => {
+                let response = Array::from(&response);
                 Ok(Reply {
-                    status: answer.get(0).as_f64().unwrap_or_default() as u16,
-                    body: Uint8Array::new(&answer.get(1)).to_vec(),
+                    status: response.get(0).as_f64().unwrap_or_default() as u16,
+                    body: Uint8Array::new(&response.get(1)).to_vec(),
                 })
             }
             Err(code) if code == "TIMED_OUT" => Err(NoReply::TimedOut),

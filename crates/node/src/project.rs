@@ -26,9 +26,9 @@ const COMPANY: &str = "Your Company";
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
 pub fn compile_project(read: &Function, files: Vec<String>) -> Result<String, JsValue> {
     let bytes = |path: &str| {
-        let answer = read.call1(&JsValue::NULL, &path.into()).unwrap_or_default();
-        let bytes = answer.dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);
-        bytes.ok_or_else(|| answer.as_string().unwrap_or_default())
+        let response = read.call1(&JsValue::NULL, &path.into()).unwrap_or_default();
+        let bytes = response.dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);
+        bytes.ok_or_else(|| response.as_string().unwrap_or_default())
     };
     let folder = Folder {
         read: &bytes,
@@ -156,7 +156,7 @@ fn describe(
             format!("{own} lacks {value}. Add it there, or make it optional with {{% if … %}} or |default(…).")
         }
         (RenderError::SubjectInvalid, _) => format!("with {own}, the subject is empty, too long or not one line."),
-        (RenderError::LetterTooLarge, _) => format!("with {own}, the mail is too large or takes too many steps."),
+        (RenderError::ContentTooLarge, _) => format!("with {own}, the mail is too large or takes too many steps."),
         (_, Some(_)) => {
             format!("{value} of {own} cannot stand here. Correct the sample, or the filter and its arguments.")
         }

@@ -46,13 +46,13 @@ impl Provider {
     ///
     /// # Errors
     /// A text, where the method or the URL is invalid.
-    pub async fn answer(
+    pub async fn respond(
         &self,
         method: String,
         url: String,
         headers: Vec<String>,
         body: Vec<u8>,
-    ) -> Result<Answer, JsValue> {
+    ) -> Result<ModelResponse, JsValue> {
         let wrong = || JsValue::from_str("this is no request of HTTP");
         let cut = Cut::default();
         let mut request = Request::new(Body::from(body));
@@ -72,7 +72,7 @@ impl Provider {
         };
         let (head, body) = response.into_parts();
         let text = |value: &HeaderValue| String::from_utf8_lossy(value.as_bytes()).into_owned();
-        Ok(Answer {
+        Ok(ModelResponse {
             status: (!cut.is_thrown()).then_some(head.status.as_u16()),
             headers: head
                 .headers
@@ -87,7 +87,7 @@ impl Provider {
 /// An answer.
 #[wasm_bindgen]
 #[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
-pub struct Answer {
+pub struct ModelResponse {
     status: Option<u16>,
     headers: Vec<String>,
     body: BodyDataStream,
@@ -95,7 +95,7 @@ pub struct Answer {
 
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
-impl Answer {
+impl ModelResponse {
     /// Its status; nothing where the connection is to be closed without an answer.
     #[wasm_bindgen(getter)]
     pub fn status(&self) -> Option<u16> {

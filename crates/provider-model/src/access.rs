@@ -1,8 +1,8 @@
 //! Who may ask, and how often: the checks in front of every endpoint.
 
-use super::answer::{ErrorName, Refusal, Reply};
 use super::model::Call;
 use super::rate::{Pass, Rate};
+use super::response::{ErrorName, Refusal, Reply};
 use sealpost::mail::time::Millis;
 
 /// What a request wants; keys that may only send open one of the two.
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_open_the_doors_that_they_are_for() {
+    fn keys_open_the_endpoints_that_they_are_for() {
         let cases = [
             (None, Purpose::Send, 401, "missing_api_key"),
             (Some("Bearer re_live"), Purpose::Send, 200, ""),

@@ -5,8 +5,8 @@ use base64::engine::general_purpose::STANDARD;
 use serde::Serialize;
 use serde_json::Value;
 
-use super::answer::{ErrorName, Refusal};
 use super::model::hash;
+use super::response::{ErrorName, Refusal};
 
 /// Some endings of file names of the many that Resend refuses.
 const FILE_TYPES_REFUSED: [&str; 8] = ["bat", "cmd", "com", "exe", "js", "msi", "scr", "vbs"];

@@ -5,8 +5,8 @@
 
 use serde_json::{Map, Value, json};
 
-use super::answer::Reply;
 use super::mail::RECIPIENTS_MAX;
+use super::response::Reply;
 
 /// Headers that it takes beside those that begin with `X-`.
 const HEADERS_ALLOWED: &str = "archived-at auto-submitted comments content-language expires importance in-reply-to keywords \

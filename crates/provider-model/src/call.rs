@@ -1,8 +1,8 @@
 //! What goes into the model and what comes out of it.
 
-use super::answer::Reply;
 use super::effect::Wire;
 use super::list::Validation;
+use super::response::Reply;
 
 /// What can be set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +65,7 @@ pub struct Arrival {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Next {
     /// The answer stands; nothing goes out.
-    Answered(Outcome),
+    Responded(Outcome),
     /// The send runs and its key is locked: call [`super::model::Model::finish`], after a release where it is held.
     Running {
         /// For [`super::model::Model::finish`].

@@ -13,11 +13,11 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use super::answer::Reply;
 use super::deliver;
 use super::fault::{DELAY_MS_MAX, Fault, Rule};
 use super::http::whole;
 use super::ledger::Seen;
+use super::response::Reply;
 use super::shared::{Shared, Waiting};
 
 pub(super) fn routes() -> Router<Arc<Shared>> {
@@ -128,31 +128,31 @@ async fn release(State(shared): State<Arc<Shared>>) -> Response {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct LatencyOrder {
+struct LatencyRequest {
     ms: u64,
 }
 
 async fn latency(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
-    match order::<LatencyOrder>(&body) {
-        Ok(LatencyOrder { ms }) if ms <= DELAY_MS_MAX => {
+    match order::<LatencyRequest>(&body) {
+        Ok(LatencyRequest { ms }) if ms <= DELAY_MS_MAX => {
             shared.set_latency(ms);
             done(&json!({ "ms": ms }))
         }
-        Ok(LatencyOrder { .. }) => senseless("ms is at most 600000"),
+        Ok(LatencyRequest { .. }) => senseless("ms is at most 600000"),
         Err(reason) => senseless(&reason),
     }
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct RateOrder {
+struct RateRequest {
     per_second: u32,
 }
 
 async fn rate(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
-    match order::<RateOrder>(&body) {
-        Ok(RateOrder { per_second }) => {
-            shared.model().set_pace(per_second);
+    match order::<RateRequest>(&body) {
+        Ok(RateRequest { per_second }) => {
+            shared.model().set_rate_limit(per_second);
             done(&json!({ "perSecond": per_second }))
         }
         Err(reason) => senseless(&reason),
@@ -161,22 +161,22 @@ async fn rate(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct ClockOrder {
+struct ClockRequest {
     advance_ms: Option<i64>,
     now_ms: Option<i64>,
 }
 
 async fn clock(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
-    match order::<ClockOrder>(&body) {
-        Ok(ClockOrder {
+    match order::<ClockRequest>(&body) {
+        Ok(ClockRequest {
             advance_ms: Some(by_ms),
             now_ms: None,
         }) => shared.advance_clock(by_ms),
-        Ok(ClockOrder {
+        Ok(ClockRequest {
             advance_ms: None,
             now_ms: Some(now_ms),
         }) => shared.set_clock(now_ms),
-        Ok(ClockOrder { .. }) => return senseless("give one of advanceMs and nowMs"),
+        Ok(ClockRequest { .. }) => return senseless("give one of advanceMs and nowMs"),
         Err(reason) => return senseless(&reason),
     }
     done(&json!({ "nowMs": shared.now().get() }))
@@ -190,13 +190,13 @@ async fn reset(State(shared): State<Arc<Shared>>) -> Response {
 async fn state(State(shared): State<Arc<Shared>>) -> Response {
     let waiting = shared.waiting();
     let model = shared.model();
-    let (counts, news) = (model.ledger().counts(), model.news_counts());
+    let (counts, provider_event) = (model.ledger().counts(), model.event_counts());
     drop(model);
     done(&json!({
         "nowMs": shared.now().get(),
         "latencyMs": shared.latency_ms(),
         "counts": counts,
-        "news": news,
+        "news": provider_event,
         "held": waiting.held,
         "stalled": waiting.stalled,
     }))

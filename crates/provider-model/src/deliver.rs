@@ -13,7 +13,7 @@ use serde_json::{Map, Value, json};
 
 use super::binding::event_of;
 use super::control::{done, order, senseless, wrong};
-use super::platform::{News, post as post_news};
+use super::platform::{SignedEvent, post as post_event};
 use super::postman::{fresh_event_id, place, signing_time_s};
 use super::shared::{Shared, Webhook};
 use super::webhook::{WebhookError, sign};
@@ -33,15 +33,15 @@ async fn webhook(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
     if let Err(error) = sign(&webhook.secret, "check", 0, "") {
         return senseless(&error.to_string());
     }
-    let answer = done(&json!({ "url": webhook.url }));
+    let response = done(&json!({ "url": webhook.url }));
     shared.set_webhook(Some(webhook));
-    answer
+    response
 }
 
 /// Delivery news to send.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct DeliverOrder {
+struct DeliverRequest {
     /// The provider's message id.
     id: String,
     /// `email.delivered` and the like.
@@ -61,7 +61,7 @@ struct DeliverOrder {
 }
 
 async fn deliver(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
-    let wanted = match order::<DeliverOrder>(&body) {
+    let wanted = match order::<DeliverRequest>(&body) {
         Ok(wanted) => wanted,
         Err(reason) => return senseless(&reason),
     };
@@ -98,14 +98,14 @@ async fn deliver(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
         Ok(signed) => signed,
         Err(error) => return senseless(&error.to_string()),
     };
-    let news = News {
+    let provider_event = SignedEvent {
         url: place(target.url, is_binding),
         svix_id: svix_id.clone(),
         timestamp_s,
         signature: signature.clone(),
         body: body.clone(),
     };
-    match post_news(news).await {
+    match post_event(provider_event).await {
         Ok(status) => done(&json!({
             "status": status, "svixId": svix_id, "timestampS": timestamp_s, "signature": signature, "body": body,
         })),

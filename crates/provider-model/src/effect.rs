@@ -1,8 +1,8 @@
 //! What a fault makes of an answer, and what the wire does with it.
 
-use super::answer::{ErrorName, Refusal, Reply};
 use super::fault::{Fault, FaultKind, RetryAfter};
 use super::rate::rate_limit_exceeded;
+use super::response::{ErrorName, Refusal, Reply};
 
 /// What happens to the answer on its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,7 +26,7 @@ const USUAL_RETRY_AFTER_S: u64 = 1;
 
 /// The answer to a request under a fault. `honest` is what the model would answer without it, for the kinds that let
 /// the mail through; `to` is repeated by the kinds that repeat a recipient.
-pub fn answer(fault: &Fault, honest: Option<Reply>, to: &[String], per_second: u32) -> (Reply, Wire) {
+pub fn respond(fault: &Fault, honest: Option<Reply>, to: &[String], per_second: u32) -> (Reply, Wire) {
     let recipient = to.first().map_or("", String::as_str);
     let limit = if per_second == 0 { USUAL_LIMIT } else { per_second };
     let error = |status, name, message: &str| Refusal::new(status, name, message).reply();
@@ -158,7 +158,7 @@ mod tests {
             (FaultKind::ServiceUnavailable, 503, "service_unavailable"),
         ];
         for (kind, status, name) in cases {
-            let (reply, wire) = answer(&Fault::once(kind), None, &["ada@example.com".into()], 0);
+            let (reply, wire) = respond(&Fault::once(kind), None, &["ada@example.com".into()], 0);
             let body: serde_json::Value = serde_json::from_str(&reply.body).unwrap();
             assert_eq!((reply.status, wire), (status, Wire::Whole), "{kind:?}");
             assert_eq!(body["name"], name, "{kind:?}");
@@ -168,21 +168,21 @@ mod tests {
 
     #[test]
     fn a_refusal_of_a_recipient_repeats_the_recipient() {
-        let (reply, _) = answer(&Fault::once(FaultKind::Refuse), None, &["ada@example.com".into()], 0);
+        let (reply, _) = respond(&Fault::once(FaultKind::Refuse), None, &["ada@example.com".into()], 0);
         assert!(reply.body.contains("ada@example.com"));
     }
 
     #[test]
     fn retry_after_is_the_rules_own_or_the_rate_limits_usual_one() {
         let mut fault = Fault::once(FaultKind::RateLimit);
-        assert_eq!(answer(&fault, None, &[], 0).0.header("retry-after"), Some("1"));
+        assert_eq!(respond(&fault, None, &[], 0).0.header("retry-after"), Some("1"));
         fault.retry_after = Some(RetryAfter::Text("Wed, 21 Oct 2026 07:28:00 GMT".into()));
         assert_eq!(
-            answer(&fault, None, &[], 0).0.header("retry-after"),
+            respond(&fault, None, &[], 0).0.header("retry-after"),
             Some("Wed, 21 Oct 2026 07:28:00 GMT")
         );
         assert_eq!(
-            answer(&Fault::once(FaultKind::DailyQuota), None, &[], 0)
+            respond(&Fault::once(FaultKind::DailyQuota), None, &[], 0)
                 .0
                 .header("retry-after"),
             None
@@ -190,8 +190,8 @@ mod tests {
     }
 
     #[test]
-    fn a_truncated_answer_is_no_json() {
-        let (reply, _) = answer(
+    fn a_truncated_response_is_no_json() {
+        let (reply, _) = respond(
             &Fault::once(FaultKind::TruncatedJson),
             Some(Reply::accepted("abc-123")),
             &[],

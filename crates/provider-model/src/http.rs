@@ -14,7 +14,6 @@ use futures_util::stream::{self, StreamExt};
 use serde::Deserialize;
 use serde_json::json;
 
-use super::answer::{ErrorName, Refusal, Reply};
 use super::binding::{request_of, result_of};
 use super::cut::Cut;
 use super::effect::{Wire, half};
@@ -22,6 +21,7 @@ use super::feed::Feed;
 use super::list::{MAILS_MAX, VALIDATION_HEADER, Validation, id_at};
 use super::model::{Call, Next, Outcome};
 use super::read::PageQuery;
+use super::response::{ErrorName, Refusal, Reply};
 use super::shared::{Options, Shared};
 use super::{control, platform, postman};
 
@@ -196,7 +196,7 @@ async fn work(shared: Arc<Shared>, asking: Asking, body: Bytes) -> Outcome {
     let arrival = shared.model().arrive(shared.now(), &asking.call(&body));
     shared.travel(arrival.wait_ms).await;
     let (ticket, held) = match arrival.next {
-        Next::Answered(outcome) => return outcome,
+        Next::Responded(outcome) => return outcome,
         Next::Running { ticket, held } => (ticket, held),
     };
     if held {

@@ -8,13 +8,12 @@
 //! - [`fault`]: the rules by which a test makes it fail; [`kind`]: the ways to fail; [`effect`]: what each does to an
 //!   answer.
 //! - [`webhook`]: delivery news and their signature; [`courier`]: which follow a mail by themselves, and their tries.
-//! - [`answer`]: answers and error bodies; [`binding`]: the same as Cloudflare Email Service.
+//! - [`response`]: answers and error bodies; [`binding`]: the same as Cloudflare Email Service.
 //!
 //! The other half is the server, [`serve`]: Resend's endpoints, the endpoints under `/_/` that only a model has, the mails for
 //! the inbox ([`Feed`]), and connections that can be closed without an answer.
 
 pub mod access;
-pub mod answer;
 mod attachment;
 pub mod binding;
 pub mod call;
@@ -36,6 +35,7 @@ mod platform;
 mod postman;
 pub mod rate;
 pub mod read;
+pub mod response;
 mod shared;
 pub mod webhook;
 #[cfg(not(target_arch = "wasm32"))]

@@ -9,7 +9,7 @@ use futures_util::stream::FuturesUnordered;
 
 use super::courier::Errand;
 use super::http::fresh_id;
-use super::platform::{News, post, sleep, wall_ms};
+use super::platform::{SignedEvent, post, sleep, wall_ms};
 use super::shared::Shared;
 use super::webhook::sign;
 
@@ -47,7 +47,7 @@ pub(super) async fn rounds(shared: Arc<Shared>) -> Infallible {
     let mut posts = FuturesUnordered::new();
     loop {
         while posts.len() < POSTS_AT_ONCE_MAX {
-            let Some(errand) = shared.model().next_news(shared.now()) else {
+            let Some(errand) = shared.model().next_event(shared.now()) else {
                 break;
             };
             posts.push(run(Arc::clone(&shared), errand));
@@ -56,7 +56,7 @@ pub(super) async fn rounds(shared: Arc<Shared>) -> Infallible {
         let rest = rest(&shared);
         tokio::select! {
             Some(()) = posts.next() => {}
-            () = shared.news_stirred() => {}
+            () = shared.event_stirred() => {}
             () = sleep(rest), if !is_full => {}
         }
     }
@@ -64,7 +64,7 @@ pub(super) async fn rounds(shared: Arc<Shared>) -> Infallible {
 
 /// How long until the next event is due.
 fn rest(shared: &Shared) -> Duration {
-    let due = shared.model().next_news_at();
+    let due = shared.model().next_event_at();
     let ms = due.map_or(REST_MS_MAX, |at| at.get().saturating_sub(shared.now().get()));
     Duration::from_millis(u64::try_from(ms.clamp(0, REST_MS_MAX)).unwrap_or_default())
 }
@@ -72,18 +72,18 @@ fn rest(shared: &Shared) -> Duration {
 /// One try of one event. A secret that does not sign, or no receiver, is no answer.
 async fn run(shared: Arc<Shared>, errand: Errand) {
     let number = errand.number;
-    let status = match news_of(&shared, errand) {
-        Some(news) => post(news).await.ok(),
+    let status = match event_of(&shared, errand) {
+        Some(provider_event) => post(provider_event).await.ok(),
         None => None,
     };
-    shared.model().news_answered(shared.now(), number, status);
+    shared.model().event_responded(shared.now(), number, status);
 }
 
-fn news_of(shared: &Shared, errand: Errand) -> Option<News> {
+fn event_of(shared: &Shared, errand: Errand) -> Option<SignedEvent> {
     let target = shared.webhook()?;
     let timestamp_s = signing_time_s();
     let signature = sign(&target.secret, &errand.svix_id, timestamp_s, &errand.body).ok()?;
-    Some(News {
+    Some(SignedEvent {
         url: place(target.url, errand.is_binding),
         svix_id: errand.svix_id,
         timestamp_s,

@@ -1,6 +1,6 @@
 //! The rate limit: so many requests in a window of one second, for the whole account.
 
-use super::answer::{ErrorName, Refusal, Reply};
+use super::response::{ErrorName, Refusal, Reply};
 use sealpost::mail::time::Millis;
 
 /// The window of Resend's policy header (`5;w=1`), in milliseconds.

@@ -3,9 +3,9 @@
 use serde_json::{Map, Value, json};
 
 use super::access::{Purpose, admit};
-use super::answer::{ErrorName, Refusal, Reply};
 use super::ledger::{Fate, Seen, Sent};
 use super::model::{Call, Model};
+use super::response::{ErrorName, Refusal, Reply};
 use sealpost::mail::time::Millis;
 
 /// Resend's limit on a page, in mails.
@@ -50,9 +50,9 @@ impl Model {
         now: Millis,
         call: &Call<'_>,
         path: String,
-        answer: impl FnOnce(&Self) -> Result<Value, Refusal>,
+        respond: impl FnOnce(&Self) -> Result<Value, Refusal>,
     ) -> Reply {
-        self.look(now, call, "GET", path, answer)
+        self.look(now, call, "GET", path, respond)
     }
 
     /// Writes the request down, lets it in or not, and answers it.
@@ -62,7 +62,7 @@ impl Model {
         call: &Call<'_>,
         method: &str,
         path: String,
-        answer: impl FnOnce(&Self) -> Result<Value, Refusal>,
+        respond: impl FnOnce(&Self) -> Result<Value, Refusal>,
     ) -> Reply {
         let n = self.ledger.open(Seen {
             n: 0,
@@ -79,7 +79,7 @@ impl Model {
         });
         let reply = match admit(&mut self.rate, now, call, Purpose::Read) {
             Err((_, reply)) => reply,
-            Ok(pass) => pass.mark(match answer(self) {
+            Ok(pass) => pass.mark(match respond(self) {
                 Ok(body) => Reply::json(200, body.to_string()),
                 Err(refusal) => refusal.reply(),
             }),

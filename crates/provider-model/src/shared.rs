@@ -65,7 +65,7 @@ pub(super) struct Shared {
     latency_ms: AtomicU64,
     signals: watch::Sender<Signals>,
     /// Wakes the postman: new events, or another time.
-    news: Notify,
+    provider_event: Notify,
     held: AtomicU64,
     stalled: AtomicU64,
 }
@@ -97,7 +97,7 @@ impl Shared {
             clock_offset_ms: AtomicI64::new(0),
             latency_ms: AtomicU64::new(options.latency_ms),
             signals: watch::Sender::new(Signals::default()),
-            news: Notify::new(),
+            provider_event: Notify::new(),
             held: AtomicU64::new(0),
             stalled: AtomicU64::new(0),
             options,
@@ -121,14 +121,14 @@ impl Shared {
         let _ = self
             .clock_offset_ms
             .fetch_update(Ordering::SeqCst, Ordering::SeqCst, add);
-        self.news.notify_one();
+        self.provider_event.notify_one();
     }
 
     /// Sets the provider's clock; it runs on from there.
     pub(super) fn set_clock(&self, now_ms: i64) {
         self.clock_offset_ms
             .store(now_ms.saturating_sub(wall_ms()), Ordering::SeqCst);
-        self.news.notify_one();
+        self.provider_event.notify_one();
     }
 
     pub(super) fn latency_ms(&self) -> u64 {
@@ -159,13 +159,13 @@ impl Shared {
     pub(super) fn follow(&self, id: &str) {
         if self.webhook().is_some_and(|webhook| webhook.auto) {
             self.model().follow(self.now(), id, fresh_event_id);
-            self.news.notify_one();
+            self.provider_event.notify_one();
         }
     }
 
     /// Waits until there are new events, or another time.
-    pub(super) async fn news_stirred(&self) {
-        self.news.notified().await;
+    pub(super) async fn event_stirred(&self) {
+        self.provider_event.notified().await;
     }
 
     pub(super) fn waiting(&self) -> Waiting {
@@ -186,7 +186,7 @@ impl Shared {
     /// As it was at the start; requests that wait are cut.
     pub(super) fn reset(&self) {
         let mut model = self.model();
-        model.set_pace(self.options.settings.per_second);
+        model.set_rate_limit(self.options.settings.per_second);
         model.reset();
         drop(model);
         self.clock_offset_ms.store(0, Ordering::SeqCst);

@@ -16,7 +16,7 @@ use super::ports::Worker;
 use super::report::Invariant;
 use super::setting::{Fact, Program};
 use super::sim::Sim;
-use super::urgent::after_the_answer;
+use super::urgent::after_the_response;
 
 /// How often a caller repeats a request that was not answered well.
 const TRIES_MAX: u32 = 5;
@@ -31,13 +31,13 @@ const LOOK_MS: i64 = 200;
 
 /// What a request was answered with.
 #[derive(Clone, Debug)]
-enum Answer {
+enum CallerResponse {
     /// 202 with the ids in the order of the request.
     Accepted(Vec<String>),
     /// The answer of a replay, fact by fact.
     Replayed(Vec<Replayed>),
     /// 409: another meaning is known.
-    OtherMeaning,
+    OtherFingerprint,
     /// Another error of the request.
     Refused(u16),
     /// 5xx.
@@ -131,13 +131,13 @@ async fn call(sim: &Rc<Sim>, request: Request) {
         let wait = if impatient { 40 } else { WAIT_MAX_MS };
         let asked_at = sim.now();
         match ask(sim, &request, wait).await {
-            Some(Answer::Accepted(ids)) => {
+            Some(CallerResponse::Accepted(ids)) => {
                 for ((fact, _), id) in request.facts.iter().zip(&ids) {
                     sim.oracle.told(&fact.name, id, asked_at, sim.now());
                 }
                 return;
             }
-            Some(Answer::Replayed(items)) => {
+            Some(CallerResponse::Replayed(items)) => {
                 for ((fact, other), item) in request.facts.iter().zip(&items) {
                     if item.changed {
                         let one = vec![(fact.clone(), *other)];
@@ -148,22 +148,22 @@ async fn call(sim: &Rc<Sim>, request: Request) {
                 }
                 return;
             }
-            Some(Answer::OtherMeaning) => {
+            Some(CallerResponse::OtherFingerprint) => {
                 contradiction(sim, &request);
                 return;
             }
             // A version that was rolled back knows fewer families; its producer comes again.
-            Some(Answer::Refused(422)) if sim.setting.programs.contains(&Program::RolledBack) => {
+            Some(CallerResponse::Refused(422)) if sim.setting.programs.contains(&Program::RolledBack) => {
                 sim.oracle
                     .report()
                     .event("caller: refused by a version without the family");
             }
-            Some(Answer::Refused(status)) => {
+            Some(CallerResponse::Refused(status)) => {
                 sim.oracle
                     .violation(Invariant::I1, format!("a right request was refused with {status}"));
                 return;
             }
-            Some(Answer::Failed | Answer::Cut) => {}
+            Some(CallerResponse::Failed | CallerResponse::Cut) => {}
             None => sim.counted(OTHERS[6]),
         }
         sim.kernel.sleep(1_000 << attempt).await;
@@ -183,7 +183,7 @@ fn contradiction(sim: &Rc<Sim>, request: &Request) {
     }
 }
 
-async fn ask(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<Answer> {
+async fn ask(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<CallerResponse> {
     // The mails of a replay wait for the relay, which does not run while a recovery is timed.
     let replayed = !sim.recovery.is_timed.get() && ledger::is_replayed(sim);
     for (fact, other) in &request.facts {
@@ -210,19 +210,19 @@ async fn ask(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<Answer> {
             instance.program.name()
         )
     });
-    let answer = Rc::new(RefCell::new(None));
+    let response = Rc::new(RefCell::new(None));
     let dies_in = sim.mix().and_then(|mix| {
         sim.choices
             .chance(Subject::Deaths, mix.death_permille)
             .then(|| sim.choices.below(Subject::Deaths, 9) + 1)
     });
-    let (cut, world) = (Rc::clone(&answer), Rc::clone(sim));
+    let (cut, world) = (Rc::clone(&response), Rc::clone(sim));
     let on_death: Box<dyn FnOnce()> = Box::new(move || {
         world.counted(OTHERS[0]);
         world.note(|| format!("#{invocation} dies"));
-        cut.borrow_mut().get_or_insert(Answer::Cut);
+        cut.borrow_mut().get_or_insert(CallerResponse::Cut);
     });
-    let told = Rc::clone(&answer);
+    let told = Rc::clone(&response);
     let handler = async move {
         // On the way in; who dies here has done nothing.
         worker.sim.kernel.sleep(1).await;
@@ -233,9 +233,9 @@ async fn ask(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<Answer> {
     let until = sim.now() + wait_ms;
     loop {
         sim.kernel.sleep(LOOK_MS.min(wait_ms)).await;
-        if let Some(answer) = answer.borrow().clone() {
-            sim.note(|| format!("#{invocation} answered {}", shown(&answer)));
-            return Some(answer);
+        if let Some(response) = response.borrow().clone() {
+            sim.note(|| format!("#{invocation} answered {}", shown(&response)));
+            return Some(response);
         }
         if sim.now() >= until {
             sim.note(|| format!("the caller of #{invocation} gives up"));
@@ -244,22 +244,22 @@ async fn ask(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<Answer> {
     }
 }
 
-fn shown(answer: &Answer) -> String {
-    match answer {
-        Answer::Accepted(ids) => format!("202 {}", ids.join(" ")),
-        Answer::Replayed(items) => {
+fn shown(response: &CallerResponse) -> String {
+    match response {
+        CallerResponse::Accepted(ids) => format!("202 {}", ids.join(" ")),
+        CallerResponse::Replayed(items) => {
             let ids: Vec<&str> = items.iter().map(|item| item.id.as_str()).collect();
             format!("202 (a replay) {}", ids.join(" "))
         }
-        Answer::OtherMeaning => "409".to_owned(),
-        Answer::Refused(status) => status.to_string(),
-        Answer::Failed => "503".to_owned(),
-        Answer::Cut => "nothing: its instance died".to_owned(),
+        CallerResponse::OtherFingerprint => "409".to_owned(),
+        CallerResponse::Refused(status) => status.to_string(),
+        CallerResponse::Failed => "503".to_owned(),
+        CallerResponse::Cut => "nothing: its instance died".to_owned(),
     }
 }
 
 /// The handler: records, answers, and publishes after the answer.
-async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCell<Option<Answer>>) {
+async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCell<Option<CallerResponse>>) {
     let config = apps::config_of_caller(worker);
     let body = json!({ "intents": intents }).to_string();
     let mut items = Vec::new();
@@ -280,20 +280,26 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCel
         Ok(accepted) => accepted,
         Err(error) => {
             told.replace(Some(match error {
-                IntakeError::Request(problem) if problem.code.status() == 409 => Answer::OtherMeaning,
-                IntakeError::Request(problem) if problem.code.status() < 500 => Answer::Refused(problem.code.status()),
-                IntakeError::Request(_) | IntakeError::Database(_) => Answer::Failed,
+                IntakeError::Request(problem) if problem.code.status() == 409 => CallerResponse::OtherFingerprint,
+                IntakeError::Request(problem) if problem.code.status() < 500 => {
+                    CallerResponse::Refused(problem.code.status())
+                }
+                IntakeError::Request(_) | IntakeError::Database(_) => CallerResponse::Failed,
             }));
             return;
         }
     };
-    let ids = accepted.receipts.iter().map(|receipt| receipt.id.clone()).collect();
+    let ids = accepted
+        .provider_events
+        .iter()
+        .map(|receipt| receipt.id.clone())
+        .collect();
     told.replace(Some(if replayed && worker.sim.planted.intake.is_none() {
-        Answer::Replayed(items)
+        CallerResponse::Replayed(items)
     } else {
-        Answer::Accepted(ids)
+        CallerResponse::Accepted(ids)
     }));
-    if !after_the_answer(worker, &config, &accepted.to_publish).await {
+    if !after_the_response(worker, &config, &accepted.to_publish).await {
         apps::wake(&worker.sim);
     }
 }

@@ -204,7 +204,7 @@ pub fn main() -> ExitCode {
             code(
                 match words.as_slice() {
                     [] => interleave::main(None),
-                    [name, grain, answer, decisions] => interleave::repeat(name, grain, answer, decisions),
+                    [name, grain, response, decisions] => interleave::repeat(name, grain, response, decisions),
                     [only, ..] => interleave::main(Some(only)),
                 } == 0,
             )

@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use sealpost::http::Request;
 use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
-use sealpost::pipeline::receipts::consume_events;
+use sealpost::pipeline::provider_events::consume_events;
 use sealpost::pipeline::relay::sweep;
 use sealpost::provider::cloudflare::Cloudflare;
-use sealpost_in_memory::answer_whole;
+use sealpost_in_memory::respond_whole;
 use serde_json::Value as Json;
 
 use super::apps;
@@ -17,7 +17,7 @@ use super::faults::OTHERS;
 use super::oracle::Role;
 use super::ports::Worker;
 use super::sim::{Instance, Sim};
-use super::urgent::after_the_answer;
+use super::urgent::after_the_response;
 
 /// The longest that anybody waits for an answer, in ms.
 const WAIT_MS: i64 = 15_000;
@@ -45,10 +45,10 @@ pub struct Ask {
 }
 
 /// What came back; `None` where no answer came.
-pub type Answered = Option<(u16, Json)>;
+pub type Responded = Option<(u16, Json)>;
 
 /// Makes a request to some instance, and waits for its answer.
-pub async fn ask(sim: &Rc<Sim>, role: Role, what: &Ask) -> Answered {
+pub async fn ask(sim: &Rc<Sim>, role: Role, what: &Ask) -> Responded {
     let (_, instance) = sim.any_instance();
     let dies_in = sim.mix().and_then(|mix| {
         sim.choices
@@ -59,18 +59,24 @@ pub async fn ask(sim: &Rc<Sim>, role: Role, what: &Ask) -> Answered {
 }
 
 /// The same for this instance, and for an invocation that dies at this await.
-pub async fn ask_instance(sim: &Rc<Sim>, role: Role, what: &Ask, instance: Instance, dies_in: Option<u32>) -> Answered {
+pub async fn ask_instance(
+    sim: &Rc<Sim>,
+    role: Role,
+    what: &Ask,
+    instance: Instance,
+    dies_in: Option<u32>,
+) -> Responded {
     let worker = Worker::new(sim, role, instance);
     let invocation = worker.who.invocation;
     sim.note(|| format!("{} to #{invocation} ({})", what.path, instance.program.name()));
-    let answered: Rc<RefCell<Option<Answered>>> = Rc::default();
-    let (cut, world) = (Rc::clone(&answered), Rc::clone(sim));
+    let responded: Rc<RefCell<Option<Responded>>> = Rc::default();
+    let (cut, world) = (Rc::clone(&responded), Rc::clone(sim));
     let on_death: Box<dyn FnOnce()> = Box::new(move || {
         world.counted(OTHERS[0]);
         world.note(|| format!("#{invocation} dies"));
         cut.borrow_mut().get_or_insert(None);
     });
-    let (what, told) = (what.clone(), Rc::clone(&answered));
+    let (what, told) = (what.clone(), Rc::clone(&responded));
     let handler = async move {
         // On the way in; who dies here has done nothing.
         worker.sim.kernel.sleep(1).await;
@@ -81,8 +87,8 @@ pub async fn ask_instance(sim: &Rc<Sim>, role: Role, what: &Ask, instance: Insta
     let until = sim.now() + WAIT_MS;
     loop {
         sim.kernel.sleep(LOOK_MS).await;
-        if let Some(answered) = answered.borrow().clone() {
-            return answered;
+        if let Some(responded) = responded.borrow().clone() {
+            return responded;
         }
         if sim.now() >= until {
             return None;
@@ -91,7 +97,7 @@ pub async fn ask_instance(sim: &Rc<Sim>, role: Role, what: &Ask, instance: Insta
 }
 
 /// The handler: answers, and publishes after the answer.
-async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<Option<Answered>>) {
+async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<Option<Responded>>) {
     let config = worker.config();
     if what.path == EVENTS_QUEUE {
         let event = ReceivedMessage {
@@ -126,23 +132,23 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
         body: Some(what.body.as_bytes()),
         ..Request::default()
     };
-    let answer = answer_whole(worker, &config, &request).await;
+    let response = respond_whole(worker, &config, &request).await;
     let invocation = worker.who.invocation;
-    let said = answer.body["result"]
+    let said = response.body["result"]
         .as_str()
-        .or(answer.body["code"].as_str())
+        .or(response.body["code"].as_str())
         .unwrap_or_default();
     worker
         .sim
-        .note(|| format!("#{invocation} answers {} {said}", answer.status));
-    worker.sim.oracle.public_text("an answer", &answer.body.to_string());
-    let starts_webhook = answer.starts_webhook(what.method);
-    told.replace(Some(Some((answer.status, answer.body))));
-    after_the_answer(worker, &config, &answer.to_publish).await;
+        .note(|| format!("#{invocation} answers {} {said}", response.status));
+    worker.sim.oracle.public_text("an answer", &response.body.to_string());
+    let starts_webhook = response.starts_webhook(what.method);
+    told.replace(Some(Some((response.status, response.body))));
+    after_the_response(worker, &config, &response.to_publish).await;
     if starts_webhook {
         apps::wake(&worker.sim);
     }
-    if answer.sweeps {
+    if response.sweeps {
         // It does the relay's work, and is held to the relay's promises.
         let relay = Worker::new(&worker.sim, Role::Relay, instance);
         sweep(&relay, &relay.broker(), &relay.config()).await;

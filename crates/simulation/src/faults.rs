@@ -10,7 +10,7 @@ pub enum DatabaseFault {
     /// It never reaches the server.
     Refused,
     /// The server commits and the answer is lost.
-    AnswerLost,
+    ResponseLost,
     /// Nothing happens until the client gives up.
     Stalled,
     /// The server commits, and nothing comes back until the client gives up.
@@ -27,7 +27,7 @@ pub enum DatabaseFault {
 
 pub const DATABASE: [DatabaseFault; 8] = [
     DatabaseFault::Refused,
-    DatabaseFault::AnswerLost,
+    DatabaseFault::ResponseLost,
     DatabaseFault::Stalled,
     DatabaseFault::StalledAfterCommit,
     DatabaseFault::Late,
@@ -40,7 +40,7 @@ impl DatabaseFault {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Refused => "database: refused",
-            Self::AnswerLost => "database: answer lost after commit",
+            Self::ResponseLost => "database: answer lost after commit",
             Self::Stalled => "database: stalled",
             Self::StalledAfterCommit => "database: stalled after commit",
             Self::Late => "database: ran after the client gave up",

@@ -4,11 +4,11 @@
 use std::rc::Rc;
 
 use sealpost::config::Config;
-use sealpost::extras::replay::replay;
-use sealpost::extras::replay::{Answered, Outcome};
 use sealpost::mail::status::Status;
 use sealpost::mail::time::Millis;
 use sealpost::pipeline::intake::{Accepted, IntakeError};
+use sealpost::pipeline::replay::replay;
+use sealpost::pipeline::replay::{Outcome, Responded};
 use serde_json::{Value as Json, json};
 
 use super::choices::{Choices, Subject};
@@ -134,8 +134,8 @@ pub async fn take(
         (worker.sim.planted.replayed)(batch, intent);
     }
     let body = json!({ "batch": batch, "intents": intents }).to_string();
-    let (_, _, answered) = replay(worker, config, body.as_bytes(), &[]).await?;
-    let Answered::Done(done) = answered else {
+    let (_, _, responded) = replay(worker, config, body.as_bytes(), &[]).await?;
+    let Responded::Done(done) = responded else {
         unreachable!("nobody asked for a dry run");
     };
     let items = done.items.into_iter().map(|item| Replayed {
@@ -143,7 +143,7 @@ pub async fn take(
         changed: item.outcome == Outcome::Changed,
     });
     let accepted = Accepted {
-        receipts: Vec::new(),
+        provider_events: Vec::new(),
         to_publish: done.to_publish,
     };
     Ok((items.collect(), accepted))
@@ -171,7 +171,7 @@ async fn backfill(sim: &Rc<Sim>, fact: &Fact) {
     let body = json!({ "batch": "legacy", "mode": "backfill", "intents": [fact.intent] }).to_string();
     sim.note(|| format!("{} is said to have been sent by another system", fact.name));
     // Whatever it is answered, even nothing: the oracle looks at the rows.
-    if let Ok((_, _, Answered::Done(done))) = replay(&worker, &config, body.as_bytes(), &[]).await {
+    if let Ok((_, _, Responded::Done(done))) = replay(&worker, &config, body.as_bytes(), &[]).await {
         for item in done.items {
             let made = item.outcome == Outcome::New;
             sim.oracle

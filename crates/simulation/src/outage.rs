@@ -14,8 +14,8 @@ use super::choices::Subject;
 use super::deploys::has_two_reply_addresses;
 use super::faults::PROVIDER;
 use super::oracle::Call;
-use super::paced::Pace;
 use super::ports::ms;
+use super::rate_limited::Buckets;
 use super::report::Invariant::{A1, A3, F2, F3};
 use super::scenes::{state, wait};
 use super::schedule::{self, TICK_MS};
@@ -68,7 +68,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
     let (own, fallback) = (providers.usual, providers.fallback);
     let takes_mime = |provider| ["smtp", "ses"].contains(&provider);
     let is_wanted = fallback.is_some() || (takes_mime(own) && sim.choices.chance(ABOUT, 500));
-    let is_slow = [Pace::Domain, Pace::Family, Pace::Each].contains(&sim.setting.pace);
+    let is_slow = [Buckets::Domain, Buckets::Family, Buckets::Each].contains(&sim.setting.rate_limit);
     let is_untimed = is_slow || recovery::is_hindered(sim);
     if !is_wanted {
         return false;
@@ -95,10 +95,10 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         let fact = scene.new_mail();
         // A tick may bring back a dead letter that the fallback cannot carry.
         run::settle_all_but(sim, |row| {
-            let letter = sim
+            let content = sim
                 .store
                 .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id);
-            fallback == Some("cloudflare") && letter.is_some_and(|letter| has_two_reply_addresses(&letter))
+            fallback == Some("cloudflare") && content.is_some_and(|content| has_two_reply_addresses(&content))
         });
         sim.oracle.has_left(&fact, A3, "although a provider works");
     } else {

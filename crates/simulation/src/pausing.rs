@@ -107,8 +107,8 @@ async fn pause(sim: &Rc<Sim>, scope: &'static str, lasts: i64) {
     let until = sim.now() + lasts;
     let order = json!({ "scope": scope, "until": Millis::new(until).to_string(), "reason": "maintenance" });
     // A version that was rolled back does not know every family, and an order that is repeated may come too late.
-    let answer = give(sim, "operator: pauses", "/v1/pauses".to_owned(), &order, &[422]).await;
-    if answer.is_some_and(|answer| answer["scope"] == scope) {
+    let response = give(sim, "operator: pauses", "/v1/pauses".to_owned(), &order, &[422]).await;
+    if response.is_some_and(|response| response["scope"] == scope) {
         sim.oracle.is_paused(scope, until);
     }
 }

@@ -70,7 +70,7 @@ pub fn tidy(sim: &Rc<Sim>) -> bool {
     }
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
-        mend_dead(&world).await;
+        fix_dead(&world).await;
     });
     true
 }
@@ -94,7 +94,7 @@ async fn act(sim: &Rc<Sim>) {
                 judge(sim, row).await;
             }
         }
-        2 => mend_dead(sim).await,
+        2 => fix_dead(sim).await,
         3 => {
             // Rather somebody who is suppressed.
             let suppressed = sim.store.suppressed();
@@ -175,7 +175,7 @@ pub async fn cancel(sim: &Rc<Sim>, row: &OutboxRow) {
 }
 
 /// Sends every second dead letter again, and then retries them all.
-async fn mend_dead(sim: &Rc<Sim>) {
+async fn fix_dead(sim: &Rc<Sim>) {
     let rows = sim.oracle.rows();
     for row in rows
         .values()
@@ -218,11 +218,11 @@ pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
         _ => json!({ "verdict": "send_again", "note": "it matters" }),
     };
     let verdict = order["verdict"].as_str().unwrap_or_default().to_owned();
-    let Some(answer) = give(sim, "operator: judges", path, &order, &[409]).await else {
+    let Some(response) = give(sim, "operator: judges", path, &order, &[409]).await else {
         return;
     };
-    if verdict == "send_again" && answer["id"].is_string() {
-        let id = answer["id"].as_str().unwrap_or_default();
+    if verdict == "send_again" && response["id"].is_string() {
+        let id = response["id"].as_str().unwrap_or_default();
         sim.oracle.sent_again(&row.id, id);
     }
 }
@@ -233,10 +233,10 @@ pub fn order(sim: &Rc<Sim>, path: String, order: &'static str) {
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
         let row = path.split('/').nth(3).unwrap_or_default().to_owned();
-        let answer = give(&world, "operator: judges", path, &order, &[409]).await;
-        if let Some(again) = answer
+        let response = give(&world, "operator: judges", path, &order, &[409]).await;
+        if let Some(again) = response
             .as_ref()
-            .and_then(|answer| answer["resendOf"].as_str().and(answer["id"].as_str()))
+            .and_then(|response| response["resendOf"].as_str().and(response["id"].as_str()))
         {
             world.oracle.sent_again(&row, again);
         }

@@ -53,7 +53,7 @@ impl Progress {
     }
 
     /// How many a second so far.
-    pub fn pace(&self) -> f64 {
+    pub fn per_second(&self) -> f64 {
         self.done as f64 / self.began.elapsed().as_secs_f64().max(0.001)
     }
 
@@ -63,11 +63,11 @@ impl Progress {
     }
 
     fn line(&self, elapsed: Duration) -> String {
-        let pace = self.done as f64 / elapsed.as_secs_f64().max(0.001);
+        let rate_limit = self.done as f64 / elapsed.as_secs_f64().max(0.001);
         let left = if self.done == 0 {
             "time left unknown".to_owned()
         } else {
-            let left = self.all.saturating_sub(self.done) as f64 / pace;
+            let left = self.all.saturating_sub(self.done) as f64 / rate_limit;
             format!("about {} left", span(left as u64))
         };
         let found = self
@@ -75,7 +75,7 @@ impl Progress {
             .map(|found| format!("{found} violations so far, "))
             .unwrap_or_default();
         format!(
-            "{} of {} {}, {pace:.1} a second, {found}{left}",
+            "{} of {} {}, {rate_limit:.1} a second, {found}{left}",
             self.done, self.all, self.unit
         )
     }

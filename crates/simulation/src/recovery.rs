@@ -10,7 +10,7 @@ use sealpost_provider_model::fault::{Fault, FaultKind};
 
 use super::choices::Subject;
 use super::faults::provider_name;
-use super::paced::Pace;
+use super::rate_limited::Buckets;
 use super::report::Invariant;
 use super::run::run_until;
 use super::setting::{Fact, Program, fact_of};
@@ -107,7 +107,8 @@ impl Recovery {
 /// Plays the scene, in some runs; whether it did.
 pub fn play(sim: &Rc<Sim>) -> bool {
     let about = Subject::Pace;
-    if !sim.choices.chance(about, RECOVERY_PERMILLE) || sim.setting.pace != Pace::default() || is_hindered(sim) {
+    if !sim.choices.chance(about, RECOVERY_PERMILLE) || sim.setting.rate_limit != Buckets::default() || is_hindered(sim)
+    {
         return false;
     }
     let scene = &sim.recovery;

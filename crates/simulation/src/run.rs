@@ -12,14 +12,14 @@ use super::callers;
 use super::choices::{Choices, Tapes};
 use super::deploys;
 use super::ledger;
-use super::letters;
+use super::letterbox;
 use super::limits;
 use super::oracle::{DAY_MS, Violation};
 use super::outage;
-use super::paced;
 use super::pausing;
 use super::people;
 use super::planted::Planted;
+use super::rate_limited;
 use super::recovery;
 use super::report::{Invariant, Report};
 use super::rush;
@@ -73,9 +73,9 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
 fn play(sim: &Rc<Sim>) {
     callers::start(sim);
     ledger::start(sim);
-    letters::start(sim);
+    letterbox::start(sim);
     together::start(sim);
-    paced::start(sim);
+    rate_limited::start(sim);
     schedule::start(sim);
     people::start(sim);
     pausing::start(sim);
@@ -164,7 +164,7 @@ pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
             .filter(|row| row.relay_at.is_some() && !is_stuck(row))
             .collect();
         let idle = sim.main.is_idle() && sim.dead.is_idle();
-        if open.is_empty() && idle && letters::are_closed(sim) {
+        if open.is_empty() && idle && letterbox::are_closed(sim) {
             break;
         }
         nobody_is_late(sim);
@@ -180,7 +180,7 @@ pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
             break;
         }
     }
-    letters::end(sim);
+    letterbox::end(sim);
     sim.oracle.end(is_stuck);
 }
 
@@ -220,7 +220,7 @@ fn waits_for_its_family(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
 
 /// The same, or what it waited for came a moment ago.
 fn waited_for_a_pause(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
-    if waits_for_a_pause(sim, row) || waits_for_its_family(sim, row) || paced::waits_for_others(sim, row) {
+    if waits_for_a_pause(sim, row) || waits_for_its_family(sim, row) || rate_limited::waits_for_others(sim, row) {
         sim.paused_at.borrow_mut().insert(row.id.clone(), sim.now());
     }
     let allowed = LATE_TICKS_MAX * schedule::TICK_MS;

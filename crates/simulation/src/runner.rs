@@ -134,8 +134,8 @@ pub fn check_threads() {
             threads,
             || Lane::new(&super::shrink::PANICS),
             &never,
-            |news| {
-                if let EventKind::Done(chunk) = news {
+            |provider_events| {
+                if let EventKind::Done(chunk) = provider_events {
                     assert_eq!(chunk.seeds.start, due, "in order and without a gap");
                     due = chunk.seeds.end;
                     report.add(&chunk.report);
@@ -165,8 +165,8 @@ pub fn check_stop() {
         2,
         || Lane::new(&ENDS_AT_ONCE),
         &stop,
-        |news| {
-            if let EventKind::Done(chunk) = news {
+        |provider_events| {
+            if let EventKind::Done(chunk) = provider_events {
                 assert_eq!(chunk.seeds.start, due);
                 due = chunk.seeds.end;
                 stop.store(true, Ordering::Relaxed);

@@ -14,7 +14,7 @@ use sealpost::ports::groups::{Call, Groups, Member, Signal};
 use serde_json::{Value as Json, json};
 
 use super::choices::{Choices, Subject};
-use super::endpoints::{Answered, Ask, ask_instance};
+use super::endpoints::{Ask, Responded, ask_instance};
 use super::kernel::Kernel;
 use super::oracle::Role;
 use super::report::Invariant::{G1, I2, I3};
@@ -37,7 +37,7 @@ const WITHIN_MS: u32 = 40;
 /// Awaits of a request at which it may die: its way in, two waits, and a round trip.
 const AWAITS: u32 = 5;
 /// How long an answer may take when all is quiet, in ms: two dead leaders in a row, and a transaction of its own.
-const ANSWER_MS: i64 = 3_000;
+const RESPONSE_MS: i64 = 3_000;
 /// When the events come, in ms after the requests: while the calls run, or after them.
 const EVENTS_AFTER_MS: [i64; 3] = [20_000, 1_200, 300];
 
@@ -141,14 +141,14 @@ async fn rush(sim: Rc<Sim>, is_quiet: bool) {
         );
         fact.family = key.map_or(fact.family, |_| "emails");
         sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
-        let meanings: &[bool] = choices.one(ABOUT, &[&[false][..], &[false], &[false, false], &[false, true]]);
-        for contradicts in meanings {
+        let fingerprints: &[bool] = choices.one(ABOUT, &[&[false][..], &[false], &[false, false], &[false, true]]);
+        for contradicts in fingerprints {
             sim.oracle.stated(&fact.name, *contradicts);
             let caller = Caller {
                 fact: fact.clone(),
                 key,
                 contradicts: *contradicts,
-                is_only: meanings.len() == 1,
+                is_only: fingerprints.len() == 1,
                 dies_in: choices
                     .chance(ABOUT, death_permille)
                     .then(|| 1 + choices.below(ABOUT, AWAITS)),
@@ -159,13 +159,13 @@ async fn rush(sim: Rc<Sim>, is_quiet: bool) {
         facts.push(fact);
     }
     sim.kernel.sleep(choices.one(ABOUT, &EVENTS_AFTER_MS)).await;
-    let news = || {
+    let event_type = || {
         [
             "delivered",
             choices.one(ABOUT, &["delivery_delayed", "bounced", "complained"]),
         ]
     };
-    facts.iter().for_each(|fact| tell_of(&sim, fact, news));
+    facts.iter().for_each(|fact| tell_of(&sim, fact, event_type));
 }
 
 /// Whether the mail went only to providers that tell of their mails.
@@ -177,7 +177,7 @@ pub fn is_told_of(sim: &Sim, fact: &Fact) -> bool {
 }
 
 /// The provider sends these events about the mail, if it has it and tells of its mails.
-pub fn tell_of<const N: usize>(sim: &Rc<Sim>, fact: &Fact, news: impl Fn() -> [&'static str; N]) {
+pub fn tell_of<const N: usize>(sim: &Rc<Sim>, fact: &Fact, event_type: impl Fn() -> [&'static str; N]) {
     let row = sim.oracle.row_of(&fact.name).filter(|_| is_told_of(sim, fact));
     let scopes = Vec::from_iter(sim.providers.borrow().keys().cloned());
     for id in row.iter().flat_map(|row| sim.oracle.mails_of(&row.id)) {
@@ -185,8 +185,8 @@ pub fn tell_of<const N: usize>(sim: &Rc<Sim>, fact: &Fact, news: impl Fn() -> [&
             .iter()
             .filter(|scope| sim.with_provider(scope, |model| model.ledger().find(&id).is_some()))
         {
-            for news in news() {
-                webhooks::tell(sim, scope, &id, &fact.to, news, true);
+            for event_type in event_type() {
+                webhooks::tell(sim, scope, &id, &fact.to, event_type, true);
             }
         }
     }
@@ -217,13 +217,13 @@ impl Caller {
             ..Ask::default()
         };
         let asked_at = sim.now();
-        let answered = ask_instance(&sim, Role::Intake, &what, instance, self.dies_in).await;
-        self.judge(&sim, answered, asked_at);
+        let responded = ask_instance(&sim, Role::Intake, &what, instance, self.dies_in).await;
+        self.judge(&sim, responded, asked_at);
     }
 
-    fn judge(&self, sim: &Sim, answered: Answered, asked_at: i64) {
+    fn judge(&self, sim: &Sim, responded: Responded, asked_at: i64) {
         let (oracle, name) = (&sim.oracle, &self.fact.name);
-        let ((status, body), row) = (answered.unwrap_or((0, Json::Null)), oracle.row_of(name));
+        let ((status, body), row) = (responded.unwrap_or((0, Json::Null)), oracle.row_of(name));
         let is_contested = oracle.stated_both([name.as_str()].into_iter());
         match status {
             200 | 202 => {
@@ -250,7 +250,7 @@ impl Caller {
         if self.is_quiet && self.dies_in.is_none() && !is_contested {
             oracle.report().checked(G1);
             let ms = sim.now() - asked_at;
-            if !(200..300).contains(&status) || ms > ANSWER_MS {
+            if !(200..300).contains(&status) || ms > RESPONSE_MS {
                 oracle.violation(G1, format!("{name} did nothing wrong, and got {status} after {ms} ms"));
             } else if ms > 1_000 {
                 oracle.report().event("group: a caller outlived its leader");

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use sealpost_provider_model::fault::{Fault, FaultKind, RetryAfter};
 
 use super::faults::provider_name;
-use super::paced::Pace;
+use super::rate_limited::Buckets;
 use super::report::Invariant;
 use super::run::{run_until, settle};
 use super::setting::{Fact, PLAIN_FAMILY, Profile, Program};
@@ -64,13 +64,13 @@ pub fn play(sim: &Rc<Sim>) {
     // These budgets of subrequests leave none for a call after the answer.
     let sends_at_once = ![Profile::Short, Profile::WindowZero].contains(&setting.profile);
     // One call a second cannot be divided, and a family's own pace holds for urgent mails, too.
-    let has_a_slot = ![Pace::Provider, Pace::Family, Pace::Each].contains(&setting.pace);
+    let has_a_slot = ![Buckets::Provider, Buckets::Family, Buckets::Each].contains(&setting.rate_limit);
     // Even a pause that has run out makes all mails wait for its probe.
     let is_free = sim.store.pauses().is_empty();
     sim.recovery.is_timed.set(true);
     match sim.choices.below(ABOUT, 4) {
         0 if is_free && sends_at_once && has_a_slot => behind_a_backlog(sim),
-        1 if is_free && setting.pace == Pace::Tight => in_a_flood(sim),
+        1 if is_free && setting.rate_limit == Buckets::Tight => in_a_flood(sim),
         // The mails of a paused provider would not share a call, and its fault could meet one that is never repeated.
         _ if !is_free && setting.fallback.is_set_in(Program::Last) => {}
         _ => in_a_shared_call(sim),
@@ -164,7 +164,7 @@ fn in_a_shared_call(sim: &Rc<Sim>) {
     let scene = &sim.scenes;
     let stop = sim.choices.chance(ABOUT, 750).then(|| sim.choices.one(ABOUT, &STOPS));
     // Without a window, a call that may have been accepted is never repeated. A shorter one may close while a small pace holds it.
-    let keeps_keys = [Profile::Usual, Profile::Short, Profile::Paced].contains(&sim.setting.profile);
+    let keeps_keys = [Profile::Usual, Profile::Short, Profile::RateLimited].contains(&sim.setting.profile);
     let first = [
         FaultKind::RateLimit,
         FaultKind::AcceptThenDrop,

@@ -83,10 +83,10 @@ fn range(words: &SeedWords) -> Total {
         words.threads,
         || words.lane(),
         &ended,
-        |news| {
+        |provider_events| {
             let late = words.minutes.is_some_and(|minutes| progress.took(minutes));
             ended.fetch_or(late || stop::was_asked(), Ordering::Relaxed);
-            if let EventKind::Done(chunk) = news {
+            if let EventKind::Done(chunk) = provider_events {
                 progress.add(chunk.report.seeds, chunk.report.violations);
                 report.add(&chunk.report);
                 for one in chunk.found {
@@ -122,7 +122,7 @@ fn say(found: &Found) {
 
 /// The totals, and with `--shrink`, of each kind of violation the first one's shortest trace.
 fn conclude(total: &Total, words: &SeedWords, progress: &Progress) {
-    eprintln!("  {:.1} seeds a second", progress.pace());
+    eprintln!("  {:.1} seeds a second", progress.per_second());
     for line in total.report.lines() {
         println!("{line}");
     }

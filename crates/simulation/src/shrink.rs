@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use sealpost::pipeline::consume::AckOrRetry;
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 
 use super::choices::{SUBJECTS, Tapes};
 use super::lane::{Kind, Lane, Ran};
@@ -246,9 +246,9 @@ pub static FORGETS: Planted = Planted {
 /// A program that panics when the provider answers.
 pub static PANICS: Planted = Planted {
     name: "panics",
-    answer: |answer| match answer {
-        MailAnswer::TimedOut | MailAnswer::Disconnected => answer,
-        MailAnswer::Response { .. } => panic!("planted panic"),
+    response: |response| match response {
+        CallResult::TimedOut | CallResult::Disconnected => response,
+        CallResult::Response { .. } => panic!("planted panic"),
     },
     ..NOTHING
 };

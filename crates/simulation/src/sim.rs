@@ -72,7 +72,7 @@ pub struct Sim {
     /// When bulk rows were last seen waiting for the end of a pause, by row.
     pub paused_at: RefCell<std::collections::BTreeMap<String, i64>>,
     /// Letters that apps have put into the letterbox, and their facts.
-    pub letters: RefCell<std::collections::BTreeMap<String, String>>,
+    pub letterbox_rows: RefCell<std::collections::BTreeMap<String, String>>,
     /// Faults have stopped.
     pub quiet: Cell<bool>,
     /// The faults of the scene that ends some runs.
@@ -121,7 +121,7 @@ impl Sim {
                 &[]
             },
         });
-        oracle.paced_by(super::paced::Intervals::of(&setting));
+        oracle.rate_limited_by(super::rate_limited::Intervals::of(&setting));
         let crowd = super::setting::crowd(setting.crowd);
         for fact in setting.facts.iter().chain(&crowd).chain(&setting.whole.emails) {
             oracle.fact(&fact.name, fact.truth(config));
@@ -154,7 +154,7 @@ impl Sim {
             memory: Default::default(),
             instances: RefCell::new(instances),
             paused_at: Default::default(),
-            letters: Default::default(),
+            letterbox_rows: Default::default(),
             quiet: Cell::new(false),
             recovery: Recovery::default(),
             scenes: Scenes::default(),

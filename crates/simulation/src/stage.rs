@@ -34,7 +34,8 @@ pub const LATEST_MS: i64 = 400_000;
 const PREPARATION_MS_MAX: i64 = 40 * 86_400_000;
 
 /// The provider accepts, and the connection is cut.
-pub const LOST_ANSWER: Injection = Injection::Provider(FaultKind::AcceptThenDrop, "provider: accepted, connection cut");
+pub const LOST_RESPONSE: Injection =
+    Injection::Provider(FaultKind::AcceptThenDrop, "provider: accepted, connection cut");
 /// The provider has an outage.
 pub const UNAVAILABLE: Injection = Injection::Provider(FaultKind::ServiceUnavailable, "provider: 503");
 /// The provider refuses the mail for good.
@@ -116,7 +117,7 @@ impl Stage {
     }
 
     /// The provider tells something of the mail of a fact, which it accepted.
-    pub fn tell(&self, number: usize, news: &'static str, tagged: bool) {
+    pub fn tell(&self, number: usize, provider_events: &'static str, tagged: bool) {
         let to = self.fact(number).to;
         let id = self.sim.with_provider("main", |model| {
             let mut sent = model.ledger().sent().iter();
@@ -124,7 +125,7 @@ impl Stage {
                 .map(|sent| sent.id.clone())
         });
         let id = id.unwrap_or_else(|| panic!("the mail of fact {number} was accepted"));
-        webhooks::tell(&self.sim, "main", &id, &to, news, tagged);
+        webhooks::tell(&self.sim, "main", &id, &to, provider_events, tagged);
     }
 
     /// An operator judges the row of a fact, which is unknown.
@@ -146,7 +147,7 @@ impl Stage {
     /// The provider accepted, nobody learned of it, and it keeps no keys.
     pub fn unknown(&self, numbers: &[usize]) {
         self.enqueued(numbers);
-        self.doing(Step::NthOf(Io::Provider, 0), LOST_ANSWER);
+        self.doing(Step::NthOf(Io::Provider, 0), LOST_RESPONSE);
         self.consumed(numbers);
         self.are(numbers, "unknown");
     }

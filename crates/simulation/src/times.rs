@@ -185,7 +185,7 @@ pub fn change(family: &mut Family) {
 }
 
 /// What a fact of one of these families says, beside its times.
-pub fn letter(family: &str, name: &str) -> Option<Json> {
+pub fn content(family: &str, name: &str) -> Option<Json> {
     let intent = match family {
         SHORT_FAMILY => json!({ "key": { "applicationId": name, "decision": "accepted" },
             "data": { "company": "Example", "programme": "it", "applicantName": format!("{MARKER} Eve"),

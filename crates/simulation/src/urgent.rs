@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use sealpost::config::Config;
 use sealpost::config::policy::FamilyVersion;
-use sealpost::db::publish::{Haste, Reservation};
+use sealpost::db::publish::{InlineSend, Reservation};
 use sealpost::pipeline::after_intake::{all_wait, publish_and_send};
 
 use super::choices::{Choices, Subject};
-use super::paced::Pace;
 use super::ports::Worker;
+use super::rate_limited::Buckets;
 use super::setting::{Fact, Setting, fact_of};
 use super::sim::Sim;
 use super::{callers, people};
@@ -21,7 +21,7 @@ const RUNS_PERMILLE: u32 = 250;
 const URGENT_FACTS: std::ops::Range<u32> = 600..603;
 const SHARED_FACTS: std::ops::Range<u32> = 610..614;
 /// The platform ends an invocation this long after its answer, in ms.
-const AFTER_THE_ANSWER_MS: i64 = 30_000;
+const AFTER_THE_RESPONSE_MS: i64 = 30_000;
 /// About how long claim, open, call and settle take together, in ms.
 const SENDING_MS: u32 = 200;
 /// Urgent wherever any family is, so that a version which knows no invitations divides the pace as the others do.
@@ -91,7 +91,7 @@ impl Setting {
             return self;
         }
         self.urgency = choices.one(ABOUT, &URGENCIES[1..]);
-        self.pace = choices.one(ABOUT, &[self.pace, Pace::Defaults, Pace::Tight]);
+        self.rate_limit = choices.one(ABOUT, &[self.rate_limit, Buckets::Defaults, Buckets::Tight]);
         self.facts.extend(facts(URGENT_FACTS, self.urgency.urgent()[0]));
         self.facts.extend(facts(SHARED_FACTS, self.urgency.shared()[0]));
         self
@@ -142,9 +142,9 @@ impl Stop {
 
 /// What a handler does once it has answered. Where that includes sending, the platform's limit applies, and it may die on the way.
 /// Returns whether all mails were left to the queue.
-pub async fn after_the_answer(worker: &Worker, config: &Config, mails: &[Reservation]) -> bool {
+pub async fn after_the_response(worker: &Worker, config: &Config, mails: &[Reservation]) -> bool {
     let sim = &worker.sim;
-    let sends = mails.iter().any(|mail| mail.haste != Haste::None);
+    let sends = mails.iter().any(|mail| mail.inline_send != InlineSend::None);
     // Dropped with this task.
     let alive = Rc::new(());
     if sends {
@@ -157,7 +157,7 @@ pub async fn after_the_answer(worker: &Worker, config: &Config, mails: &[Reserva
                 "at once: died after the answer",
             )
         } else {
-            (AFTER_THE_ANSWER_MS, "at once: ended by the platform")
+            (AFTER_THE_RESPONSE_MS, "at once: ended by the platform")
         };
         let (world, task, alive) = (Rc::clone(sim), sim.kernel.current(), Rc::downgrade(&alive));
         sim.kernel.spawn(0, async move {

@@ -39,7 +39,7 @@ pub struct Webhooks {
 /// One kind of news, with what belongs to it.
 #[derive(Clone)]
 struct Item {
-    news: &'static str,
+    event_type: &'static str,
     extra: Json,
     suppresses: bool,
 }
@@ -74,10 +74,10 @@ fn meets(sim: &Sim, fault: usize, permille: u32) -> bool {
     met
 }
 
-fn item(news: &'static str) -> Item {
-    let suppresses = news == "complained";
+fn item(event_type: &'static str) -> Item {
+    let suppresses = event_type == "complained";
     Item {
-        news,
+        event_type,
         extra: json!({}),
         suppresses,
     }
@@ -85,7 +85,7 @@ fn item(news: &'static str) -> Item {
 
 fn bounce(kind: &str) -> Item {
     Item {
-        news: "bounced",
+        event_type: "bounced",
         extra: json!({ "bounce": { "type": kind, "subType": "General", "message": "no", "diagnosticCode": [] } }),
         suppresses: kind == "Permanent",
     }
@@ -139,11 +139,11 @@ pub fn follow(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[String]) {
 }
 
 /// Something happens to a mail now, and the provider says so at once.
-pub fn tell(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, news: &'static str, tagged: bool) {
-    let item = if news == "bounced" {
+pub fn tell(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, event_type: &'static str, tagged: bool) {
+    let item = if event_type == "bounced" {
         bounce("Permanent")
     } else {
-        item(news)
+        item(event_type)
     };
     let Some((body, told)) = event(sim, scope, message_id, &item, to, tagged) else {
         panic!("the provider knows {message_id}");
@@ -162,7 +162,7 @@ fn event(sim: &Sim, scope: &str, message_id: &str, item: &Item, to: &str, tagged
         extra.insert("headers".to_owned(), Json::Null);
     }
     let at = sim.now();
-    let kind = format!("email.{}", item.news);
+    let kind = format!("email.{}", item.event_type);
     let (body, is_binding, is_named) = sim.with_provider(scope, |model| {
         let sent = model.ledger().find(message_id);
         let is_binding = sent.is_some_and(|sent| sent.is_binding);
@@ -177,19 +177,22 @@ fn event(sim: &Sim, scope: &str, message_id: &str, item: &Item, to: &str, tagged
         )
     });
     let (body, tagged) = if is_binding {
-        (event_of(&body?, &format!("{message_id}-{}-{at}", item.news))?, false)
+        (
+            event_of(&body?, &format!("{message_id}-{}-{at}", item.event_type))?,
+            false,
+        )
     } else {
         (body?, tagged)
     };
     let suppresses = item.suppresses && (is_binding || is_named);
     let told = Told {
         message_id: message_id.to_owned(),
-        news: item.news,
+        event_type: item.event_type,
         at,
         tagged,
         suppresses: suppresses.then(|| hash_of(sim.config(Program::First), to)),
         heard_at: 0,
-        is_soft: item.news == "bounced" && item.extra["bounce"]["type"] != "Permanent",
+        is_soft: item.event_type == "bounced" && item.extra["bounce"]["type"] != "Permanent",
         may_be_absence: !is_binding
             && item.extra["bounce"]["type"] == "Transient"
             && item.extra["bounce"]["subType"] == "General",
@@ -204,7 +207,7 @@ async fn happens(sim: &Rc<Sim>, scope: &str, message_id: &str, item: Item, to: &
     let Some((body, told)) = event(sim, scope, message_id, &item, to, tagged) else {
         return;
     };
-    sim.oracle.report().event(match item.news {
+    sim.oracle.report().event(match item.event_type {
         "complained" => "news: complained",
         "bounced" => "news: bounced",
         "delivered" => "news: delivered",

@@ -151,7 +151,7 @@ pub fn start(sim: &Rc<Sim>) {
             world.kernel.sleep(at).await;
             if !forgets {
                 world.suppress(&to);
-            } else if world.letters.borrow().is_empty() {
+            } else if world.letterbox_rows.borrow().is_empty() {
                 // It would also discard what tells of a refused letter.
                 forget(&world, &to).await;
             }
@@ -184,17 +184,20 @@ async fn send_emails(sim: &Rc<Sim>) {
     for attempt in 0..TRIES_MAX {
         let asked_at = sim.now();
         match ask(sim, Role::Intake, &what).await {
-            Some((200, answer)) => {
+            Some((200, response)) => {
                 sim.oracle.report().event(event);
                 for (position, fact) in facts.iter().enumerate() {
-                    let id = &answer["data"].get(position).unwrap_or(&answer)["id"];
+                    let id = &response["data"].get(position).unwrap_or(&response)["id"];
                     let id = id.as_str().unwrap_or_default();
                     sim.oracle.told(&fact.name, id, asked_at, sim.now());
                 }
                 return;
             }
-            Some((status @ ..500, answer)) => {
-                let what = format!("a right request to {path} was refused with {status} {}", answer["code"]);
+            Some((status @ ..500, response)) => {
+                let what = format!(
+                    "a right request to {path} was refused with {status} {}",
+                    response["code"]
+                );
                 return sim.oracle.violation(Invariant::I1, what);
             }
             _ => sim.kernel.sleep(1_000 << attempt).await,
@@ -203,7 +206,7 @@ async fn send_emails(sim: &Rc<Sim>) {
 }
 
 async fn forget(sim: &Rc<Sim>, to: &str) {
-    const LETTER: &str = "SELECT lower(body) FROM letters WHERE outbox_id = ?1";
+    const CONTENT: &str = "SELECT lower(body) FROM letters WHERE outbox_id = ?1";
     let rows = sim.oracle.rows();
     let (path, order) = ("/v1/recipients/forget".to_owned(), json!({ "address": to }));
     if give(sim, "operator: forgets", path, &order, &[]).await.is_none() {
@@ -214,8 +217,8 @@ async fn forget(sim: &Rc<Sim>, to: &str) {
         .filter(|row| row.status == "sent" && row.cause != "verdict_sent")
     {
         sim.oracle.report().checked(Invariant::I8);
-        let letter = sim.store.one_text(LETTER, &row.id).unwrap_or_default();
-        if letter.contains(&to.to_lowercase()) {
+        let content = sim.store.one_text(CONTENT, &row.id).unwrap_or_default();
+        if content.contains(&to.to_lowercase()) {
             let what = format!("the letter of {} names somebody who was forgotten", row.id);
             sim.oracle.violation(Invariant::I8, what);
         }

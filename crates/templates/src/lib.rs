@@ -264,7 +264,7 @@ fn family((name, family): &(String, FileFamily)) -> Json {
         "time_zone": family.time_zone.as_deref().unwrap_or("UTC"),
         "window_hours": family.window_hours,
         "expires_after_s": family.expires_after.map(|lifetime| lifetime.0),
-        "pace_per_minute": family.pace_per_minute.unwrap_or(0),
+        "pace_per_minute": family.rate_per_minute.unwrap_or(0),
         "max_per_recipient": family.max_per_recipient,
         "pause_on_bounces": family.pause_on_bounces,
         "batch": family.batch,

@@ -18,19 +18,19 @@ pub struct AccountCall {
 /// It gives every request the same answer, or none.
 pub struct TestAccount {
     clock: HandClock,
-    pub answer: RefCell<Option<Returned>>,
+    pub response: RefCell<Option<Returned>>,
     pub calls: RefCell<Vec<AccountCall>>,
 }
 
 impl TestAccount {
     pub fn new(clock: HandClock) -> Self {
-        let answer = Returned {
+        let response = Returned {
             status: 200,
             ..Returned::default()
         };
         Self {
             clock,
-            answer: RefCell::new(Some(answer)),
+            response: RefCell::new(Some(response)),
             calls: RefCell::default(),
         }
     }
@@ -43,6 +43,6 @@ impl Proxy for TestAccount {
             headers: request.headers.to_vec(),
             at: self.clock.now(),
         });
-        self.answer.borrow().clone()
+        self.response.borrow().clone()
     }
 }

@@ -8,7 +8,7 @@ use std::task::Poll;
 use std::time::Duration;
 
 use sealpost::mail::time::Millis;
-use sealpost::pipeline::app_events::webhook::{Handover, deliver_events};
+use sealpost::pipeline::app_events::webhook::{RunState, deliver_events};
 use sealpost::ports::webhook::{Post, PostError, WebhookSender};
 use serde_json::Value as Json;
 
@@ -25,12 +25,12 @@ pub struct Posted {
     pub at: Millis,
 }
 
-type Answer = Box<dyn Fn(&Posted) -> Result<u16, PostError>>;
+type Responder = Box<dyn Fn(&Posted) -> Result<u16, PostError>>;
 
 /// It accepts everything, unless a test says otherwise. A timeout takes its time.
 pub struct TestApp {
     clock: HandClock,
-    answer: RefCell<Answer>,
+    response: RefCell<Responder>,
     posted: RefCell<Vec<Posted>>,
     /// How long the endpoint with this address takes to answer.
     pub takes: Cell<fn(&str) -> Duration>,
@@ -44,7 +44,7 @@ impl TestApp {
     pub fn new(clock: HandClock) -> Self {
         Self {
             clock,
-            answer: RefCell::new(Box::new(|_| Ok(200))),
+            response: RefCell::new(Box::new(|_| Ok(200))),
             posted: RefCell::default(),
             takes: Cell::new(|_| Duration::ZERO),
             open: Rc::default(),
@@ -57,8 +57,8 @@ impl TestApp {
         self.posted.take()
     }
 
-    pub fn answers(&self, answer: impl Fn(&Posted) -> Result<u16, PostError> + 'static) {
-        *self.answer.borrow_mut() = Box::new(answer);
+    pub fn responds(&self, respond: impl Fn(&Posted) -> Result<u16, PostError> + 'static) {
+        *self.response.borrow_mut() = Box::new(respond);
     }
 }
 
@@ -72,26 +72,26 @@ impl WebhookSender for TestApp {
             event: serde_json::from_str(post.body).unwrap(),
             at: self.clock.now(),
         };
-        let answer = self.answer.borrow()(&posted);
+        let response = self.response.borrow()(&posted);
         self.posted.borrow_mut().push(posted);
         let open = Rc::clone(&self.open);
         self.open_max.set(self.open_max.get().max(Rc::strong_count(&open) - 1));
-        let takes = match answer {
+        let takes = match response {
             Err(PostError::TimedOut) => post.timeout,
             _ => self.takes.get()(post.url),
         };
         if !takes.is_zero() {
             self.clock.sleep(takes).await;
         }
-        answer
+        response
     }
 }
 
 impl TestWorld {
     /// A run of the webhook, and those that it starts. Returns what the app got.
     pub async fn run_webhook(&self) -> Vec<Posted> {
-        let started = RefCell::new(vec![Handover::default()]);
-        let start = async |next: Handover| started.borrow_mut().extend(Handover::from_text(&next.to_text()));
+        let started = RefCell::new(vec![RunState::default()]);
+        let start = async |next: RunState| started.borrow_mut().extend(RunState::from_text(&next.to_text()));
         let mut runs: Vec<Pin<Box<dyn Future<Output = ()>>>> = Vec::new();
         poll_fn(|context| {
             loop {

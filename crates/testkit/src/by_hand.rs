@@ -6,7 +6,7 @@ use super::world::TestWorld;
 
 impl TestWorld {
     /// The next call to the provider has to wait so long for the pace.
-    pub async fn pace_is_taken_for(&self, time: Duration) {
+    pub async fn rate_limit_is_taken_for(&self, time: Duration) {
         let free = self.clock.now().plus(time).get();
         let sql = "INSERT INTO pace (name, next_free_at) VALUES ('resend', ?1)
           ON CONFLICT (name) DO UPDATE SET next_free_at = excluded.next_free_at";
@@ -14,7 +14,7 @@ impl TestWorld {
     }
 
     /// Another word stands in all stored letters.
-    pub async fn change_letters(&self, word: &str, other: &str) {
+    pub async fn change_contents(&self, word: &str, other: &str) {
         let sql = "UPDATE letters SET body = replace(body, ?1, ?2)";
         self.sql(sql, vec![word.into(), other.into()]).await;
     }

@@ -24,7 +24,7 @@ const ROW_BYTES_MAX: i32 = 5_000_000;
 const ARGUMENT_BYTES_MAX: usize = 2_000_000;
 
 /// The texts and blobs that a real server gives in one answer.
-const ANSWER_BYTES_MAX: usize = 10_000_000;
+const RESPONSE_BYTES_MAX: usize = 10_000_000;
 
 /// What the statements of one request cost.
 #[derive(Default)]
@@ -91,7 +91,7 @@ fn owned(cell: ValueRef<'_>) -> Sql {
 }
 
 /// Answers the body of one request to `/v3/pipeline`; beside it, how many rows its statements visited.
-pub fn answer(connection: &Connection, request: &str) -> (String, u64) {
+pub fn respond(connection: &Connection, request: &str) -> (String, u64) {
     let request: Value = request.parse().expect("a request is JSON");
     let [work, close] = request["requests"].as_array().expect("requests").as_slice() else {
         panic!("neither a transaction nor a script: {request}");
@@ -115,8 +115,8 @@ pub fn answer(connection: &Connection, request: &str) -> (String, u64) {
         Err(error) => json!({ "type": "error", "error": error_of(&error) }).to_string(),
     };
     let closed = r#"{"type":"ok","response":{"type":"close"}}"#;
-    let answer = format!(r#"{{"baton":null,"base_url":null,"results":[{result},{closed}]}}"#);
-    (answer, cost.rows_read)
+    let response = format!(r#"{{"baton":null,"base_url":null,"results":[{result},{closed}]}}"#);
+    (response, cost.rows_read)
 }
 
 /// Runs each step whose condition holds. A step that was skipped has neither a result nor an error.
@@ -177,7 +177,7 @@ fn run(connection: &Connection, step: &Value, cost: &mut Cost) -> rusqlite::Resu
     let rows = rows(&mut statement, &places, &args)?.into_iter();
     let rows = list(rows.map(|row| list(row.into_iter().map(|one| cell(one, cost)))));
     assert!(
-        cost.bytes_given <= ANSWER_BYTES_MAX,
+        cost.bytes_given <= RESPONSE_BYTES_MAX,
         "a real server refuses so long an answer: {sql}"
     );
     cost.rows_read += u64::from(statement.reset_status(StatementStatus::RowsRead).cast_unsigned());

@@ -16,7 +16,7 @@ impl TestWorld {
     pub async fn claim(&self, ids: &[&str], token: &str) -> Vec<String> {
         let now = self.clock.now();
         let request = ClaimRequest {
-            room_by: None,
+            slot_by: None,
             daily_limits: &self.config.daily_limits,
             ids,
             token,
@@ -37,7 +37,7 @@ impl TestWorld {
     /// Records and publishes these mails, and returns their ids.
     pub async fn record(&self, intents: &[Json]) -> Vec<String> {
         let accepted = self.intake(intents).await.expect("the mails are recorded");
-        accepted.receipts.into_iter().map(|receipt| receipt.id).collect()
+        accepted.provider_events.into_iter().map(|receipt| receipt.id).collect()
     }
 
     /// An operator suppresses an address for every family.
@@ -46,13 +46,13 @@ impl TestWorld {
     }
 
     /// An app puts a letter into the letterbox in a transaction of its own, as `docs/flows.md` says.
-    pub async fn put_letter(&self, id: &str, intent: &str) {
+    pub async fn put_in_letterbox(&self, id: &str, intent: &str) {
         let put = "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, 0) ON CONFLICT (id) DO NOTHING";
         self.sql(put, vec![id.into(), intent.into()]).await;
     }
 
     /// The stored letter of a mail is lost, or says this instead.
-    pub async fn spoil_letter(&self, id: &str, words: Option<&str>) {
+    pub async fn spoil_content(&self, id: &str, words: Option<&str>) {
         match words {
             None => {
                 self.sql("DELETE FROM letters WHERE outbox_id = ?1", vec![id.into()])

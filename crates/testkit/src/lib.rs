@@ -50,19 +50,19 @@ pub use file_store::TestFileStore;
 pub use gate::TestGate;
 pub use hands::click;
 pub use policy::{ONE_BY_ONE, policy_with};
-pub use provider_events::{event, hear, hear_from_queue, message_ids, post_event};
+pub use provider_events::{event, message_ids, post_event, post_provider_event, queue_provider_event};
 pub use queue::envelope;
 pub use random::{Seeded, mix};
 pub use release::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, most_within, release};
 pub use requests::{OPERATOR, PRODUCER, all_pages, id_of, items, look, ok, one_intent, order, refusal, resolve};
-pub use sealpost::api::answer;
+pub use sealpost::api::respond;
 pub use sealpost::config::Config;
 pub use sealpost::http::Request;
 pub use sealpost::http::Response;
 pub use sealpost::mail::family::{Family, Mode};
 pub use sealpost::mail::time::Millis;
 pub use sealpost::pipeline::consume::AckOrRetry;
-pub use sealpost::ports::MailAnswer;
+pub use sealpost::ports::CallResult;
 pub use settings::{config_with, tokens_of, try_config};
 pub use situations::{
     bulk, calls_by_domain, file, one_sent, report, unknown_row, unknown_rows, unreadable, with_provider, without,

@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
-use sealpost::ports::{LookUp, MailAnswer, MailRequest, Mailer};
+use sealpost::ports::{CallResult, LookUp, MailRequest, Mailer};
 use sealpost_provider_model::ledger::Seen;
 use sealpost_provider_model::model::{Model, Next, Outcome, Ticket};
 use serde_json::{Value as Json, json};
@@ -30,9 +30,9 @@ pub struct ModelMailer {
     /// The most calls that ran side by side.
     pub most_at_once: Cell<usize>,
     /// Answers to the next sends, instead of the model's, which takes them all the same.
-    pub answers: RefCell<VecDeque<MailAnswer>>,
+    pub responses: RefCell<VecDeque<CallResult>>,
     /// Answers to the next look-ups, instead of the model's.
-    pub look_up_answers: RefCell<VecDeque<MailAnswer>>,
+    pub look_up_results: RefCell<VecDeque<CallResult>>,
     /// The look-ups that were made, with their times.
     pub looked_up: RefCell<Vec<(i64, String)>>,
     /// Providers whose every call meets a fault, by its name.
@@ -54,8 +54,8 @@ impl ModelMailer {
             let_go: Cell::new(false),
             running: Cell::new(0),
             most_at_once: Cell::new(0),
-            answers: RefCell::default(),
-            look_up_answers: RefCell::default(),
+            responses: RefCell::default(),
+            look_up_results: RefCell::default(),
             looked_up: RefCell::default(),
             outages: RefCell::default(),
             is_forbidden: Cell::new(false),
@@ -80,7 +80,7 @@ impl ModelMailer {
     /// The binding takes nothing of its next call, and throws this code.
     pub fn throws(&self, code: &str) {
         self.fault("refuse", 1);
-        self.answers.borrow_mut().push_back(MailAnswer::Response {
+        self.responses.borrow_mut().push_back(CallResult::Response {
             status: 400,
             headers: Vec::new(),
             body: Some(json!({ "code": code }).to_string().into_bytes()),
@@ -145,7 +145,7 @@ impl ModelMailer {
         seen
     }
 
-    async fn call(&self, request: MailRequest<'_>) -> MailAnswer {
+    async fn call(&self, request: MailRequest<'_>) -> CallResult {
         // The request is on its way; who dies here never reaches the provider.
         tokio::task::yield_now().await;
         let held = self.hold_next.take();
@@ -159,7 +159,7 @@ impl ModelMailer {
             self.clear_faults();
         }
         let work = match next {
-            Next::Answered(outcome) => Ok(outcome),
+            Next::Responded(outcome) => Ok(outcome),
             Next::Running { ticket, .. } => Err(Working {
                 mailer: self,
                 ticket: Some(ticket),
@@ -177,14 +177,14 @@ impl ModelMailer {
                 tokio::task::yield_now().await;
             }
         }
-        if let Some(answer) = self.answers.borrow_mut().pop_front() {
-            return answer;
+        if let Some(response) = self.responses.borrow_mut().pop_front() {
+            return response;
         }
-        let (answer, stalls) = provider::answer(&request, outcome.reply, outcome.wire);
+        let (response, stalls) = provider::respond(&request, outcome.reply, outcome.wire);
         if stalls {
             self.clock.sleep(self.timeout.get()).await;
         }
-        answer
+        response
     }
 }
 
@@ -233,13 +233,13 @@ impl Drop for Running<'_> {
 }
 
 impl Mailer for ModelMailer {
-    async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
+    async fn send(&self, request: MailRequest<'_>) -> CallResult {
         assert!(!self.is_forbidden.get(), "nothing is to be sent");
         let _running = Running::new(self);
         self.call(request).await
     }
 
-    async fn look_up(&self, _provider: &'static str, query: LookUp<'_>) -> MailAnswer {
+    async fn look_up(&self, _provider: &'static str, query: LookUp<'_>) -> CallResult {
         assert!(!self.is_forbidden.get(), "nothing is to be looked up");
         // The request is on its way.
         tokio::task::yield_now().await;
@@ -247,8 +247,8 @@ impl Mailer for ModelMailer {
         self.looked_up.borrow_mut().push((now.get(), format!("{query:?}")));
         let reply = provider::look_up(&mut self.model.borrow_mut(), now, query);
         self.clock.sleep(self.latency.get()).await;
-        if let Some(answer) = self.look_up_answers.borrow_mut().pop_front() {
-            return answer;
+        if let Some(response) = self.look_up_results.borrow_mut().pop_front() {
+            return response;
         }
         provider::response(&reply, Some(reply.body.clone()))
     }

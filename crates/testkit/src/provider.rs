@@ -1,13 +1,13 @@
 //! The calls of the port `Mailer` as the provider model takes and answers them.
 
 use sealpost::mail::time::Millis;
-use sealpost::ports::{LookUp, MailAnswer, MailRequest};
-use sealpost_provider_model::answer::Reply;
+use sealpost::ports::{CallResult, LookUp, MailRequest};
 use sealpost_provider_model::binding::{request_of, result_of};
 use sealpost_provider_model::effect::Wire;
 use sealpost_provider_model::list::Validation;
 use sealpost_provider_model::model::{Call, Model, Next, Settings};
 use sealpost_provider_model::read::PageQuery;
+use sealpost_provider_model::response::Reply;
 
 const USER_AGENT: Option<&str> = Some("sealpost-tests");
 
@@ -44,20 +44,20 @@ pub fn arrive(model: &mut Model, now: Millis, request: &MailRequest<'_>, key: Op
 }
 
 /// What the Worker gets of the reply to a send, and whether it gets that only when its time limit is over.
-pub fn answer(request: &MailRequest<'_>, reply: Reply, wire: Wire) -> (MailAnswer, bool) {
+pub fn respond(request: &MailRequest<'_>, reply: Reply, wire: Wire) -> (CallResult, bool) {
     let mut reply = if is_binding(request) { result_of(&reply) } else { reply };
     let body = std::mem::take(&mut reply.body);
     match wire {
         Wire::Whole => (response(&reply, Some(body)), false),
-        Wire::Cut => (MailAnswer::Disconnected, false),
-        Wire::Stall | Wire::AfterRelease => (MailAnswer::TimedOut, true),
+        Wire::Cut => (CallResult::Disconnected, false),
+        Wire::Stall | Wire::AfterRelease => (CallResult::TimedOut, true),
         Wire::StallBody => (response(&reply, None), true),
     }
 }
 
 /// The head of a reply with this body.
-pub fn response(reply: &Reply, body: Option<String>) -> MailAnswer {
-    MailAnswer::Response {
+pub fn response(reply: &Reply, body: Option<String>) -> CallResult {
+    CallResult::Response {
         status: reply.status,
         headers: sealpost::provider::retry_after::as_headers(reply.header("retry-after")),
         body: body.map(String::into_bytes),

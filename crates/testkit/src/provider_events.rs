@@ -3,7 +3,7 @@
 use sealpost::http::Request;
 use sealpost::http::Response;
 use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
-use sealpost::pipeline::receipts::consume_events;
+use sealpost::pipeline::provider_events::consume_events;
 use sealpost::provider::cloudflare::Cloudflare;
 use sealpost_provider_model::binding::event_of;
 use sealpost_provider_model::webhook::sign;
@@ -42,15 +42,21 @@ pub fn event(world: &TestWorld, message_id: &str, kind: &str, extra: &Json) -> S
 }
 
 /// Posts the provider model's event, expects that it is taken, and returns the answer's `result`.
-pub async fn hear(world: &TestWorld, event_id: &str, message_id: &str, kind: &str, extra: Json) -> String {
+pub async fn post_provider_event(
+    world: &TestWorld,
+    event_id: &str,
+    message_id: &str,
+    kind: &str,
+    extra: Json,
+) -> String {
     let body = event(world, message_id, kind, &extra);
-    let answer = post_event(world, event_id, &body).await;
-    assert_eq!(answer.status, 200, "{}", answer.body);
-    answer.body["result"].as_str().expect("a result").to_owned()
+    let response = post_event(world, event_id, &body).await;
+    assert_eq!(response.status, 200, "{}", response.body);
+    response.body["result"].as_str().expect("a result").to_owned()
 }
 
 /// Delivers an event of Cloudflare Email Service about a mail that it accepted; `kind` is Resend's word for it.
-pub async fn hear_from_queue(world: &TestWorld, message_id: &str, kind: &str) -> AckOrRetry {
+pub async fn queue_provider_event(world: &TestWorld, message_id: &str, kind: &str) -> AckOrRetry {
     let id = format!("{message_id}-{kind}");
     let event = event_of(&event(world, message_id, kind, &Json::Null), &id).expect("it tells that");
     let delivery = ReceivedMessage {

@@ -117,7 +117,7 @@ async fn recorded(count: usize) -> TestWorld {
     world.mailer.latency.set(Duration::from_millis(20));
     world.config.policy = policy_with(|family| {
         if family.name == "announcement" {
-            family.pace_per_minute = 60;
+            family.rate_per_minute = 60;
         }
         // At any hour, and each mail by its own call.
         (family.quiet_hours, family.batch) = (None, false);

@@ -6,7 +6,7 @@ use sealpost::http::Request;
 use sealpost::http::Response;
 use sealpost::pipeline::after_intake::publish_and_send;
 use sealpost::pipeline::relay::sweep;
-use sealpost_in_memory::answer_whole;
+use sealpost_in_memory::respond_whole;
 use serde_json::{Value as Json, json};
 
 use super::world::{TestWorld, notice_with_key};
@@ -19,17 +19,17 @@ pub const OPERATOR: &str = "Bearer operator";
 impl TestWorld {
     /// Answers a request, and does what follows.
     pub async fn ask(&self, request: &Request<'_>) -> Response {
-        let answer = answer_whole(self, &self.config, request).await;
-        self.finish(&answer).await;
-        answer
+        let response = respond_whole(self, &self.config, request).await;
+        self.finish(&response).await;
+        response
     }
 
     /// What the Worker does after an answer: it hands new and woken mails to the queue.
-    pub async fn finish(&self, answer: &Response) {
-        if !answer.to_publish.is_empty() {
-            publish_and_send(self, &self.broker, &self.config, &answer.to_publish).await;
+    pub async fn finish(&self, response: &Response) {
+        if !response.to_publish.is_empty() {
+            publish_and_send(self, &self.broker, &self.config, &response.to_publish).await;
         }
-        if answer.sweeps {
+        if response.sweeps {
             sweep(self, &self.broker, &self.config).await;
         }
     }
@@ -87,10 +87,10 @@ impl TestWorld {
 
     /// What `GET /v1/intents/{id}` answers.
     pub async fn intent(&self, id: &str) -> Json {
-        let answer = self.get(&format!("/v1/intents/{id}"), PRODUCER).await;
-        assert_eq!(answer.status, 200, "{}", answer.body);
+        let response = self.get(&format!("/v1/intents/{id}"), PRODUCER).await;
+        assert_eq!(response.status, 200, "{}", response.body);
         self.transport.take_requests();
-        answer.body
+        response.body
     }
 
     /// Outcome and HTTP status (0 for none) of each attempt of a mail, oldest first.
@@ -113,9 +113,9 @@ impl TestWorld {
 
     /// An operator lifts a pause: how many mails that woke, and how many are still to be woken.
     pub async fn lift(&self, scope: &str) -> (i64, i64) {
-        let answer = order(self, &format!("/v1/pauses/{scope}/lift"), &json!({})).await;
-        assert_eq!(answer.status, 200, "{}", answer.body);
-        let number = |name: &str| answer.body[name].as_i64().expect("a number");
+        let response = order(self, &format!("/v1/pauses/{scope}/lift"), &json!({})).await;
+        assert_eq!(response.status, 200, "{}", response.body);
+        let number = |name: &str| response.body[name].as_i64().expect("a number");
         (number("woken"), number("remaining"))
     }
 
@@ -148,9 +148,9 @@ pub async fn resolve(world: &TestWorld, id: &str, verdict: &Json) -> Response {
 
 /// The body of an answer that must have the status 200.
 #[track_caller]
-pub fn ok(answer: Response) -> Json {
-    assert_eq!(answer.status, 200, "{}", answer.body);
-    answer.body
+pub fn ok(response: Response) -> Json {
+    assert_eq!(response.status, 200, "{}", response.body);
+    response.body
 }
 
 /// The first page of a list.
@@ -160,16 +160,16 @@ pub async fn items(world: &TestWorld, path: &str) -> Vec<Json> {
 
 /// The id that an answer must have.
 #[track_caller]
-pub fn id_of(answer: &Response) -> String {
-    let Some(id) = answer.body["id"].as_str() else {
-        panic!("no id: {}", answer.body)
+pub fn id_of(response: &Response) -> String {
+    let Some(id) = response.body["id"].as_str() else {
+        panic!("no id: {}", response.body)
     };
     id.to_owned()
 }
 
 /// Status and code of a refusal.
-pub fn refusal(answer: &Response) -> (u16, &str) {
-    (answer.status, answer.body["code"].as_str().unwrap_or_default())
+pub fn refusal(response: &Response) -> (u16, &str) {
+    (response.status, response.body["code"].as_str().unwrap_or_default())
 }
 
 /// Every page of a list, joined; each page has `limit` entries at most.

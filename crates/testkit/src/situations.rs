@@ -93,7 +93,7 @@ pub async fn bulk(world: &TestWorld, family: &str, prefix: &str, count: usize) -
     let mut ids = Vec::new();
     for chunk in list.chunks(100) {
         let accepted = world.intake(chunk).await.expect("recorded");
-        ids.extend(accepted.receipts.into_iter().map(|receipt| receipt.id));
+        ids.extend(accepted.provider_events.into_iter().map(|receipt| receipt.id));
     }
     ids
 }

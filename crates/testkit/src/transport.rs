@@ -26,7 +26,7 @@ pub enum Wire {
     /// It never reaches the server.
     Refuse,
     /// The server does its work and the answer is lost.
-    LoseAnswer,
+    LoseResponse,
     /// The server does its work and a gateway answers 502.
     GatewayAfterCommit,
     /// The server answers with this instead, and does nothing.
@@ -125,7 +125,7 @@ impl EngineTransport {
 
     /// Runs a request that its sender has long given up.
     pub fn arrives_late(&self, body: &str) {
-        engine::answer(&self.0.database.borrow(), body);
+        engine::respond(&self.0.database.borrow(), body);
     }
 
     /// The bytes of the largest request with its answer so far; what follows is measured anew.
@@ -154,7 +154,7 @@ impl Transport for EngineTransport {
         tokio::task::yield_now().await;
         let run = || {
             self.0.executed.set(self.0.executed.get() + 1);
-            let (text, rows_read) = engine::answer(&self.0.database.borrow(), &body);
+            let (text, rows_read) = engine::respond(&self.0.database.borrow(), &body);
             self.0.rows_read.set(self.0.rows_read.get() + rows_read);
             let bytes = body.len() + text.len();
             self.0.largest.set(self.0.largest.get().max(bytes));
@@ -170,7 +170,7 @@ impl Transport for EngineTransport {
                 body: text.into_bytes(),
             }),
             Wire::Pass => Ok(run()),
-            Wire::LoseAnswer => {
+            Wire::LoseResponse => {
                 run();
                 Err(TransportError::Disconnected)
             }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use sealpost::api::{Body, answer, with_body};
+use sealpost::api::{Body, respond, with_body};
 use sealpost::http::{Request, Response};
 use sealpost::ports::{BodyParts, BrokeOff};
 
@@ -94,9 +94,9 @@ impl TestWorld {
                 uploads: &uploads,
                 ..request.clone()
             };
-            answer(self, &self.config, &whole).await
+            respond(self, &self.config, &whole).await
         };
-        let answer = with_body(self, &self.config, &request, parts, handle).await;
-        (answer, self.clock.now().since(began))
+        let response = with_body(self, &self.config, &request, parts, handle).await;
+        (response, self.clock.now().since(began))
     }
 }

@@ -12,35 +12,37 @@ use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use worker::{Delay, Env};
 
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 use sealpost::provider::BINDING_MISSING;
 
-/// How the answer stands in [`MailAnswer`], as `provider::Call::Binding` says.
+/// How the answer stands in [`CallResult`], as `provider::Call::Binding` says.
 const GIVEN: u16 = 200;
 const THROWN: u16 = 400;
 /// The class of a queue's binding. It has a `send`, too, which would put the mail into that queue.
 const QUEUE_CLASS: &str = "WorkerQueue";
 
 /// Calls `send` of the binding once, with this JSON as an object.
-pub(super) async fn send(env: &Env, name: &str, body: &str, timeout: Duration) -> MailAnswer {
+pub(super) async fn send(env: &Env, name: &str, body: &str, timeout: Duration) -> CallResult {
     // A failure before the call begins is not ambiguous, and is reported with a code of ours.
     let Some(message) = message(body) else {
-        return answer(THROWN, json!({ "code": "E_VALIDATION_ERROR" }).to_string());
+        return response_of(THROWN, json!({ "code": "E_VALIDATION_ERROR" }).to_string());
     };
     let promise = match begin(env, name, &message) {
         Ok(promise) => promise,
         Err(thrown) => {
             let code = text(&thrown, "code").unwrap_or_else(|| BINDING_MISSING.to_owned());
-            return answer(THROWN, json!({ "code": code }).to_string());
+            return response_of(THROWN, json!({ "code": code }).to_string());
         }
     };
     match select(pin!(JsFuture::from(promise)), pin!(Delay::from(timeout))).await {
-        Either::Left((Ok(given), _)) => answer(GIVEN, json!({ "messageId": text(&given, "messageId") }).to_string()),
+        Either::Left((Ok(given), _)) => {
+            response_of(GIVEN, json!({ "messageId": text(&given, "messageId") }).to_string())
+        }
         Either::Left((Err(thrown), _)) => {
             let error = json!({ "code": text(&thrown, "code"), "message": text(&thrown, "message") });
-            answer(THROWN, error.to_string())
+            response_of(THROWN, error.to_string())
         }
-        Either::Right(_) => MailAnswer::TimedOut,
+        Either::Right(_) => CallResult::TimedOut,
     }
 }
 
@@ -74,8 +76,8 @@ fn text(object: &JsValue, member: &str) -> Option<String> {
     Reflect::get(object, &member.into()).ok()?.as_string()
 }
 
-fn answer(status: u16, body: String) -> MailAnswer {
-    MailAnswer::Response {
+fn response_of(status: u16, body: String) -> CallResult {
+    CallResult::Response {
         status,
         headers: Vec::new(),
         body: Some(body.into_bytes()),

@@ -16,7 +16,7 @@ use sealpost::db::guard::SCHEMA_VERSION;
 use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
 use sealpost::db::migrations::{MIGRATIONS, MigrateError, migrate};
 use sealpost::mail::codes::LogCode;
-use sealpost::ports::database::{DatabaseObject, Room};
+use sealpost::ports::database::{DatabaseObject, SpaceReport};
 use sealpost::ports::{Clock as _, Field, Level, Log as _};
 
 /// The status for a request of which nothing ran, and that may be sent again.
@@ -40,34 +40,34 @@ pub(super) struct Object {
     limit_bytes: u64,
     offered: RefCell<Option<(String, bool)>>,
     has_taken: Cell<bool>,
-    room: Cell<Room>,
+    space: Cell<SpaceReport>,
 }
 
 impl Transport for DatabaseTransport {
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
-        let answered = match self {
+        let responded = match self {
             Self::Server(server) => return server.post(base_url, path, body).await,
             Self::Unmigrated(object) => object.call(&body, 0, None).await?,
             Self::Object(object) => {
                 let offered = object.offered.borrow().clone();
-                let mut answered = object.call(&body, SCHEMA_VERSION, offered.as_ref()).await?;
-                if answered.is_none() {
+                let mut responded = object.call(&body, SCHEMA_VERSION, offered.as_ref()).await?;
+                if responded.is_none() {
                     if let Err(status) = Box::pin(bring_up_to_date(Rc::clone(object))).await {
                         return Ok(Reply {
                             status,
                             body: Vec::new(),
                         });
                     }
-                    answered = object.call(&body, SCHEMA_VERSION, offered.as_ref()).await?;
+                    responded = object.call(&body, SCHEMA_VERSION, offered.as_ref()).await?;
                 }
                 object.offered.take();
-                answered
+                responded
             }
         };
-        let status = if answered.is_some() { 200 } else { TRY_AGAIN };
+        let status = if responded.is_some() { 200 } else { TRY_AGAIN };
         Ok(Reply {
             status,
-            body: answered.unwrap_or_default(),
+            body: responded.unwrap_or_default(),
         })
     }
 }
@@ -98,7 +98,7 @@ impl Object {
             limit_bytes: limit_mb.saturating_mul(1_000_000),
             offered: RefCell::default(),
             has_taken: Cell::default(),
-            room: Cell::default(),
+            space: Cell::default(),
         }
     }
 
@@ -120,13 +120,13 @@ impl Object {
             id.into(),
             is_urgent.into(),
         ];
-        let answer = script::call("callObject", &arguments).await;
-        let answer = answer.map_err(|fault| failed(&fault))?;
-        let member = |name: &str| Reflect::get(&answer, &name.into()).unwrap_or_default();
+        let response = script::call("callObject", &arguments).await;
+        let response = response.map_err(|fault| failed(&fault))?;
+        let member = |name: &str| Reflect::get(&response, &name.into()).unwrap_or_default();
         self.has_taken
             .set(self.has_taken.get() || member("hasTaken").is_truthy());
         let number = |name: &str| member(name).as_f64().filter(|number| number.is_finite());
-        self.room.set(Room {
+        self.space.set(SpaceReport {
             bytes: number("bytes").map_or(0, az::saturating_cast),
             limit_bytes: number("limitBytes").map_or(self.limit_bytes, az::saturating_cast),
             is_full: member("isFull").is_truthy(),
@@ -158,7 +158,7 @@ impl DatabaseObject for Object {
         self.has_taken.get()
     }
 
-    fn room(&self) -> Room {
-        self.room.get()
+    fn space(&self) -> SpaceReport {
+        self.space.get()
     }
 }

@@ -28,7 +28,7 @@ impl EdgeFileStore {
 
 async fn in_time<T>(request: impl Future<Output = worker::Result<T>>) -> Result<T, StoreError> {
     match select(pin!(request), pin!(Delay::from(TIMEOUT))).await {
-        Either::Left((Ok(answer), _)) => Ok(answer),
+        Either::Left((Ok(response), _)) => Ok(response),
         Either::Left((Err(_), _)) | Either::Right(_) => Err(StoreError),
     }
 }

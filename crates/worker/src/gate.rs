@@ -51,10 +51,10 @@ impl Gate for EdgeGate {
         });
         let signal = time_limit(CHECK_TIME_MAX);
         let response = post(proof.url, headers, body.to_string(), &signal).await.ok()?;
-        let answer = read(response, CHECK_BYTES_MAX).await?;
-        let answer: serde_json::Value = serde_json::from_slice(&answer).ok()?;
-        let passed = answer.get("success")?.as_bool()?;
-        let codes = answer.get("error-codes").and_then(serde_json::Value::as_array);
+        let result = read(response, CHECK_BYTES_MAX).await?;
+        let result: serde_json::Value = serde_json::from_slice(&result).ok()?;
+        let passed = result.get("success")?.as_bool()?;
+        let codes = result.get("error-codes").and_then(serde_json::Value::as_array);
         // An error in our own request says nothing about the visitor.
         let ours = [
             "missing-input-secret",

@@ -9,8 +9,8 @@ use super::charset::in_utf8;
 use super::stream::{Chunks, RequestBody};
 use super::world::EdgeWorld;
 use super::{script, settings, webhook};
-use sealpost::api::{Body, answer, file_key, not_configured, with_body};
-use sealpost::http::{Content, Request, Response};
+use sealpost::api::{Body, file_key, not_configured, respond, with_body};
+use sealpost::http::{RawBody, Request, Response};
 use sealpost::mail::message::attachment::FileContent;
 use sealpost::pipeline::after_intake::publish_and_send;
 use sealpost::pipeline::relay::sweep;
@@ -53,7 +53,7 @@ pub(super) async fn handle(
     };
     let config = match settings::config(&env).await {
         Ok(config) => config,
-        Err(error) => return respond(&not_configured(&error, &settings::of(&env), &plain)),
+        Err(error) => return to_platform(&not_configured(&error, &settings::of(&env), &plain)),
     };
     let own: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
     if let Some(handover) = webhook::handover(&url).filter(|_| bound_app.is_none()) {
@@ -63,7 +63,7 @@ pub(super) async fn handle(
     let world = EdgeWorld::with_form_users(&config, &env).sharing(&env);
     match file_key(&world, &config, &plain).await {
         Some(Ok(key)) => return Ok(transfer(&env, &key, &request).await?.into()),
-        Some(Err(refusal)) => return respond(&refusal),
+        Some(Err(refusal)) => return to_platform(&refusal),
         None => {}
     }
     let parts = RequestBody(request.inner().body().map(|body| Chunks::of(&body)));
@@ -74,22 +74,22 @@ pub(super) async fn handle(
             uploads: &uploads,
             ..plain.clone()
         };
-        answer(&world, &config, &whole).await
+        respond(&world, &config, &whole).await
     };
-    let mut answer = with_body(&world, &config, &plain, parts, handle).await;
-    if let Some(Content::File(file)) = answer.content.as_deref()
+    let mut response = with_body(&world, &config, &plain, parts, handle).await;
+    if let Some(RawBody::File(file)) = response.content.as_deref()
         && let FileContent::Stored(file) = &file.content
     {
-        let response = transfer(&env, &file.key, &request).await?;
-        if response.ok() {
-            for (name, value) in &answer.headers {
-                response.headers().set(name, value)?;
+        let download = transfer(&env, &file.key, &request).await?;
+        if download.ok() {
+            for (name, value) in &response.headers {
+                download.headers().set(name, value)?;
             }
         }
-        return Ok(response.into());
+        return Ok(download.into());
     }
-    let (starts_webhook, sweeps) = (answer.starts_webhook(&method), answer.sweeps);
-    let to_publish = core::mem::take(&mut answer.to_publish);
+    let (starts_webhook, sweeps) = (response.starts_webhook(&method), response.sweeps);
+    let to_publish = core::mem::take(&mut response.to_publish);
     if sweeps || starts_webhook || !to_publish.is_empty() {
         context.wait_until(async move {
             let broker = QueueBroker::of(&env);
@@ -102,7 +102,7 @@ pub(super) async fn handle(
             }
         });
     }
-    respond(&answer)
+    to_platform(&response)
 }
 
 /// Streams a file between R2 and the caller, past the Wasm's memory.
@@ -111,11 +111,11 @@ async fn transfer(env: &Env, key: &str, request: &worker::Request) -> worker::Re
     Ok(script::call("transferFile", &arguments).await?.unchecked_into())
 }
 
-fn respond(answer: &Response) -> worker::Result<HttpResponse> {
+fn to_platform(response: &Response) -> worker::Result<HttpResponse> {
     let headers = Headers::new();
-    headers.set("content-type", answer.content_type)?;
+    headers.set("content-type", response.content_type)?;
     headers.set("x-content-type-options", "nosniff")?;
-    for (name, value) in &answer.headers {
+    for (name, value) in &response.headers {
         if *name == "set-cookie" {
             headers.append(name, value)?
         } else {
@@ -123,9 +123,9 @@ fn respond(answer: &Response) -> worker::Result<HttpResponse> {
         }
     }
     // The platform refuses a body with these statuses, which an answer of Resend may have.
-    let response = match answer.status {
+    let converted = match response.status {
         204 | 205 | 304 => HttpResponse::empty()?,
-        _ => HttpResponse::from_bytes(answer.bytes())?,
+        _ => HttpResponse::from_bytes(response.bytes())?,
     };
-    Ok(response.with_status(answer.status).with_headers(headers))
+    Ok(converted.with_status(response.status).with_headers(headers))
 }

@@ -17,17 +17,17 @@ use sealpost::db::hrana::{Reply, Transport, TransportError};
 use sealpost::mail::proof::frozen::Assembled;
 use sealpost::ports::handover::Handover;
 use sealpost::ports::proxy::{Passed, Proxy, Returned};
-use sealpost::ports::{Clock as _, LookUp, MailAnswer, MailRequest, Mailer};
+use sealpost::ports::{CallResult, Clock as _, LookUp, MailRequest, Mailer};
 use sealpost::provider::{self, Access, Call, smtp};
 
 /// Bytes of a provider answer that are read; a real one has a few hundred.
-const PROVIDER_ANSWER_BYTES_MAX: usize = 64 * 1024;
+const PROVIDER_RESPONSE_BYTES_MAX: usize = 64 * 1024;
 /// Bytes of an answer to a look-up that are read: a page of a hundred mails, or one mail with all its text.
-const LOOK_UP_ANSWER_BYTES_MAX: usize = 6 * 1024 * 1024;
+const LOOK_UP_RESPONSE_BYTES_MAX: usize = 6 * 1024 * 1024;
 /// Bytes of a database answer that are read; a claim brings 4 MiB of letters, escaped at worst twice that and more.
-const DATABASE_ANSWER_BYTES_MAX: usize = 16 * 1024 * 1024;
+const DATABASE_RESPONSE_BYTES_MAX: usize = 16 * 1024 * 1024;
 /// Bytes of an answer that is passed on to an app: a list of some ten thousand contacts, or a received mail.
-const PASSED_ANSWER_BYTES_MAX: usize = 8 * 1024 * 1024;
+const PASSED_RESPONSE_BYTES_MAX: usize = 8 * 1024 * 1024;
 /// Named in every request to others: the provider and many firewalls refuse requests without one.
 const USER_AGENT: &str = concat!("sealpost/", env!("CARGO_PKG_VERSION"));
 
@@ -63,7 +63,7 @@ impl Transport for DatabaseServer {
         let signal = time_limit(self.timeout);
         let response = post(&url, headers, body, &signal).await.map_err(|_| failure(&signal))?;
         let status = response.status();
-        match read(response, DATABASE_ANSWER_BYTES_MAX).await {
+        match read(response, DATABASE_RESPONSE_BYTES_MAX).await {
             Some(body) => Ok(Reply { status, body }),
             None => Err(failure(&signal)),
         }
@@ -71,35 +71,35 @@ impl Transport for DatabaseServer {
 }
 
 impl Mailer for ProviderMailer {
-    async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
-        self.make(self.sending(&request), Some(request.body), PROVIDER_ANSWER_BYTES_MAX)
+    async fn send(&self, request: MailRequest<'_>) -> CallResult {
+        self.make(self.sending(&request), Some(request.body), PROVIDER_RESPONSE_BYTES_MAX)
             .await
     }
 
-    async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> MailAnswer {
+    async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {
         let Some(Call::Smtp(server, mail)) = self.sending(&request) else {
-            return MailAnswer::Disconnected;
+            return CallResult::Disconnected;
         };
         self.smtp
             .send_in_dialogue(&server, &mail, &EdgeClock, self.timeout, handover)
             .await
     }
 
-    async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> MailAnswer {
+    async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> CallResult {
         let call = provider::named(provider)
             .zip(self.access.get(provider))
             .and_then(|(provider, access)| provider.looking_up(access, &query));
-        self.make(call, None, LOOK_UP_ANSWER_BYTES_MAX).await
+        self.make(call, None, LOOK_UP_RESPONSE_BYTES_MAX).await
     }
 
-    async fn get(&self, url: &str) -> MailAnswer {
+    async fn get(&self, url: &str) -> CallResult {
         let (url, headers) = (url.to_owned(), Vec::new());
         let call = Call::Http {
             method: "GET",
             url,
             headers,
         };
-        self.make(Some(call), None, PROVIDER_ANSWER_BYTES_MAX).await
+        self.make(Some(call), None, PROVIDER_RESPONSE_BYTES_MAX).await
     }
 }
 
@@ -109,7 +109,7 @@ impl ProviderMailer {
     }
 
     /// Makes a call, exactly once. One that cannot be made has no answer.
-    async fn make(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> MailAnswer {
+    async fn make(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> CallResult {
         let (method, url, further, own_body) = match call {
             Some(Call::Http { method, url, headers }) => (method, url, headers, None),
             Some(Call::Post {
@@ -125,14 +125,14 @@ impl ProviderMailer {
                 let body = body.map(|body| body.whole()).unwrap_or_default();
                 return binding::send(&self.bindings, name, &body, self.timeout).await;
             }
-            None => return MailAnswer::Disconnected,
+            None => return CallResult::Disconnected,
         };
         let Ok(headers) = headers_with(&further) else {
-            return MailAnswer::Disconnected;
+            return CallResult::Disconnected;
         };
         let signal = time_limit(self.timeout);
         let call =
-            async |body| mail_answer(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
+            async |body| call_result(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
         let (bytes, pieces): (_, Box<dyn Iterator<Item = String>>) = match (own_body, body.filter(Assembled::has_files))
         {
             (None, None) => return call(body.map(|body| JsValue::from(&*body.whole()))).await,
@@ -140,8 +140,8 @@ impl ProviderMailer {
             (None, Some(body)) => (body.size(), Box::new(body.pieces().map(|piece| piece.into_owned()))),
             (Some(own), Some(_)) => own,
         };
-        let answer = with_stream(bytes, pieces, async |stream| call(Some(stream.into())).await);
-        answer.await.unwrap_or(MailAnswer::Disconnected)
+        let response = with_stream(bytes, pieces, async |stream| call(Some(stream.into())).await);
+        response.await.unwrap_or(CallResult::Disconnected)
     }
 }
 
@@ -153,7 +153,7 @@ impl Proxy for ProviderMailer {
         Some(Returned {
             status: response.status(),
             headers: Headers(response.headers()).entries().collect(),
-            body: read(response, PASSED_ANSWER_BYTES_MAX).await?,
+            body: read(response, PASSED_RESPONSE_BYTES_MAX).await?,
         })
     }
 }
@@ -167,9 +167,9 @@ pub(super) fn headers_with(further: &[(&str, String)]) -> worker::Result<Headers
 }
 
 /// What came back of one call to the provider.
-async fn mail_answer(response: worker::Result<Response>, signal: &AbortSignal, bytes_max: usize) -> MailAnswer {
+async fn call_result(response: worker::Result<Response>, signal: &AbortSignal, bytes_max: usize) -> CallResult {
     match response {
-        Ok(response) => MailAnswer::Response {
+        Ok(response) => CallResult::Response {
             status: response.status(),
             headers: if response.ok() {
                 Vec::new()
@@ -178,8 +178,8 @@ async fn mail_answer(response: worker::Result<Response>, signal: &AbortSignal, b
             },
             body: read(response, bytes_max).await,
         },
-        Err(_) if signal.aborted() => MailAnswer::TimedOut,
-        Err(_) => MailAnswer::Disconnected,
+        Err(_) if signal.aborted() => CallResult::TimedOut,
+        Err(_) => CallResult::Disconnected,
     }
 }
 

@@ -13,7 +13,7 @@ use sealpost::mail::codes::LogCode;
 use sealpost::mail::envelope::NOT_TEXT_MARK;
 use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage, consume, redelivery_delay};
 use sealpost::pipeline::dead_letter::consume_dead_letters;
-use sealpost::pipeline::receipts::consume_events;
+use sealpost::pipeline::provider_events::consume_events;
 use sealpost::ports::{Field, Level, Log as _};
 use sealpost::provider::cloudflare::Cloudflare;
 

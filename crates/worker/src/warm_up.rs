@@ -14,9 +14,9 @@ use worker::Env;
 
 use super::broker::QueueBroker;
 use super::world::EdgeWorld;
-use sealpost::api::{BodyReader, answer};
+use sealpost::api::{BodyReader, respond};
 use sealpost::config::Config;
-use sealpost::db::hrana::read_answer;
+use sealpost::db::hrana::read_response;
 use sealpost::http::Request;
 use sealpost::mail::envelope::Envelope;
 use sealpost::mail::family::families;
@@ -30,7 +30,7 @@ const MARK: &str = "sealpostIsWarm";
 const INTENTS: &str = r#"{"intents":[{"family":"emails","idempotencyKey":"a","to":{"email":"a@example.com","name":"A"},
     "content":{"subject":"a","html":"<p>a</p>","text":"a"}}]}"#;
 const EMAIL: &str = r#"{"from":"A <a@example.com>","to":["a@example.com"],"subject":"a","html":"<p>a</p>"}"#;
-const DATABASE_ANSWER: &str = r#"{"baton":null,"base_url":null,"results":[{"type":"ok","response":{"type":"batch","result":{
+const DATABASE_RESPONSE: &str = r#"{"baton":null,"base_url":null,"results":[{"type":"ok","response":{"type":"batch","result":{
     "step_results":[{"cols":[{"name":"a"}],"rows":[[{"type":"text","value":"a"}],[{"type":"integer","value":"1"}]],
     "affected_row_count":0}],"step_errors":[null]}}}]}"#;
 
@@ -62,7 +62,7 @@ pub(super) fn run() {
         };
         let mut reader = BodyReader::new(&config, &request);
         reader.push(body.as_bytes());
-        black_box((reader.finish(), answer(&world, &config, &request).now_or_never()));
+        black_box((reader.finish(), respond(&world, &config, &request).now_or_never()));
     }
     let message = ReceivedMessage {
         body: Some(Envelope::to_row("em_000000000000000000000000").to_body()),
@@ -70,7 +70,7 @@ pub(super) fn run() {
     };
     black_box(consume(&world, &config, &[message]).now_or_never());
     black_box(tick(&world, &QueueBroker::of(&env), &config).now_or_never());
-    black_box(read_answer(DATABASE_ANSWER.as_bytes(), 1));
+    black_box(read_response(DATABASE_RESPONSE.as_bytes(), 1));
 }
 
 fn setting(name: &str) -> Option<String> {

@@ -13,7 +13,7 @@ use super::net::{headers_with, options, post};
 use super::script;
 use super::world::EdgeWorld;
 use sealpost::config::Config;
-use sealpost::pipeline::app_events::webhook::{Handover, deliver_events};
+use sealpost::pipeline::app_events::webhook::{RunState, deliver_events};
 use sealpost::ports::webhook::{Post, PostError, WebhookSender};
 
 /// The address at which the Worker calls itself, followed by what the run before hands over. No request from outside has this
@@ -101,12 +101,12 @@ fn released(response: web_sys::Response) -> u16 {
 }
 
 /// If the Worker has called itself with this address: what the run before has handed over.
-pub(super) fn handover(url: &str) -> Option<Handover> {
-    Handover::from_text(url.strip_prefix(RUN_URL)?)
+pub(super) fn run_state(url: &str) -> Option<RunState> {
+    RunState::from_text(url.strip_prefix(RUN_URL)?)
 }
 
 /// Runs the webhook in this invocation.
-pub(super) async fn run(config: &Config, env: &Env, context: &Context, before: Handover) {
+pub(super) async fn run(config: &Config, env: &Env, context: &Context, before: RunState) {
     let start_next = async |next| {
         start_invocation(context, &next).await;
     };
@@ -117,13 +117,13 @@ pub(super) async fn run(config: &Config, env: &Env, context: &Context, before: H
 /// cannot call itself, and runs it after this invocation's own work.
 pub(super) async fn start(config: &Config, env: &Env, context: &Context) {
     let is_idle = config.app_endpoints.is_empty() || config.awaited_backup.is_some();
-    if is_idle || start_invocation(context, &Handover::default()).await {
+    if is_idle || start_invocation(context, &RunState::default()).await {
         return;
     }
     let (config, env) = (config.clone(), env.clone());
     let own: Context = JsValue::from(context).unchecked_into();
     let running = wasm_bindgen_futures::future_to_promise(core::panic::AssertUnwindSafe(async move {
-        run(&config, &env, &own, Handover::default()).await;
+        run(&config, &env, &own, RunState::default()).await;
         Ok(JsValue::UNDEFINED)
     }));
     // If this fails, the run may be cut off, and the next one makes up for it.
@@ -131,12 +131,12 @@ pub(super) async fn start(config: &Config, env: &Env, context: &Context) {
 }
 
 /// Calls this Worker, which answers at once and then runs the webhook. Returns whether that worked.
-async fn start_invocation(context: &Context, handover: &Handover) -> bool {
+async fn start_invocation(context: &Context, run_state: &RunState) -> bool {
     let called = async {
         let worker = Reflect::get(&Reflect::get(context, &"exports".into())?, &"default".into())?;
         call(
             &worker,
-            &format!("{RUN_URL}{}", handover.to_text()),
+            &format!("{RUN_URL}{}", run_state.to_text()),
             &options("POST", Headers::new(), None, None),
         )
         .await

@@ -156,11 +156,14 @@ impl<W: World> Step<'_, W> {
 }
 
 fn invalid() -> Failure {
-    Failure::refused(RefusalCode::OrderInvalid, "Use sealpost backup or sealpost restore.")
+    Failure::refused(
+        RefusalCode::OperationInvalid,
+        "Use sealpost backup or sealpost restore.",
+    )
 }
 
 /// Runs one step.
-pub(super) async fn answer<W: World>(
+pub(super) async fn respond<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
@@ -186,7 +189,7 @@ pub(super) async fn answer<W: World>(
     if step.arguments.deployment.is_some() {
         step.require_deployment()?;
     }
-    let answer = match name {
+    let result = match name {
         "state" => describe(&step).await,
         "mails" => take::mails(&step).await,
         "canceled" => take::canceled(&step).await,
@@ -205,12 +208,12 @@ pub(super) async fn answer<W: World>(
         "unretire" => moves::unretire(&step).await,
         _ => Err(Response::no_such_endpoint().into()),
     };
-    if matches!(&answer, Err(Failure::Database(error)) if error.refused_by() == Some(REPLACED)) {
+    if matches!(&result, Err(Failure::Database(error)) if error.refused_by() == Some(REPLACED)) {
         // What took the step's place may be a move.
         step.unmoved_state().await?;
     }
     let mut response = Response::json(200, ()).with_header("cache-control", "no-store");
-    response.body = answer.map_err(explained)?;
+    response.body = result.map_err(explained)?;
     // What has become due while the database was closed need not wait for a tick.
     response.sweeps = response.body.get("isOpen") == Some(&Json::Bool(true));
     Ok(response)
@@ -243,7 +246,7 @@ pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_
             false => Err(Failure::refused(RefusalCode::NoSuchEntry, "No mail has this file.")),
         }
     };
-    Some(key.await.map_err(|failure| explained(failure).answer(world)))
+    Some(key.await.map_err(|failure| explained(failure).respond(world)))
 }
 
 /// A hash that is equal where the secrets are. With other secrets, a restored database would find no key and no suppression.

@@ -82,7 +82,7 @@ pub(super) async fn changes<W: World>(step: &Step<'_, W>) -> Result<Json, Failur
     {
         tables.insert(table.name.to_owned(), shown(rows));
     }
-    let mut answer = Map::new();
+    let mut response = Map::new();
     for (name, value) in [
         ("next", progress.next.into()),
         ("remaining", progress.remaining.into()),
@@ -95,9 +95,9 @@ pub(super) async fn changes<W: World>(step: &Step<'_, W>) -> Result<Json, Failur
         ("keys", shown(changes.keys)),
         ("tables", tables.into()),
     ] {
-        answer.insert(name.to_owned(), value);
+        response.insert(name.to_owned(), value);
     }
-    Ok(answer.into())
+    Ok(response.into())
 }
 
 pub(super) async fn close<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {

@@ -2,9 +2,9 @@
 
 use serde_json::json;
 
-use crate::http::answers::answers;
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
+use crate::http::responses::responses;
 use crate::mail::codes::{FieldCode, PASSED_ON, RefusalCode};
 use crate::mail::problem::FieldError;
 use crate::provider::resend::areas::Target;
@@ -18,9 +18,11 @@ pub(in crate::api) fn is_resends(request: &Request<'_>) -> bool {
 }
 
 /// The same refusal with Resend's status and name. Our own `code` stays beside them. Other answers are left as they are.
-pub(in crate::api) fn in_resends_shape(request: &Request<'_>, answer: Response) -> Response {
-    let Some(problem) = &answer.problem else { return answer };
-    let (code, errors) = (problem.code, answer.errors());
+pub(in crate::api) fn in_resends_shape(request: &Request<'_>, response: Response) -> Response {
+    let Some(problem) = &response.problem else {
+        return response;
+    };
+    let (code, errors) = (problem.code, response.errors());
     let path = errors.first().map_or("", |error| &error.path);
     let field_is = |known: FieldCode| errors.first().is_some_and(|error| error.code == known);
     let field = path
@@ -32,7 +34,7 @@ pub(in crate::api) fn in_resends_shape(request: &Request<'_>, answer: Response) 
     } else {
         sentences(errors)
     };
-    let (status, name) = match answer.status {
+    let (status, name) = match response.status {
         401 if bearer(request).is_none_or(str::is_empty) => (401, "missing_api_key"),
         401 => {
             message = "The API key is invalid. Use a producer token of this Sealpost, not a key of Resend.".to_owned();
@@ -40,13 +42,13 @@ pub(in crate::api) fn in_resends_shape(request: &Request<'_>, answer: Response) 
         }
         // As Resend answers a key that may only send.
         403 if code.as_str().starts_with(PASSED_ON) => (401, "restricted_api_key"),
-        404 if code == RefusalCode::NoSuchDoor => {
+        404 if code == RefusalCode::NoSuchEndpoint => {
             message = "Sealpost neither serves this path nor passes it on. Check the base URL, or use a second client that talks to Resend.".to_owned();
             (404, "not_found")
         }
         404 => (404, "not_found"),
         405 => (405, "method_not_allowed"),
-        409 if code == RefusalCode::KeyKnownWithOtherMeaning => {
+        409 if code == RefusalCode::KeyKnownWithOtherFingerprint => {
             message =
                 "This idempotency key was used with another request in the last 24 hours. Use a new key.".to_owned();
             (409, "invalid_idempotent_request")
@@ -77,7 +79,7 @@ pub(in crate::api) fn in_resends_shape(request: &Request<'_>, answer: Response) 
         status,
         content_type: "application/json",
         body,
-        ..answer
+        ..response
     }
 }
 
@@ -95,7 +97,7 @@ pub(super) fn sentences(errors: &[FieldError]) -> String {
     errors.iter().map(sentence).collect::<Vec<_>>().join(" ")
 }
 
-answers! {
+responses! {
     /// A refusal in Resend's shape.
     struct ResendError {
         status_code: u16,

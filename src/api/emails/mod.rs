@@ -5,7 +5,7 @@
 //! key, and errors have Resend's shape.
 
 pub(super) mod errors;
-mod mend;
+mod normalise;
 mod proxy;
 mod repeated;
 pub(super) mod send;
@@ -34,7 +34,7 @@ pub(super) enum Emails<'a> {
 }
 
 /// Answers the app that `config` is for. Refusals are problem documents, which the router puts into Resend's shape.
-pub(super) async fn answer<W: World>(
+pub(super) async fn respond<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
@@ -42,12 +42,12 @@ pub(super) async fn answer<W: World>(
 ) -> Result<Response, Failure> {
     let app = config.caller.as_ref().map_or("", |app| &app.name);
     let names = &config.caller.as_ref().map(App::names).unwrap_or_default();
-    let answer = match endpoint {
+    let response = match endpoint {
         Emails::Send | Emails::SendBatch => send::send(world, config, request, endpoint).await,
         Emails::List => stored::list(world, config, request, app).await,
         Emails::Get(id) => stored::get(world, config, request, names, &as_stored(id)).await,
         Emails::Update(id) => stored::update(world, config, request, names, &as_stored(id)).await,
         Emails::Cancel(id) => stored::cancel(world, names, &as_stored(id)).await,
     };
-    Ok(answer?.with_header("cache-control", "no-store"))
+    Ok(response?.with_header("cache-control", "no-store"))
 }

@@ -7,12 +7,12 @@ use core::time::Duration;
 
 use crate::api::refusals::count_refusals;
 use crate::config::Config;
+use crate::db::monitoring::refusals::Refusal;
 use crate::db::passed::take_slot;
-use crate::db::watch::refusals::Refusal;
-use crate::http::message::{Content, Request, Response};
+use crate::http::message::{RawBody, Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::message::secrets::HIDDEN_CODE;
-use crate::mail::time::pace::Lane;
+use crate::mail::time::rate_limit::Lane;
 use crate::ports::proxy::{Passed, Proxy as _, Returned};
 use crate::ports::{Clock as _, Log as _, World};
 use crate::provider::resend::Resend;
@@ -24,7 +24,7 @@ const METHODS: [&str; 5] = ["GET", "POST", "PUT", "PATCH", "DELETE"];
 /// The headers of a request that are passed on. No other can make Resend read it as another request.
 const REQUEST_HEADERS: [&str; 2] = ["content-type", "idempotency-key"];
 /// The headers of an answer that are passed back.
-const ANSWER_HEADERS: [&str; 7] = [
+const RESPONSE_HEADERS: [&str; 7] = [
     "retry-after",
     "ratelimit-limit",
     "ratelimit-policy",
@@ -48,17 +48,17 @@ pub(in crate::api) async fn pass_on<W: World>(
     request: &Request<'_>,
     target: Target<'_>,
 ) -> Response {
-    let answer = match allowed(config, request, target) {
+    let response = match allowed(config, request, target) {
         Ok((account, path)) => call(world, config, request, account, path).await,
         Err(refusal) => refusal,
     };
-    let refused = answer.code().filter(|code| !code.may_have_written());
+    let refused = response.code().filter(|code| !code.may_have_written());
     let refused = refused.map(|code| Refusal {
         code: code.as_str(),
         ..Refusal::default()
     });
     count_refusals(world, config, refused.as_slice()).await;
-    answer.with_header("cache-control", "no-store")
+    response.with_header("cache-control", "no-store")
 }
 
 /// The account and the path there, or why this app's request is not passed on.
@@ -109,7 +109,7 @@ async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, accou
     if !wait_for_slot(world, config).await {
         let detail =
             "Too many requests: mails and requests that are passed on share Resend's rate limit. Repeat the request.";
-        return Response::problem(RefusalCode::ResendPaceFull, detail).with_header("retry-after", "1");
+        return Response::problem(RefusalCode::ResendRateLimitFull, detail).with_header("retry-after", "1");
     }
     let own = REQUEST_HEADERS
         .into_iter()
@@ -128,7 +128,7 @@ async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, accou
     let returned = world.proxy().pass(passed).await;
     returned.map_or_else(
         || Response::problem(RefusalCode::ResendUnreachable, detail),
-        |returned| as_answered(returned, &account.key),
+        |returned| as_returned(returned, &account.key),
     )
 }
 
@@ -141,7 +141,7 @@ async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
             .slot_interval_ms(Lane::Ordinary),
     );
     // Mails plan their calls up to `pace_wait` ahead, so no backlog of theirs refuses a request.
-    let behind_mails = config.timing.pace_wait.saturating_add(PATIENCE);
+    let behind_mails = config.timing.rate_limit_wait.saturating_add(PATIENCE);
     let buckets = [
         (OWN_BUCKET, ms.saturating_mul(2), PATIENCE, BURST),
         (&Lane::Ordinary.bucket(Resend.name()), ms, behind_mails, Duration::ZERO),
@@ -162,7 +162,7 @@ async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
     true
 }
 
-fn as_answered(returned: Returned, key: &str) -> Response {
+fn as_returned(returned: Returned, key: &str) -> Response {
     let header = |name: &str| {
         returned
             .headers
@@ -173,7 +173,7 @@ fn as_answered(returned: Returned, key: &str) -> Response {
     let is_json = header("content-type").is_some_and(|media| media.contains("json"));
     Response {
         headers: Vec::from_iter(
-            ANSWER_HEADERS
+            RESPONSE_HEADERS
                 .into_iter()
                 .filter_map(|name| Some((name, header(name)?.clone()))),
         ),
@@ -183,7 +183,7 @@ fn as_answered(returned: Returned, key: &str) -> Response {
         } else {
             "text/plain; charset=utf-8"
         },
-        content: Some(Content::Text(String::from_utf8_lossy(&returned.body).replace(key, HIDDEN_CODE)).into()),
+        content: Some(RawBody::Text(String::from_utf8_lossy(&returned.body).replace(key, HIDDEN_CODE)).into()),
         ..Response::json(returned.status, ())
     }
 }

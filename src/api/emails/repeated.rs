@@ -40,7 +40,7 @@ impl Keyed {
         let recorded = mails.len();
         for (number, Placed { index, intent }) in mails.iter_mut().enumerate() {
             intent.identity = self.identity(number);
-            intent.emails_request = Some(self.meaning(*index, recorded));
+            intent.emails_request = Some(self.fingerprint_input(*index, recorded));
         }
     }
 
@@ -49,7 +49,7 @@ impl Keyed {
     }
 
     /// What the fingerprint of the mail at `index` covers. Where only a part of the request is recorded, it tells which.
-    fn meaning(&self, index: usize, recorded: usize) -> String {
+    fn fingerprint_input(&self, index: usize, recorded: usize) -> String {
         if recorded == self.mails || self.hash.is_empty() {
             return self.hash.clone();
         }
@@ -73,10 +73,13 @@ impl Keyed {
             |number| Hashes::of_key(config, &owners, &spaces, &self.identity(number), 0, &|_| String::new()).keys;
         let keys: Vec<_> = (0..self.mails).map(keys_of).collect();
         let rows = keyed_emails(world.database(), &keys, world.clock().now()).await?;
-        let means = |row: &KeyedEmail, meaning: &str| {
-            let meanings = [meaning, &meaning.replacen(&self.hash, &self.former_hash, 1)];
+        let means = |row: &KeyedEmail, fingerprint_input: &str| {
+            let fingerprint_inputs = [
+                fingerprint_input,
+                &fingerprint_input.replacen(&self.hash, &self.former_hash, 1),
+            ];
             let is_meant = |secret| {
-                meanings
+                fingerprint_inputs
                     .iter()
                     .any(|one| emails_fingerprint(secret, one) == row.fingerprint)
             };
@@ -93,7 +96,7 @@ impl Keyed {
                     .find(|(index, to)| places.contains(index) && *to == row.recipient_hash);
                 Some(same.map_or(next, |(index, _)| *index))
             } else {
-                places.find(|index| means(row, &self.meaning(*index, rows.len())))
+                places.find(|index| means(row, &self.fingerprint_input(*index, rows.len())))
             };
             let Some(place) = place else { return Ok(Vec::new()) };
             let (id, cause) = (row.id.clone(), row.cause.clone());
@@ -106,6 +109,6 @@ impl Keyed {
 
 /// The argument `recipients` of [`Keyed::recorded`].
 pub(super) fn recipients<'a>(config: &Config, mails: impl Iterator<Item = &'a Placed>) -> Vec<(usize, String)> {
-    let hash = |intent: &Intent| recipient_hash(&config.recipient_secret, intent.letter.recipients.first());
+    let hash = |intent: &Intent| recipient_hash(&config.recipient_secret, intent.content.recipients.first());
     mails.map(|mail| (mail.index, hash(&mail.intent))).collect()
 }

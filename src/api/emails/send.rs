@@ -10,8 +10,8 @@ use super::translate::outline::family_of;
 use super::translate::{in_resends_names, intent_of};
 use crate::api::refusals::{Shape, code_of, count_refused_mails};
 use crate::config::Config;
-use crate::http::answers::answers;
 use crate::http::message::{Request, Response};
+use crate::http::responses::responses;
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::id::{UUID, request_id};
 use crate::mail::intent::{Checks, INTENTS_MAX, invalid, joined, read_document, refuse_too_many_files};
@@ -43,16 +43,16 @@ pub(super) async fn send<W: World>(
     endpoint: Emails<'_>,
 ) -> Result<Response, Failure> {
     let mut left_out = Vec::new();
-    let answer = record_request(world, config, request, endpoint, &mut left_out).await;
-    if let Ok(answer) | Err(Failure::Refused(answer)) = &answer {
+    let response = record_request(world, config, request, endpoint, &mut left_out).await;
+    if let Ok(response) | Err(Failure::Refused(response)) = &response {
         let shape = Shape {
             body_bytes_max: BODY_BYTES_MAX,
             list: "",
             family_of,
         };
-        count_refused_mails(world, config, request, shape, answer, &left_out).await;
+        count_refused_mails(world, config, request, shape, response, &left_out).await;
     }
-    answer
+    response
 }
 
 /// `codes` gets the position and the code of each mail that a permissive batch leaves out.
@@ -130,10 +130,16 @@ async fn record_request<W: World>(
         _ => record(world, config, &keyed, accepted).await,
     };
     let (mails, to_publish) = match recorded {
-        Ok(Accepted { receipts, to_publish }) if !receipts.is_empty() => {
+        Ok(Accepted {
+            provider_events,
+            to_publish,
+        }) if !provider_events.is_empty() => {
             let places = recipients.iter().map(|(index, _)| *index);
-            let answer = |AcceptedIntent { id, cause, .. }| EmailId { id, cause };
-            (places.zip(receipts.into_iter().map(answer)).collect(), to_publish)
+            let response = |AcceptedIntent { id, cause, .. }| EmailId { id, cause };
+            (
+                places.zip(provider_events.into_iter().map(response)).collect(),
+                to_publish,
+            )
         }
         Ok(_) => (keyed.recorded(world, config, &recipients).await?, Vec::new()),
         // Other settings may have accepted the same request.
@@ -153,7 +159,7 @@ async fn record_request<W: World>(
     let left_out = (0..keyed.mails).filter(is_left_out);
     let errors = left_out.map(|index| refused_email(index, &problems)).collect();
     let ids: Vec<_> = mails.into_iter().map(|(_, id)| id).collect();
-    let answer = if is_batch {
+    let response = if is_batch {
         Response::json(
             200,
             EmailBatch {
@@ -164,7 +170,7 @@ async fn record_request<W: World>(
     } else {
         Response::json(200, ids.first())
     };
-    Ok(Response { to_publish, ..answer })
+    Ok(Response { to_publish, ..response })
 }
 
 async fn record<W: World>(
@@ -222,7 +228,7 @@ fn renamed(problem: Problem, position: Option<usize>) -> Problem {
     Problem { errors, ..problem }
 }
 
-answers! {
+responses! {
     /// A mail of a permissive batch that was not recorded.
     struct RefusedEmail {
         index: usize,

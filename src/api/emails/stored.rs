@@ -9,11 +9,11 @@ use crate::config::Config;
 use crate::db::emails::{self, Email};
 use crate::db::intake::limit::Limit;
 use crate::db::intake::origin::{Origin, origin};
-use crate::http::answers::{Time, answers};
 use crate::http::message::{Request, Response};
+use crate::http::responses::{Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::as_stored;
-use crate::mail::order::Gather as _;
+use crate::mail::sorting::Gather as _;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::operate::cancel;
@@ -127,15 +127,15 @@ pub(super) async fn update<W: World>(
             "Only a mail that still waits for its scheduled time can be moved.",
         ));
     }
-    let answer = Response::json(200, ChangedEmail { object: "email", id });
-    Ok(if at <= now { answer.then_sweep() } else { answer })
+    let response = Response::json(200, ChangedEmail { object: "email", id });
+    Ok(if at <= now { response.then_sweep() } else { response })
 }
 
 /// `POST /emails/{id}/cancel`. It succeeds only if the mail has certainly not gone out, and never will.
 pub(super) async fn cancel<W: World>(world: &W, names: &[String], id: &str) -> Result<Response, Failure> {
     require_own(world, names, id).await?;
     Ok(match cancel::cancel(world, id, None).await {
-        Ok(answer) if answer.canceled => Response::json(200, ChangedEmail { object: "email", id }),
+        Ok(response) if response.canceled => Response::json(200, ChangedEmail { object: "email", id }),
         Ok(_) => Response::problem(
             RefusalCode::TooLate,
             "The mail is not tried again, but it may have gone out already.",
@@ -225,7 +225,7 @@ fn readable_by<'a>(agent: &str, last_event: &'a str) -> &'a str {
     }
 }
 
-answers! {
+responses! {
     /// One page of mails, the newest first.
     struct EmailList<'a> {
         object: &'static str,

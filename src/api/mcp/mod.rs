@@ -18,7 +18,7 @@ use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::RefusalCode;
 use crate::operate::catalogue::{DRY_RUN, Effect, OPERATIONS, ORDER_ID, Operation};
 use crate::operate::confirm::{CONFIRM, Step, step};
-use crate::operate::run::{respond, run_call};
+use crate::operate::run::{run_call, to_response};
 use crate::ports::World;
 
 /// The revision assumed for a client that names none.
@@ -33,7 +33,7 @@ const SERVER_KEY: &str = "io.modelcontextprotocol/serverInfo";
 const INSTRUCTIONS: &str = "Sealpost is a mail outbox. Begin with stats, unknown and dead_letters; explain says of one mail why it stands where it stands. A tool that changes something first only tries, and answers with a proof: show a person what the dry run says, and call it again with confirm only when they agree. Nothing here names a recipient.";
 
 /// Answers one message.
-pub(crate) async fn answer<W: World>(
+pub(crate) async fn respond<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
@@ -86,13 +86,13 @@ pub(crate) async fn answer<W: World>(
         )),
     };
     match done {
-        Ok(mut answer) => {
-            if let (true, Value::Object(result)) = (modern, &mut answer.body) {
+        Ok(mut response) => {
+            if let (true, Value::Object(result)) = (modern, &mut response.body) {
                 result.insert("resultType".to_owned(), "complete".into());
                 result.insert("_meta".to_owned(), json!({ SERVER_KEY: server() }));
             }
-            answer.body = json!({ "jsonrpc": "2.0", "id": id, "result": answer.body });
-            answer
+            response.body = json!({ "jsonrpc": "2.0", "id": id, "result": response.body });
+            response
         }
         Err(error) => refused(&id, error),
     }
@@ -203,7 +203,7 @@ async fn call<W: World>(
     let invalid_arguments = || {
         tool_result(
             Response::problem(
-                RefusalCode::OrderInvalid,
+                RefusalCode::OperationInvalid,
                 "Send the arguments that the tool's schema names, and no others.",
             ),
             None,
@@ -214,7 +214,7 @@ async fn call<W: World>(
     }
     if operation.effect != Effect::Changes {
         return Ok(match operation.call(&arguments) {
-            Ok(call) => tool_result(respond(run_call(world, config, operator, &call).await, None), None),
+            Ok(call) => tool_result(to_response(run_call(world, config, operator, &call).await, None), None),
             Err(_) => invalid_arguments(),
         });
     }
@@ -237,19 +237,19 @@ async fn call<W: World>(
 }
 
 /// Wraps an operation's answer as a tool's result, and keeps the work that follows the answer.
-fn tool_result(answer: Response, proof: Option<String>) -> Response {
-    let mut body = answer.body;
+fn tool_result(response: Response, proof: Option<String>) -> Response {
+    let mut body = response.body;
     if let (Some(proof), Value::Object(members)) = (proof, &mut body) {
         members.insert(CONFIRM.to_owned(), proof.into());
     }
     let result = json!({
         "content": [{ "type": "text", "text": body.to_string() }],
         "structuredContent": body,
-        "isError": answer.status >= 400,
+        "isError": response.status >= 400,
     });
     Response {
-        to_publish: answer.to_publish,
-        sweeps: answer.sweeps,
+        to_publish: response.to_publish,
+        sweeps: response.sweeps,
         ..Response::json(200, result)
     }
 }

@@ -187,7 +187,7 @@ pub struct Undelivered {
     pub seq: i64,
     pub outbox_id: String,
     pub word: String,
-    pub is_news: bool,
+    pub is_provider_event: bool,
     pub at: i64,
     pub endpoint: String,
     pub tries: u32,

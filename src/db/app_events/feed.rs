@@ -4,7 +4,7 @@ use super::{EventRow, WINDOW_ROWS, start_feed};
 use crate::db::query::json;
 use crate::db::row::{FromRow, Row, derive_with, row};
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::message::letter::LETTER_BYTES_MAX;
+use crate::mail::message::content::CONTENT_BYTES_MAX;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -89,7 +89,7 @@ async fn read_in(
         kept_apart = json(&request.kept_apart),
         apps = json(&request.apps),
         rows_max = request.limit,
-        letter_bytes_max = LETTER_BYTES_MAX,
+        content_bytes_max = CONTENT_BYTES_MAX,
         bytes_max = PAGE_BYTES_MAX
     ));
     let results = transaction.run(database).await?;

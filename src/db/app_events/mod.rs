@@ -21,7 +21,7 @@ pub struct EventRow {
     pub seq: i64,
     pub outbox_id: String,
     pub word: String,
-    pub is_news: bool,
+    pub is_provider_event: bool,
     pub cause: String,
     pub at: i64,
     pub recipient_hash: Option<String>,

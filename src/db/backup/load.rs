@@ -163,7 +163,7 @@ pub async fn complete(
 /// takes the next ones.
 pub async fn doubt(database: &impl Database, backup: &str, now: Millis, skew: Duration) -> Result<u64, DatabaseError> {
     let mut transaction = step_of(backup, true);
-    transaction.add(query!("backup/doubt_letters", now = now));
+    transaction.add(query!("backup/doubt_contents", now = now));
     let mails = query!(
         "backup/doubt_mails",
         now = now,
@@ -190,7 +190,7 @@ pub async fn pause(
         now = now,
         until = now.plus(UNTIL_LIFTED)
     ));
-    transaction.add(query!("watch/drop_pause_copies"));
+    transaction.add(query!("monitoring/drop_pause_copies"));
     transaction.run(database).await.map(drop)
 }
 
@@ -200,7 +200,7 @@ pub(in crate::db) fn gather_pauses(now: Millis) -> Vec<Statement> {
         query!("backup/pause_as_one"),
         query!("backup/next_pauses", now = now),
         query!("backup/end_pauses"),
-        query!("watch/drop_pause_copies"),
+        query!("monitoring/drop_pause_copies"),
     ]
 }
 

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::standing::{self, MailState};
+use super::mail_states::{self, MailState};
 use crate::db::query::json;
 use crate::db::transaction::{Handle, TransactionBuilder};
 use crate::mail::attempt::{GivesUp, Outcome, Refusals};
@@ -92,7 +92,7 @@ impl Reply {
     pub fn of(text: &str) -> Self {
         Self(
             text.chars()
-                .filter(|letter| *letter != '\0')
+                .filter(|content| *content != '\0')
                 .take(Self::CHARS_MAX)
                 .collect(),
         )
@@ -132,7 +132,7 @@ pub(in crate::db) fn add(
     }
     if let Some(refused) = those(|change| !change.bounces.is_empty()) {
         transaction.add(query!("consume/suppress", changes = &refused, now = now));
-        transaction.add_all(crate::db::receipts::events::bounced_in(&refused, now));
+        transaction.add_all(crate::db::provider_events::events::bounced_in(&refused, now));
     }
     transaction.add(query!("consume/close_attempts", changes = &all, now = now));
     if let Some(accepted) = &accepted {
@@ -158,9 +158,9 @@ pub(in crate::db) fn add(
         transaction.add(query!("consume/erase_finished", changes = ended));
     }
     let ids: Vec<&str> = changes.iter().map(|change| change.id.as_str()).collect();
-    let states = transaction.fetch(standing::of(&ids, token, now));
+    let states = transaction.fetch(mail_states::of(&ids, token, now));
     if let Some(accepted) = &accepted {
-        transaction.add_all(crate::db::receipts::events::joined_by(accepted, now));
+        transaction.add_all(crate::db::provider_events::events::joined_by(accepted, now));
     }
     Some(states)
 }

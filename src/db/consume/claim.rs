@@ -3,18 +3,18 @@
 
 use std::collections::BTreeMap;
 
-use super::standing::{self, MailState};
+use super::mail_states::{self, MailState};
 use crate::db::daily::{self, Allowance};
 use crate::db::facts::Facts;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::daily::DailyLimit;
-use crate::mail::facts::{Mail, Program, Surroundings};
+use crate::mail::facts::{Conditions, Mail, Program};
 use crate::mail::findings::Streak;
-use crate::mail::order::{Gather, Order};
+use crate::mail::sorting::{Gather, StableSort};
 use crate::mail::time::Millis;
-use crate::mail::time::pace::Lane;
+use crate::mail::time::rate_limit::Lane;
 use crate::ports::database::{Database, DatabaseError};
 
 /// The most mails that one claim takes, unless its first request alone has more. They are all settled in one
@@ -50,7 +50,7 @@ pub struct ClaimRequest<'a> {
     /// JSON array of the families whose mails go out in batch calls.
     pub batch_families: &'a str,
     /// If set, nothing is claimed unless the pace has a slot by then and few other mails are claimed.
-    pub room_by: Option<Millis>,
+    pub slot_by: Option<Millis>,
     /// The apps that have `per_day`.
     pub daily_limits: &'a [DailyLimit],
 }
@@ -58,11 +58,11 @@ pub struct ClaimRequest<'a> {
 /// The stored letter of a claimed mail.
 #[derive(Clone, Debug)]
 #[derive_with(row)]
-pub struct StoredLetter {
+pub struct StoredContent {
     /// The mail.
     pub id: String,
     /// The letter as JSON; only where nothing is frozen yet.
-    pub letter: Option<String>,
+    pub content: Option<String>,
     /// The recipient's time zone in the letter; empty if the letter cannot be read.
     pub time_zone: Option<String>,
     /// True if the letter names a sender.
@@ -104,11 +104,11 @@ pub struct Claimed<'a> {
     /// The claimed mails, the most urgent first. Only this list proves that a mail is claimed.
     pub mails: Vec<Mail>,
     /// What else decides their next step.
-    pub surroundings: Surroundings<'a>,
+    pub conditions: Conditions<'a>,
     /// The unexplained refusals of each provider.
     pub streaks: Vec<Streak>,
     /// Their letters.
-    pub letters: Vec<StoredLetter>,
+    pub contents: Vec<StoredContent>,
     /// Their frozen requests.
     pub requests: Vec<FrozenRequest>,
     /// From when on each bucket of the pace has room (Unix ms).
@@ -116,7 +116,7 @@ pub struct Claimed<'a> {
     /// One for each mail whose app has `per_day`.
     pub allowances: Vec<Allowance>,
     /// The state of every requested mail that exists.
-    pub standings: Vec<MailState>,
+    pub states: Vec<MailState>,
 }
 
 /// Claims those of the mails that are due, and reads everything that the consumer needs for them.
@@ -149,12 +149,12 @@ pub async fn claim<'a>(
         calls_beside_poison = request.calls_beside_poison,
         bytes_max = request.bytes_max,
         mails_max = MAILS_MAX,
-        room_by = request.room_by,
+        slot_by = request.slot_by,
         lanes = json(&lanes),
         claimed_max = CLAIMED_MAILS_MAX
     ));
-    let letters = transaction.fetch(query!(
-        "consume/letters",
+    let contents = transaction.fetch(query!(
+        "consume/contents",
         token = token,
         isolated_crashes_max = program.isolated_crashes_max
     ));
@@ -168,24 +168,24 @@ pub async fn claim<'a>(
         token = token,
         isolated_crashes_max = program.isolated_crashes_max
     ));
-    let buckets = transaction.fetch::<Bucket>(query!("consume/pace", lanes = json(&lanes), token = token));
-    let standings = transaction.fetch(standing::of(request.ids, token, request.now));
+    let buckets = transaction.fetch::<Bucket>(query!("consume/rate_limit", lanes = json(&lanes), token = token));
+    let states = transaction.fetch(mail_states::of(request.ids, token, request.now));
     let streaks = transaction.fetch(query!("consume/streaks"));
     let allowances = daily::allowances(&mut transaction, request.daily_limits, token, request.now);
     let facts = Facts::fetch(&mut transaction, &[], Some(token));
     let results = transaction.run(database).await?;
-    let (mails, mut surroundings) = facts.read(&results, program)?;
-    surroundings.is_dequeued = true;
+    let (mails, mut conditions) = facts.read(&results, program)?;
+    conditions.is_dequeued = true;
     let buckets = results.all(&buckets)?;
     Ok(Claimed {
         mails,
-        surroundings,
+        conditions,
         streaks: results.all(&streaks)?,
-        letters: with_attachments(results.all(&letters)?, results.all(&files)?),
+        contents: with_attachments(results.all(&contents)?, results.all(&files)?),
         requests: results.all(&requests)?,
         free_at: buckets.into_iter().map(|one| (one.name, one.next_free_at)).gather(),
         allowances: allowances.map_or(Ok(Vec::new()), |read| results.all(&read))?,
-        standings: results.all(&standings)?,
+        states: results.all(&states)?,
     })
 }
 
@@ -197,16 +197,16 @@ struct StoredAttachment {
 }
 
 /// Attachments are stored as JSON, so joining them with commas makes a JSON list.
-fn with_attachments(mut letters: Vec<StoredLetter>, mut files: Vec<StoredAttachment>) -> Vec<StoredLetter> {
+fn with_attachments(mut contents: Vec<StoredContent>, mut files: Vec<StoredAttachment>) -> Vec<StoredContent> {
     files.order_by_key(|file| file.position);
-    for letter in &mut letters {
-        let own = files.iter().filter(|file| file.outbox_id == letter.id);
+    for content in &mut contents {
+        let own = files.iter().filter(|file| file.outbox_id == content.id);
         let mut parts = Vec::from_iter(own.flat_map(|file| [",", file.body.as_str()]));
         if let Some(first) = parts.first_mut() {
             *first = "[";
             parts.push("]");
-            letter.attachments = Some(parts.concat());
+            content.attachments = Some(parts.concat());
         }
     }
-    letters
+    contents
 }

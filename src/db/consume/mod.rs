@@ -3,6 +3,6 @@
 pub mod change;
 pub mod claim;
 pub mod dead_letters;
+pub mod mail_states;
 pub mod open;
 pub mod settle;
-pub mod standing;

@@ -5,8 +5,8 @@ use libsql::Value;
 use serde::Serialize;
 
 use super::change::Change;
+use super::mail_states::{self, MailState};
 use super::settle::{Settled, Written};
-use super::standing::{self, MailState};
 use crate::db::daily;
 use crate::db::lists::lists;
 use crate::db::query::json;
@@ -15,7 +15,7 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::daily::{DailyLimit, Place};
 use crate::mail::findings::Findings;
 use crate::mail::time::Millis;
-use crate::mail::time::pace::Lane;
+use crate::mail::time::rate_limit::Lane;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 
 /// A request that is about to be sent.
@@ -120,7 +120,7 @@ pub struct Opened {
     /// What became of the changes and the findings.
     pub settled: Settled,
     /// The states of the mails for which attempts were to be opened.
-    pub standings: Vec<MailState>,
+    pub states: Vec<MailState>,
 }
 
 impl<'a> OpenRequest<'a> {
@@ -257,13 +257,13 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         request.mails().map(|(_, _, mail)| mail),
     );
     let attempts = transaction.fetch(query!("consume/opened", mails = mails, token = token));
-    let standings = transaction.fetch(standing::of(&opened, token, now));
+    let states = transaction.fetch(mail_states::of(&opened, token, now));
     written.wake(&mut transaction, now);
     let results = transaction.run(database).await?;
     Ok(Opened {
         attempts: results.all(&attempts)?,
         settled: written.read(&results, now)?,
-        standings: results.all(&standings)?,
+        states: results.all(&states)?,
     })
 }
 

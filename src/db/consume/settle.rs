@@ -2,13 +2,13 @@
 //! part of each that opens another round.
 
 use super::change::{self, Change};
-use super::standing::MailState;
+use super::mail_states::MailState;
+use crate::db::monitoring::alarms::{PauseAlarm, Raised};
 use crate::db::operate::pauses::{passing, wake, wake_for_provider};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::db::waits::doubling_waits;
-use crate::db::watch::alarms::{PauseAlarm, Raised};
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode;
 use crate::mail::findings::{Findings, NewPause};
@@ -20,7 +20,7 @@ use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Settled {
     /// The mails' states after the settle.
-    pub standings: Vec<MailState>,
+    pub states: Vec<MailState>,
     /// For each pause that was asked for, whether this settle began it.
     pub begun: Vec<bool>,
     /// The scopes whose pause it has ended.
@@ -136,13 +136,13 @@ impl Written {
     pub(super) fn read(self, results: &Results, now: Millis) -> Result<Settled, DatabaseError> {
         let woken: Result<Vec<_>, _> = self.woken.iter().map(|ids| results.all(ids)).collect();
         let woken = woken?.concat();
-        let mut standings = self.states.map_or(Ok(Vec::new()), |states| results.all(&states))?;
+        let mut states = self.states.map_or(Ok(Vec::new()), |states| results.all(&states))?;
         // A mail that met the fault of a pause that was lifted meanwhile is woken at once, after its state was read.
-        for mail in standings.iter_mut().filter(|mail| woken.contains(&mail.id)) {
+        for mail in states.iter_mut().filter(|mail| woken.contains(&mail.id)) {
             mail.due_at = now.get();
         }
         Ok(Settled {
-            standings,
+            states,
             begun: self
                 .begun
                 .iter()

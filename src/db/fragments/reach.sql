@@ -13,4 +13,4 @@ o.left_out, o.provider IS 'smtp' AND o.left_out IS NOT NULL AND o.first_copy_pro
       UNION ALL SELECT h.recipient_hash, h.reason, NULL, 0, h.at
         FROM outbox_recipients one CROSS JOIN suppression_history h ON h.recipient_hash = one.recipient_hash
         WHERE one.outbox_id = o.id AND h.outbox_id = o.id AND h.change = 'suppressed' AND h.reason = o.delivery)
-  ) AS news
+  ) AS provider_events

@@ -2,8 +2,8 @@
 
 use core::time::Duration;
 
-use super::answer::{LeakedStream, WireError, read_answer, read_sequence};
 use super::request::{close_request, sequence_request, transaction_request};
+use super::response::{LeakedStream, WireError, read_response, read_sequence};
 use crate::db::guard::SCHEMA;
 use crate::ports::Clock;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Rows, Statement, Transaction};
@@ -160,11 +160,11 @@ impl<T: Transport> Exchange for Pipeline<T> {
             429 => return Err(WireError::BeginBusy),
             status => return Err(WireError::Database(error_of_status(status))),
         }
-        let answer = read_answer(&reply.body, transaction.statements.len());
-        if let Some(stream) = answer.leaked {
+        let response = read_response(&reply.body, transaction.statements.len());
+        if let Some(stream) = response.leaked {
             self.close(stream).await;
         }
-        answer.outcome
+        response.outcome
     }
 }
 

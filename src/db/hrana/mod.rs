@@ -3,10 +3,10 @@
 //! Written against the protocol (libSQL's HRANA_3_SPEC, Turso's "SQL over HTTP" document) and the behaviour of
 //! real servers where those differ from it.
 
-mod answer;
 mod client;
 mod request;
+mod response;
 
-pub use answer::{LeakedStream, TransactionResult, WireError, read_answer};
 pub use client::{Exchange, Hrana, Pipeline, Repeating, Reply, Transport, TransportError};
 pub use request::{sequence_request, transaction_request};
+pub use response::{LeakedStream, TransactionResult, WireError, read_response};

@@ -7,7 +7,7 @@ use libsql::Value;
 use serde::Serialize;
 use serde_json::{Value as Json, json};
 
-use super::answer::BASE64;
+use super::response::BASE64;
 use crate::ports::database::{Mode, Statement, Transaction};
 
 /// A statement as it is sent. It borrows the texts: letters and requests can be long.

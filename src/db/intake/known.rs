@@ -11,13 +11,13 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
 /// The positions of the intents whose key is known with another meaning. It is called only after
-/// [`MeaningConflict`](super::request::Recorded::MeaningConflict).
+/// [`FingerprintConflict`](super::request::Recorded::FingerprintConflict).
 pub async fn conflicting_positions(
     database: &impl Database,
     intents: &[NewIntent],
 ) -> Result<Vec<usize>, DatabaseError> {
     let statement = query!(
-        "intake/other_meanings",
+        "intake/fingerprint_conflicts",
         intents = sought(intents),
         owners = owners(intents)
     );

@@ -90,11 +90,12 @@ pub struct NewIntent {
     pub not_after: Option<i64>,
     /// The letter as JSON. It travels in a list of its own.
     #[serde(skip)]
-    pub letter: Arc<str>,
+    pub content: Arc<str>,
     /// What a search by parts looks through, unless the search has to make that itself.
     pub search_text: Option<String>,
     /// Its length, with that of its attachments.
-    pub letter_bytes: usize,
+    #[serde(rename = "letter_bytes")]
+    pub content_bytes: usize,
     /// The attachments in their order. They travel in lists of their own.
     #[serde(skip)]
     pub attachments: Arc<[NewAttachment]>,
@@ -185,7 +186,7 @@ pub(in crate::db) struct Options<'a> {
     /// The value of `replay_batch` in new rows. With it, [`RecordedIntent::changed`] is reported.
     pub(in crate::db) replay_batch: Option<&'a str>,
     /// Leaves the tallies alone.
-    pub(in crate::db) skips_tallies: bool,
+    pub(in crate::db) skips_counters: bool,
 }
 
 /// The intake's part of a transaction. The caller adds its guards, calls [`insert`](Self::insert), adds its extra statements, and
@@ -199,7 +200,7 @@ pub(in crate::db) struct Recording<'a> {
 }
 
 #[derive(Serialize)]
-struct Letter<'a> {
+struct ContentRow<'a> {
     id: &'a str,
 }
 
@@ -245,9 +246,9 @@ impl<'a> Recording<'a> {
     pub(in crate::db) fn insert(&self, transaction: &mut TransactionBuilder) {
         let (intents, now) = (self.intents, self.now);
         let recorded = || intents.iter().filter(|intent| !intent.again);
-        let letters = recorded()
-            .filter(|intent| !intent.letter.is_empty())
-            .map(|intent| (Letter { id: &intent.id }, &*intent.letter));
+        let contents = recorded()
+            .filter(|intent| !intent.content.is_empty())
+            .map(|intent| (ContentRow { id: &intent.id }, &*intent.content));
         let attached = recorded().flat_map(|intent| {
             let bodies = intent.attachments.iter().enumerate();
             bodies.map(|(position, file)| {
@@ -274,11 +275,11 @@ impl<'a> Recording<'a> {
         if !recipients.is_empty() {
             transaction.add(query!("intake/record_recipients", recipients = json(&recipients)));
         }
-        for letters in lists(letters) {
+        for contents in lists(contents) {
             transaction.add(query!(
-                "intake/record_letters",
-                letters = letters.items,
-                long_text = letters.long_text
+                "intake/record_contents",
+                letters = contents.items,
+                long_text = contents.long_text
             ));
         }
         for attached in lists(attached) {
@@ -295,7 +296,7 @@ impl<'a> Recording<'a> {
         // Revisions come before secrets: a correction need not repeat the link of a mail that never goes out.
         transaction.add_all(revisions::statements(self.options.revisions, intents, now));
         transaction.add_all(send_secrets::statements(intents, &self.identities));
-        if !self.options.skips_tallies {
+        if !self.options.skips_counters {
             transaction.add(query!("intake/count_duplicates", intents = &self.identities, now = now));
         }
     }

@@ -11,7 +11,7 @@ use crate::ports::World;
 use crate::ports::database::{DatabaseError, Guard};
 
 /// Refuses a request in which a known key comes with another meaning.
-const OTHER_MEANING: Guard = Guard("other_meaning");
+const OTHER_FINGERPRINT: Guard = Guard("other_meaning");
 
 /// A request to record.
 pub struct Intake<'a> {
@@ -38,7 +38,7 @@ pub enum Recorded {
         holds: Holds,
     },
     /// A known key came with another meaning; nothing was written.
-    MeaningConflict,
+    FingerprintConflict,
 }
 
 impl Item for NewIntent {
@@ -58,7 +58,7 @@ impl Item for NewIntent {
     }
 
     fn bytes(&self) -> usize {
-        self.letter_bytes
+        self.content_bytes
     }
 }
 
@@ -78,12 +78,12 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
         let recording = Recording::new(list, now, options);
         let mut transaction = recording.begin();
         transaction.guard(
-            OTHER_MEANING,
-            query!("intake/refuse_other_meaning", intents = recording.identities()),
+            OTHER_FINGERPRINT,
+            query!("intake/refuse_fingerprint_conflict", intents = recording.identities()),
         );
         if is_batch {
             transaction.guard(
-                OTHER_MEANING,
+                OTHER_FINGERPRINT,
                 query!("intake/refuse_partly_known", intents = recording.identities()),
             );
         }
@@ -115,7 +115,7 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
                 holds: holds.clone().unwrap_or_default(),
             })
         }
-        Err(error) if error.refused_by() == Some(OTHER_MEANING) => Ok(Recorded::MeaningConflict),
+        Err(error) if error.refused_by() == Some(OTHER_FINGERPRINT) => Ok(Recorded::FingerprintConflict),
         Err(error) => Err(error),
     }
 }

@@ -29,7 +29,7 @@ pub struct KnownStatus {
 }
 
 /// Reads the states in the order of `ids`. An unknown id is left out, and with an `owner` the mails of other apps.
-pub async fn standings(
+pub async fn states(
     database: &impl Database,
     ids: &[&str],
     owner: Option<&[String]>,

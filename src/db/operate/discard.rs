@@ -92,7 +92,7 @@ pub async fn discard_many(
         now = by.now
     ));
     let more = transaction.fetch(query!(
-        "operate/more_parked",
+        "operate/more_quarantined",
         source = kind.source,
         reason = kind.reason
     ));

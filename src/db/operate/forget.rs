@@ -11,14 +11,14 @@ use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::message::address::Address;
-use crate::mail::message::letter::Letter;
+use crate::mail::message::content::MailContent;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
 /// The bytes of text that one round trip of the search reads. Its last text may go beyond that.
 const PAGE_BYTES_MAX: usize = 2 * 1024 * 1024;
 /// The letters to other people that one round trip looks through, and the most such round trips.
-const PAGE_LETTERS_MAX: i64 = 5_000;
+const PAGE_CONTENTS_MAX: i64 = 5_000;
 const PAGES_MAX: usize = 20;
 
 /// Who is meant.
@@ -44,9 +44,9 @@ impl Person<'_> {
     /// Whether a letter has their address. In one with secrets only the sender and the reply addresses count: a link with
     /// an address at its end is itself a valid address, so a hit could confirm a guess at its code.
     fn is_named_in(&self, family: &str, body: &str) -> bool {
-        match Letter::from_json(body) {
-            Ok(letter) if self.policy.has_secrets(family, &letter) => {
-                let mut named = letter.head.from.iter().chain(&letter.head.reply_to);
+        match MailContent::from_json(body) {
+            Ok(content) if self.policy.has_secrets(family, &content) => {
+                let mut named = content.head.from.iter().chain(&content.head.reply_to);
                 named.any(|other| self.address.is_in(&other.email))
             }
             _ => self.address.is_in(body),
@@ -60,9 +60,11 @@ impl Person<'_> {
 #[serde(rename_all = "camelCase")]
 #[allow(missing_docs, reason = "the fields are the tables, documented in the migrations")]
 pub struct Removed {
-    pub letters: usize,
+    #[serde(rename = "letters")]
+    pub contents: usize,
     pub attachments: usize,
-    pub parked: usize,
+    #[serde(rename = "parked")]
+    pub quarantined: usize,
     pub letterbox: usize,
     pub leads: usize,
     pub applications: usize,
@@ -93,7 +95,7 @@ pub struct Kept {
 #[derive(Debug, Default)]
 struct Found {
     /// The hashes of unreadable input.
-    parked: Vec<String>,
+    quarantined: Vec<String>,
     /// Refused letters of the letterbox, each with the number of its edits.
     refused: Vec<(String, i64)>,
     /// How many letters wait in the letterbox.
@@ -140,7 +142,7 @@ pub async fn forget(
     by: &Attribution<'_>,
 ) -> Result<Forgotten, DatabaseError> {
     let mut found = search(database, person).await?;
-    let has_searched_all = search_letters(database, person, &mut found).await?;
+    let has_searched_all = search_contents(database, person, &mut found).await?;
     let (recipient_hash, naming_mails) = (person.recipient_hash, json(&found.naming_mails));
     let (email, counted_as) = (person.address.hash_input(), person.address.counted_as());
     let (email, counted_as) = (email.as_str(), counted_as.as_str());
@@ -178,14 +180,14 @@ pub async fn forget(
         recipient_hash = recipient_hash,
         naming_mails = &naming_mails
     ));
-    let letters = transaction.fetch(query!(
-        "operate/forget_letters",
+    let contents = transaction.fetch(query!(
+        "operate/forget_contents",
         recipient_hash = recipient_hash,
         naming_mails = &naming_mails
     ));
-    let parked = transaction.fetch(query!(
-        "operate/forget_parked",
-        hashes = json(&found.parked),
+    let quarantined = transaction.fetch(query!(
+        "operate/forget_quarantined",
+        hashes = json(&found.quarantined),
         now = by.now
     ));
     let letterbox = transaction.fetch(query!(
@@ -229,9 +231,9 @@ pub async fn forget(
         .saturating_add(found.refused.len().saturating_sub(letterbox));
     Ok(Forgotten {
         removed: Removed {
-            letters: results.count(&letters)?,
+            contents: results.count(&contents)?,
             attachments: attachments.len(),
-            parked: results.count(&parked)?,
+            quarantined: results.count(&quarantined)?,
             letterbox,
             leads: results.count(&leads)?,
             invitations: results.count(&invitations)?,
@@ -253,14 +255,14 @@ pub async fn forget(
 }
 
 /// The newest stored mail to the recipient with this hash.
-pub async fn newest_letter(
+pub async fn newest_content(
     database: &impl Database,
     recipient_hash: &str,
 ) -> Result<Option<StoredMail>, DatabaseError> {
     read_first(
         database,
         query!(
-            "operate/newest_letter",
+            "operate/newest_content",
             recipient_hash = recipient_hash,
             data_bytes_max = LISTED_DATA_BYTES_MAX
         ),
@@ -298,7 +300,7 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
             let (kind, id) = (one.kind, one.id);
             match kind.as_str() {
                 _ if !person.address.is_in(&one.text) => {}
-                "parked" => found.parked.push(id.clone()),
+                "parked" => found.quarantined.push(id.clone()),
                 "refused" => found.refused.push((id.clone(), one.edits)),
                 "waiting" => found.waiting = found.waiting.saturating_add(1),
                 _ => found.naming_mails.push(id.clone()),
@@ -312,7 +314,7 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
 }
 
 /// Adds the mails to other people that have the address, and returns whether it has seen all.
-async fn search_letters(
+async fn search_contents(
     database: &impl Database,
     person: Person<'_>,
     found: &mut Found,
@@ -332,17 +334,17 @@ async fn search_letters(
     for _ in 0..PAGES_MAX {
         let mut transaction = TransactionBuilder::read();
         let hits = transaction.fetch(query!(
-            "operate/letters_to_search",
+            "operate/contents_to_search",
             first = first,
-            rows_max = PAGE_LETTERS_MAX,
+            rows_max = PAGE_CONTENTS_MAX,
             literal = literal,
             recipient_hash = person.recipient_hash,
             bytes_max = PAGE_BYTES_MAX
         ));
         let after = transaction.fetch(query!(
-            "operate/letter_after",
+            "operate/content_after",
             first = first,
-            rows_max = PAGE_LETTERS_MAX
+            rows_max = PAGE_CONTENTS_MAX
         ));
         let results = transaction.run(database).await?;
         let (mut next, mut bytes): (Option<i64>, usize) = (results.first(&after)?, 0);

@@ -112,8 +112,8 @@ pub struct EventRow {
     reason = "the fields are the columns of receipts, documented in the migration"
 )]
 #[derive_with(row)]
-pub struct ReceiptRow {
-    pub news: String,
+pub struct ProviderEventRow {
+    pub event_type: String,
     pub detail: Option<String>,
     pub at: i64,
     pub received_at: i64,
@@ -132,7 +132,7 @@ pub struct Story {
     /// Its changes of state, oldest first.
     pub events: Vec<EventRow>,
     /// The provider's events about it, oldest first.
-    pub receipts: Vec<ReceiptRow>,
+    pub provider_events: Vec<ProviderEventRow>,
 }
 
 /// Reads one mail's history; `None` if there is no such mail.
@@ -147,7 +147,7 @@ pub(super) struct StoryRead {
     intent: Handle<IntentRow>,
     attempts: Handle<AttemptRow>,
     events: Handle<EventRow>,
-    receipts: Handle<ReceiptRow>,
+    provider_events: Handle<ProviderEventRow>,
 }
 
 impl StoryRead {
@@ -156,7 +156,7 @@ impl StoryRead {
             intent: transaction.fetch(intent_of(id)),
             attempts: transaction.fetch(attempts_of(id)),
             events: transaction.fetch(query!("operate/events", id = id, rows_max = STORY_ROWS_MAX)),
-            receipts: transaction.fetch(query!("operate/receipts", id = id, rows_max = STORY_ROWS_MAX)),
+            provider_events: transaction.fetch(query!("operate/provider_events", id = id, rows_max = STORY_ROWS_MAX)),
         }
     }
 
@@ -168,7 +168,7 @@ impl StoryRead {
             intent,
             attempts: results.all(&self.attempts)?,
             events: results.all(&self.events)?,
-            receipts: results.all(&self.receipts)?,
+            provider_events: results.all(&self.provider_events)?,
         }))
     }
 }
@@ -218,9 +218,9 @@ pub struct Health {
     /// Alarms that `ALARM_URL` did not take.
     pub alarms_unheard: i64,
     /// When the letter was written that has waited in the letterbox the longest (Unix ms, by the app's clock).
-    pub letter_at: Option<i64>,
+    pub letterbox_at: Option<i64>,
     /// Inputs that wait for a person, counted up to 1000.
-    pub parked: i64,
+    pub quarantined: i64,
     /// Unresolved mails with an unknown outcome, counted up to 1000.
     pub unknown: i64,
 }

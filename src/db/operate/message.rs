@@ -26,9 +26,9 @@ pub struct Original {
     pub recipient_hash: String,
     pub not_before: Option<i64>,
     pub not_after: Option<i64>,
-    pub letter_bytes: usize,
+    pub content_bytes: usize,
     /// The letter as it is stored, unless it is gone.
-    pub letter: Option<String>,
+    pub content: Option<String>,
 }
 
 impl Original {
@@ -41,7 +41,7 @@ impl Original {
             template_version: self.template_version,
             revision: self.revision,
             left_out: self.left_out,
-            letter: self.letter,
+            content: self.content,
         }
     }
 }
@@ -102,7 +102,7 @@ const REPORTS_MAX: i64 = 50;
 #[derive_with(row)]
 pub struct AppEventRow {
     pub word: String,
-    pub is_news: bool,
+    pub is_provider_event: bool,
     pub at: i64,
     pub is_for_webhook: bool,
     pub is_done: bool,

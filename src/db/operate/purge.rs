@@ -5,10 +5,10 @@ use serde::{Deserialize, Serialize};
 
 use super::operator_log::Attribution;
 use super::queues::DeadClass;
+use crate::db::monitoring::figures::COUNT_MAX;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
-use crate::db::watch::figures::COUNT_MAX;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 

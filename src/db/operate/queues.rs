@@ -3,10 +3,10 @@
 use serde::{Deserialize, Serialize};
 
 use super::operator_log::Attribution;
+use crate::db::monitoring::figures::COUNT_MAX;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
-use crate::db::watch::figures::COUNT_MAX;
 use crate::mail::codes::Cause;
 use crate::mail::explain::INVALID_DATA_CAUSES;
 use crate::mail::status::Status;

@@ -18,8 +18,8 @@ pub async fn reveal(
 ) -> Result<Option<StoredMail>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(reveal_line("recipient_revealed", id, by));
-    let letter = transaction.fetch(query!("operate/reveal", id = id));
-    transaction.run(database).await?.first(&letter)
+    let content = transaction.fetch(query!("operate/reveal", id = id));
+    transaction.run(database).await?.first(&content)
 }
 
 /// Logs this action, if the mail has a letter.
@@ -37,7 +37,7 @@ pub(super) fn reveal_line(action: &'static str, id: &str, by: &Attribution<'_>) 
 /// A mail with as much of its letter as a list needs. It has no `Debug`, because it is personal data.
 #[allow(missing_docs, reason = "the fields are the columns of operate/reveal_mails")]
 #[derive_with(row)]
-pub struct ListedLetter {
+pub struct ListedContent {
     pub mail: StoredMail,
     /// Whether its template data, if it has any, were too large to be read.
     pub is_cut: Option<bool>,
@@ -48,7 +48,7 @@ pub async fn reveal_mails(
     database: &impl Database,
     ids: &[String],
     by: &Attribution<'_>,
-) -> Result<Vec<ListedLetter>, DatabaseError> {
+) -> Result<Vec<ListedContent>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
         "operate/reveal_mails_line",
@@ -57,10 +57,10 @@ pub async fn reveal_mails(
         operator = by.operator,
         note = by.note
     ));
-    let letters = transaction.fetch(query!(
+    let contents = transaction.fetch(query!(
         "operate/reveal_mails",
         ids = json(&ids),
         data_bytes_max = LISTED_DATA_BYTES_MAX
     ));
-    transaction.run(database).await?.all(&letters)
+    transaction.run(database).await?.all(&contents)
 }

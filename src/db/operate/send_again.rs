@@ -10,7 +10,7 @@ use crate::ports::database::{Database, DatabaseError, Guard};
 
 /// Refuses the copy of a letter that was erased since it was read. A letter and its files go together, so it also keeps the copy
 /// from naming an object that the sweep may take.
-pub const LETTER_THERE: Guard = Guard("letter_there");
+pub const CONTENT_THERE: Guard = Guard("letter_there");
 /// Refuses a mail to somebody who is suppressed.
 pub const NOT_SUPPRESSED: Guard = Guard("not_suppressed");
 /// Refuses the copy of a mail whose state has changed since it was read.
@@ -40,7 +40,7 @@ pub async fn record_copy(
     by: &Attribution<'_>,
 ) -> Result<Vec<RecordedIntent>, DatabaseError> {
     let options = Options {
-        skips_tallies: true,
+        skips_counters: true,
         ..Options::default()
     };
     let recording = Recording::new(core::slice::from_ref(new), by.now, options);
@@ -49,7 +49,7 @@ pub async fn record_copy(
         AS_IT_WAS_READ,
         query!("operate/as_it_was_read", id = id, status = status.as_str()),
     );
-    transaction.guard(LETTER_THERE, query!("receipts/letter_there", id = id));
+    transaction.guard(CONTENT_THERE, query!("provider_events/content_there", id = id));
     transaction.guard(
         NOT_SUPPRESSED,
         query!("operate/not_suppressed", intents = json(&[new]), now = by.now),
@@ -61,12 +61,20 @@ pub async fn record_copy(
         transaction.add(query!("operate/replace_dead", id = id, now = by.now));
     }
     // A later revision must repeat the codes that go out with the copy.
-    transaction.add(query!("receipts/copy_secrets", id = id, new_id = new.id.as_str()));
+    transaction.add(query!(
+        "provider_events/copy_secrets",
+        id = id,
+        new_id = new.id.as_str()
+    ));
     transaction.guard(
         ONE_COPY_EACH,
         query!("operate/one_copy_each", id = id, new_id = new.id.as_str()),
     );
-    transaction.add(query!("receipts/copy_attachments", id = id, new_id = new.id.as_str()));
+    transaction.add(query!(
+        "provider_events/copy_attachments",
+        id = id,
+        new_id = new.id.as_str()
+    ));
     transaction.add(line(by, "mail_sent_again", id, result));
     Ok(recording.commit(transaction, database).await?.0)
 }

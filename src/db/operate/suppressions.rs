@@ -329,13 +329,13 @@ pub async fn lift(
         now = by.now,
         created_at = created_at
     ));
-    let standing = transaction.fetch::<Entry>(entry_of(subject));
+    let in_force = transaction.fetch::<Entry>(entry_of(subject));
     let results = transaction.run(database).await?;
     if let Some(lifted) = results.first(&lifted)? {
         return Ok(Lifted::Done(lifted));
     }
-    let standing = results.first(&standing)?;
-    Ok(match (standing, created_at) {
+    let in_force = results.first(&in_force)?;
+    Ok(match (in_force, created_at) {
         (Some(entry), Some(at)) if entry.created_at != at.get() => Lifted::Changed,
         (Some(entry), Some(_)) if entry.lifted_at.is_some() => Lifted::Done(entry),
         _ => Lifted::NotThere,

@@ -33,10 +33,14 @@ pub struct UnreadableInput {
 /// # Errors
 /// [`DatabaseError`]; the input must not be acknowledged then. `SchemaMismatch` if program and schema do not fit: a
 /// program that does fit may be able to read the input.
-pub async fn park(database: &impl Database, parked: &[UnreadableInput], now: Millis) -> Result<(), DatabaseError> {
-    let list = Value::Text(serde_json::json!(parked).to_string());
+pub async fn quarantine(
+    database: &impl Database,
+    quarantined: &[UnreadableInput],
+    now: Millis,
+) -> Result<(), DatabaseError> {
+    let list = Value::Text(serde_json::json!(quarantined).to_string());
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(query!("operate/park", parked = list, now = now));
+    transaction.add(query!("operate/quarantine", quarantined = list, now = now));
     transaction.run(database).await?;
     Ok(())
 }
@@ -47,7 +51,8 @@ pub async fn park(database: &impl Database, parked: &[UnreadableInput], now: Mil
 #[serde(rename_all = "snake_case")]
 pub enum State {
     /// It waits for a person.
-    Parked,
+    #[serde(rename = "parked")]
+    Quarantined,
     /// It was understood after all.
     Replayed,
     /// A person has decided that it is not needed.
@@ -58,7 +63,7 @@ impl State {
     /// The state of this name.
     pub fn of(text: &str) -> Option<Self> {
         match text {
-            "parked" => Some(Self::Parked),
+            "parked" => Some(Self::Quarantined),
             "replayed" => Some(Self::Replayed),
             "discarded" => Some(Self::Discarded),
             _ => None,
@@ -68,7 +73,7 @@ impl State {
     /// The word in the database.
     pub const fn as_str(self) -> &'static str {
         match self {
-            Self::Parked => "parked",
+            Self::Quarantined => "parked",
             Self::Replayed => "replayed",
             Self::Discarded => "discarded",
         }
@@ -127,10 +132,10 @@ pub async fn list(
 ) -> Result<Vec<Entry>, DatabaseError> {
     let (at, hash) = after.unwrap_or((i64::MIN, ""));
     let statement = match state {
-        State::Parked => query!("operate/parked", after = at, hash = hash, rows_max = rows_max),
+        State::Quarantined => query!("operate/quarantined", after = at, hash = hash, rows_max = rows_max),
         State::Replayed | State::Discarded => {
             query!(
-                "operate/parked_before",
+                "operate/quarantined_before",
                 after = at,
                 hash = hash,
                 rows_max = rows_max,
@@ -145,7 +150,7 @@ pub async fn list(
 pub async fn show(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<Option<Whole>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
-        "operate/parking_line",
+        "operate/quarantine_line",
         hash = hash,
         now = by.now,
         operator = by.operator,
@@ -163,13 +168,13 @@ pub async fn whole(database: &impl Database, hash: &str) -> Result<Option<Whole>
 }
 
 pub(in crate::db) fn whole_of(hash: &str) -> Statement {
-    query!("operate/parked_whole", hash = hash)
+    query!("operate/quarantined_whole", hash = hash)
 }
 
 /// Logs a replay before it runs, for an entry that its own source closes.
 pub async fn log_replay(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
     let line = query!(
-        "operate/parking_line",
+        "operate/quarantine_line",
         hash = hash,
         now = by.now,
         operator = by.operator,

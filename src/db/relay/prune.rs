@@ -5,9 +5,9 @@
 //! pruned after the same time. Open ones stay, but an unreadable event names people, so it loses its body after that
 //! time.
 
+use crate::db::monitoring::rates;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
-use crate::db::watch::rates;
 use crate::mail::app_event::FAILING_FOR;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
@@ -18,18 +18,18 @@ pub const FEW_MAILS: i64 = 100;
 const MAILS_MAX: i64 = 500;
 const BYTES_MAX: i64 = 16_000_000;
 /// Receipts that one transaction prunes at most: a mail has several.
-const RECEIPTS_MAX: i64 = 1_500;
+const PROVIDER_EVENTS_MAX: i64 = 1_500;
 /// Rows of `events` that one transaction takes out of the feed at most: more than the mails that it prunes have.
 const FEED_ROWS_MAX: i64 = 5_000;
 /// The most closed parking entries that one transaction prunes: as many as ten operations can discard.
 const CLOSED_ENTRIES_MAX: i64 = 1_000;
 /// Unreadable events that lose their bodies in one transaction at most: a body has up to 64 KiB.
-const PARKED_BODIES_MAX: i64 = 200;
+const QUARANTINED_BODIES_MAX: i64 = 200;
 /// How long an operation's id is kept, in ms. An operation is repeated at once if at all, and a session ends after
 /// eight hours.
-const ORDER_KNOWN_MS: i64 = 2 * 86_400_000;
+const OPERATION_KNOWN_MS: i64 = 2 * 86_400_000;
 /// How long a complaint or a permanent bounce waits for its mail, in ms: a person may say weeks later which mail it was.
-const GRAVE_NEWS_MS: i64 = 90 * 86_400_000;
+const GRAVE_EVENT_MS: i64 = 90 * 86_400_000;
 
 /// Prunes up to `mails_max` mails. If more is due, it returns how many the next transaction may take.
 ///
@@ -53,7 +53,7 @@ pub async fn prune(
 pub async fn prune_early(database: &impl Database, now: Millis, settled_until: Millis) -> Result<u64, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
-        "relay/prune_receipts_early",
+        "relay/prune_provider_events_early",
         settled_until = settled_until,
         rows_max = FEW_MAILS
     ));
@@ -73,14 +73,14 @@ struct Due {
 /// The handles of the two statements that tell whether more is due.
 pub(super) struct Pruned {
     due: Handle<Due>,
-    receipts: Handle<()>,
+    provider_events: Handle<()>,
 }
 
 impl Pruned {
     /// How many mails the next transaction may take; `None` if nothing is due.
     pub(super) fn next(&self, results: &Results) -> Result<Option<i64>, DatabaseError> {
         let Due { mails, bytes } = results.one(&self.due)?;
-        let has_more = mails > 0 || results.affected(&self.receipts)? >= RECEIPTS_MAX.unsigned_abs();
+        let has_more = mails > 0 || results.affected(&self.provider_events)? >= PROVIDER_EVENTS_MAX.unsigned_abs();
         let fitting = mails.saturating_mul(BYTES_MAX).checked_div(bytes).unwrap_or(0);
         Ok(has_more.then_some(fitting.clamp(FEW_MAILS, MAILS_MAX)))
     }
@@ -100,17 +100,17 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
     transaction.add(query!(
         "relay/prune_deliveries",
         tried_until = now.minus(FAILING_FOR),
-        rows_max = RECEIPTS_MAX
+        rows_max = PROVIDER_EVENTS_MAX
     ));
     add_mails(transaction, now, settled_until, mails_max);
-    let receipts = transaction.fetch(query!(
-        "relay/prune_receipts",
+    let provider_events = transaction.fetch(query!(
+        "relay/prune_provider_events",
         received_until = settled_until,
-        rows_max = RECEIPTS_MAX,
-        grave_until = now.get().saturating_sub(GRAVE_NEWS_MS)
+        rows_max = PROVIDER_EVENTS_MAX,
+        grave_until = now.get().saturating_sub(GRAVE_EVENT_MS)
     ));
     transaction.add(query!(
-        "relay/prune_resolved_letters",
+        "relay/prune_resolved_contents",
         settled_until = settled_until,
         rows_max = FEW_MAILS
     ));
@@ -125,23 +125,23 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
         rows_max = FEW_MAILS
     ));
     transaction.add(query!(
-        "relay/mark_letters_gone",
+        "relay/mark_contents_gone",
         settled_until = settled_until,
         rows_max = FEW_MAILS
     ));
     transaction.add(query!(
-        "relay/prune_parking",
+        "relay/prune_quarantine",
         closed_until = settled_until,
         rows_max = CLOSED_ENTRIES_MAX
     ));
     transaction.add(query!(
-        "relay/prune_parked_bodies",
+        "relay/prune_quarantined_bodies",
         seen_until = settled_until,
-        rows_max = PARKED_BODIES_MAX
+        rows_max = QUARANTINED_BODIES_MAX
     ));
     transaction.add(query!(
         "relay/prune_operations",
-        given_until = now.get().saturating_sub(ORDER_KNOWN_MS),
+        given_until = now.get().saturating_sub(OPERATION_KNOWN_MS),
         rows_max = CLOSED_ENTRIES_MAX
     ));
     transaction.add(query!(
@@ -154,13 +154,13 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
         settled_until = settled_until,
         rows_max = MAILS_MAX
     ));
-    Pruned { due, receipts }
+    Pruned { due, provider_events }
 }
 
 /// Adds the statements for the mails' own rows. The handle counts the mails.
 fn add_mails(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis, mails_max: i64) -> Handle<()> {
     transaction.add(query!(
-        "relay/prune_letters",
+        "relay/prune_contents",
         settled_until = settled_until,
         rows_max = mails_max
     ));

@@ -3,13 +3,13 @@
 use super::kept_back::{self, Sender};
 use super::{delete, prune};
 use crate::db::backup;
+use crate::db::monitoring::alarms::{AlarmCheck, AlarmSettings, Raised};
+use crate::db::monitoring::{rates, samples};
 use crate::db::operate::operator_log::{self, Linked};
 use crate::db::operate::pauses;
+use crate::db::provider_events::{events, reconciliations};
 use crate::db::query::json;
-use crate::db::receipts::{events, reconciliations};
 use crate::db::transaction::TransactionBuilder;
-use crate::db::watch::alarms::{AlarmCheck, Raised, Watch};
-use crate::db::watch::{rates, samples};
 use crate::mail::alarm::Alarm;
 use crate::mail::daily::DailyLimit;
 use crate::mail::time::Millis;
@@ -35,7 +35,7 @@ pub struct TickRecord<'a> {
     /// The families with `pause_on_bounces`.
     pub guarded_families: &'a [&'a str],
     /// What alarms need to know.
-    pub watch: Watch,
+    pub alarm_settings: AlarmSettings,
     /// The apps that have `per_day`.
     pub daily_limits: &'a [DailyLimit],
     /// Whether the app has an endpoint for events.
@@ -112,7 +112,7 @@ pub async fn record_tick(
     transaction.add(kept_back::released(&tick.sender, now));
     let day_due = transaction.fetch(reconciliations::due(now));
     samples::take(&mut transaction, now);
-    let alarms = AlarmCheck::add(&mut transaction, now, tick.watch, tick.daily_limits);
+    let alarms = AlarmCheck::add(&mut transaction, now, tick.alarm_settings, tick.daily_limits);
     let unlinked = transaction.fetch(operator_log::unlinked());
     let abandoned = transaction.fetch(backup::read::abandoned(now));
     let results = transaction.run(database).await?;

@@ -43,7 +43,7 @@ codes! {
         /// It waits because its app has no room for it under its [`per_day`](team.md#a-daily-limit-for-an-app). This uses up no retry.
         CauseGroup::General => AppLimit = "app_limit";
         /// It waits for the [rate limit](families.md#rate-limits-and-bulk-mails).
-        CauseGroup::General => Paced = "paced";
+        CauseGroup::General => RateLimited = "paced";
         /// It waits because a recipient is in the family's quiet hours. This uses up no retry.
         CauseGroup::General => OutsideHours = "outside_hours";
         /// Its queue message has used up its retries. The relay will queue the mail again.
@@ -89,7 +89,7 @@ codes! {
         /// It was a dead letter, and is retried after a deployment or by an operator. An operator also gives it all its retries back.
         CauseGroup::General => ReadableAgain = "readable_again", RetriedByOperator = "retried_by_operator";
         /// Its outcome was in doubt, until an event from the provider or a look-up there proved that it went out.
-        CauseGroup::General => ProvedByReceipt = "proved_by_receipt", LookUpFound = "look_up_found";
+        CauseGroup::General => ProvedByProviderEvent = "proved_by_receipt", LookUpFound = "look_up_found";
         /// The provider returned a message id that belongs to another mail.
         CauseGroup::General => MessageIdConflict = "message_id_conflict";
         /// An operator decided that this unknown mail was sent, or was not. `verdict_disproved` means that a later event showed the operator's message id to belong to another mail.
@@ -103,8 +103,8 @@ codes! {
         CauseGroup::General => SentAgain = "sent_again";
         /// The mail's stored content, attachments or request are missing or damaged. Restore them from a backup, or cancel the mail.
         CauseGroup::Unreadable =>
-            LetterMissing = "letter_missing",
-            LetterUnreadable = "letter_unreadable",
+            ContentMissing = "letter_missing",
+            ContentUnreadable = "letter_unreadable",
             AttachmentsMissing = "attachments_missing",
             AttachmentsUnreadable = "attachments_unreadable",
             SealMissing = "seal_missing",
@@ -119,8 +119,8 @@ codes! {
             TemplateDataIncomplete = "template_data_incomplete",
             TemplateDataInvalid = "template_data_invalid",
             SubjectInvalid = "subject_invalid",
-            LetterEmpty = "letter_empty",
-            LetterTooLarge = "letter_too_large",
+            ContentEmpty = "letter_empty",
+            ContentTooLarge = "letter_too_large",
             HeaderInvalid = "header_invalid",
             TagsInvalid = "tags_invalid";
         /// After the mail was recorded, its family got a provider that [cannot carry it](reference.md#what-a-provider-cannot-carry), or got an unsubscribe link although the mail has several recipients. Undo that change, and retry the mail.
@@ -133,7 +133,7 @@ codes! {
         CauseGroup::Attempt =>
             BatchStopped = "batch_stopped",
             LeaseTooShort = "lease_too_short",
-            ProviderBraked = "provider_braked",
+            ProviderCooldown = "provider_braked",
             InvocationFull = "invocation_full",
             SenderChanged = "sender_changed";
         /// After a rate limit, the mail waits as long as the provider says. A used-up quota pauses all mails of that provider, for five minutes at a time.

@@ -51,7 +51,7 @@ codes! {
         KeyNotDeclared = "key_not_declared",
         KeyPartExpected = "key_part_expected",
         KeyPartInvalid = "key_part_invalid",
-        KeyKnownWithOtherMeaning = "key_known_with_other_meaning",
+        KeyKnownWithOtherFingerprint = "key_known_with_other_meaning",
         RevisionInvalid = "revision_invalid",
         SendIdInvalid = "send_id_invalid";
         /// The mail's [content or template data](api.md#an-intent)
@@ -64,7 +64,7 @@ codes! {
         TemplateDataIncomplete = "template_data_incomplete",
         TemplateDataInvalid = "template_data_invalid",
         SubjectInvalid = "subject_invalid",
-        LetterTooLarge = "letter_too_large";
+        ContentTooLarge = "letter_too_large";
         /// [Headers](reference.md#headers-and-tags-of-an-intent) and tags; `header_not_taken` means that [the provider would refuse](reference.md#headers-at-cloudflare) the header
         HeaderNameInvalid = "header_name_invalid",
         HeaderReserved = "header_reserved",

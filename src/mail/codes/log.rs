@@ -16,13 +16,13 @@ codes! {
         /// This mail has become a dead letter. For `row_unreadable`, `reason` says what is wrong with it.
         "alarm" => DeadLettered = "dead_lettered", RowUnreadable = "row_unreadable";
         /// Sealpost has quarantined an input that it could not read. `reason` says why.
-        "alarm" => InputParked = "input_parked";
+        "alarm" => InputQuarantined = "input_parked";
         /// The provider has reported a second message for this mail, so it went out twice. The second copy of `at_least_once` does not count.
         "alarm" => DuplicateSeen = "duplicate_seen";
         /// The provider's message id for this mail belongs to another mail, or the provider has seen its idempotency key with different content.
         "alarm" => MessageIdConflict = "message_id_conflict", PayloadConflict = "payload_conflict";
         /// A bounce or complaint does not say which of several recipients it is about. Nobody was suppressed; look it up at the provider.
-        "alarm" => ReceiptRecipientUnclear = "receipt_recipient_unclear";
+        "alarm" => ProviderEventRecipientUnclear = "receipt_recipient_unclear";
         /// The Worker could not bring its Durable Object's schema up to date. It retries with each request; `error` says what failed.
         "alarm" => MigrationFailed = "migration_failed";
         /// A message came from a queue that no setting names.
@@ -48,8 +48,8 @@ codes! {
             OpenFailed = "open_failed",
             SettleFailed = "settle_failed",
             DeadLettersFailed = "dead_letters_failed",
-            ParkingFailed = "parking_failed",
-            LettersNotAdopted = "letters_not_adopted",
+            QuarantineFailed = "parking_failed",
+            LetterboxRowsNotAdopted = "letters_not_adopted",
             DayNotReconciled = "day_not_reckoned",
             LogNotLinked = "log_not_linked",
             LookUpFailed = "look_up_failed",
@@ -72,21 +72,21 @@ codes! {
         /// Another consumer has taken over this mail; or the queue messages of `rows` mails have used up their retries, and the relay takes over.
         "warn" => ClaimLost = "claim_lost", DeliveriesUsedUp = "deliveries_used_up";
         /// An event was refused because it has no valid signature. `error` has the code.
-        "warn" => ReceiptRefused = "receipt_refused";
+        "warn" => ProviderEventRefused = "receipt_refused";
         /// An event of the type `news` matches no mail yet. This is normal if other programs use the same provider account.
-        "info, warn" => ReceiptWaits = "receipt_waits";
+        "info, warn" => ProviderEventWaits = "receipt_waits";
         /// An event has proved that a mail went out whose outcome was in doubt.
-        "warn" => SentByReceipt = "sent_by_receipt";
+        "warn" => SentByProviderEvent = "sent_by_receipt";
         /// The provider does not know whether this bounce is permanent.
         "warn" => BounceUndetermined = "bounce_undetermined";
         /// An event of the type `news` was recorded, or was known already; or an event was not meant for this deployment (`reason`).
-        "info" => ReceiptHeard = "receipt_heard", ReceiptKnown = "receipt_known", ReceiptSkipped = "receipt_skipped";
+        "info" => ProviderEventRecorded = "receipt_heard", ProviderEventKnown = "receipt_known", ProviderEventSkipped = "receipt_skipped";
         /// A request had `intents` mails. `duplicates` of them were known, and `closedBefore` were past their deadline.
         "info" => IntentsRecorded = "intents_recorded";
         /// A form was recorded with `mails` mails, or was a `duplicate`. A replay logs its `batch` and `mode`, and how many intents were `new`, `known` and `changed`.
         "info" => FormRecorded = "form_recorded", ReplayRecorded = "replay_recorded";
         /// Sealpost has taken `letters` rows from the letterbox, and has `refused` others as invalid.
-        "info, alarm" => LettersAdopted = "letters_adopted";
+        "info, alarm" => LetterboxRowsAdopted = "letters_adopted";
         /// A mail was canceled; or a recipient unsubscribed, which ended `rows` waiting mails.
         "info" => IntentCanceled = "intent_canceled", RecipientUnsubscribed = "recipient_unsubscribed";
         /// A consumer attempted `rows` mails, and `sent` of them went out.

@@ -86,9 +86,9 @@ codes! {
 
         /// The call got an [unclear response](states.md#unclear-responses), so the provider may have accepted the mail. Resend's call is repeated while that is safe; otherwise the mail becomes `unknown`. From a mail server, `service_unavailable` means that nothing went out.
         // A 2xx answer without a usable message id.
-        AnswerWithoutId = "answer_without_id",
+        ResponseWithoutId = "answer_without_id",
         // A 4xx answer that the provider's application did not write, or that did not arrive whole.
-        AnswerUnreadable = "answer_unreadable",
+        ResponseUnreadable = "answer_unreadable",
         // A status that means nothing here.
         StatusUnexpected = "status_unexpected",
         // The provider gave up waiting (408), will not take early data (425), or a proxy broke off (421, 499).
@@ -115,7 +115,7 @@ codes! {
 /// The codes that mean an outage of the provider.
 pub const OUTAGE_CODES: [&str; 11] = [
     ProviderCode::Unreachable.as_str(),
-    ProviderCode::AnswerUnreadable.as_str(),
+    ProviderCode::ResponseUnreadable.as_str(),
     ProviderCode::StatusUnexpected.as_str(),
     ProviderCode::RequestInterrupted.as_str(),
     ProviderCode::ApplicationError.as_str(),
@@ -165,7 +165,7 @@ impl ProviderCode {
 /// Whether a pause for this reason ends without a person. If it lasts, the alarm about late mails reports it.
 pub fn ends_by_itself(reason: &str) -> bool {
     let left_open = [
-        ProviderCode::AnswerWithoutId,
+        ProviderCode::ResponseWithoutId,
         ProviderCode::ConflictUnknown,
         ProviderCode::UnclearDelivery,
     ]

@@ -18,9 +18,9 @@ codes! {
         401 => SignatureExpired = "signature_expired", SignatureInvalid = "signature_invalid";
         /// The endpoint is closed because a setting is missing or invalid. Add a [token](deployment.md#tokens) for an app or an operator, or set `BINDING_APPS` for an app with a service binding, `FORM_ORIGINS` for forms, or `WEBHOOK_SECRETS` for the provider's events.
         403 =>
-            DoorClosed = "door_closed",
-            ReceiptDoorClosed = "receipt_door_closed",
-            ReceiptSecretInvalid = "receipt_secret_invalid";
+            EndpointClosed = "door_closed",
+            ProviderEventEndpointClosed = "receipt_door_closed",
+            ProviderEventSecretInvalid = "receipt_secret_invalid";
         /// [The rules for this token](security.md#isolating-apps) forbid the request. Change the request or `PRODUCER_RULES`. Through a service binding, endpoints that are not for apps are refused too.
         403 => NotAllowed = "not_allowed";
         /// The operator's [role](team.md#roles) does not allow this. Ask an admin.
@@ -36,7 +36,7 @@ codes! {
         /// Have the visitor pass the Turnstile check again, and then send the form.
         403 => PersonNotShown = "person_not_shown";
         /// Check the path: there is no such endpoint.
-        404 => NoSuchDoor = "no_such_door";
+        404 => NoSuchEndpoint = "no_such_door";
         /// Check the id or name.
         404 =>
             NoSuchIntent = "no_such_intent",
@@ -49,11 +49,11 @@ codes! {
             NoSuchPause = "no_such_pause",
             NoSuchDay = "no_such_day";
         /// The mail does not exist, or its personal data has been deleted.
-        404 => NoSuchLetter = "no_such_letter";
+        404 => NoSuchLetterboxRow = "no_such_letter";
         /// Use one of the methods in the `Allow` header.
         405 => MethodNotAllowed = "method_not_allowed";
         /// A mail with this key is recorded with another recipient, content, attachments or window. To send a second mail, raise `revision`.
-        409 => KeyKnownWithOtherMeaning = "key_known_with_other_meaning";
+        409 => KeyKnownWithOtherFingerprint = "key_known_with_other_meaning";
         /// A form with this `id` was recorded with other values. Load the form's page again to get a new `id`.
         409 => FormKnownWithOtherWords = "form_known_with_other_words";
         /// The application has another `decision` already. To change it, pass the `mailId` of this error as `replaces`.
@@ -73,8 +73,8 @@ codes! {
         /// The mail cannot be sent again, because it was canceled or its content is deleted or damaged. `proof_exists` means that the provider has accepted it, so the verdict can only be `sent`.
         409 =>
             CalledOff = "called_off",
-            LetterGone = "letter_gone",
-            LetterUnreadable = "letter_unreadable",
+            ContentGone = "letter_gone",
+            ContentUnreadable = "letter_unreadable",
             ProofExists = "proof_exists";
         /// The mail has not ended yet. Wait for it or cancel it. If its outcome is unknown, resolve it.
         409 => NotFinished = "not_finished";
@@ -90,7 +90,7 @@ codes! {
         /// Check the provider's message id that you gave. It belongs to another mail.
         409 => MessageIdConflict = "message_id_conflict";
         /// Do nothing. The operation with this `orderId` has been carried out already.
-        409 => OrderKnown = "order_known";
+        409 => OperationKnown = "order_known";
         /// The confirmation has expired, or something has changed since you looked. Look again, and then decide.
         409 => ConfirmationInvalid = "confirmation_invalid", SuppressionChanged = "suppression_changed";
         /// This [unreadable input](runbook.md#unreadable-input) cannot be replayed: it is still not understood, its body is truncated or deleted, or it has been dealt with. `nothing_missing` means that the day of an `accept-missing` has no missing rows to accept.
@@ -113,7 +113,7 @@ codes! {
         /// Send the arguments that [openapi.json](openapi.json) describes.
         422 =>
             IdsInvalid = "ids_invalid",
-            OrderInvalid = "order_invalid",
+            OperationInvalid = "order_invalid",
             QueryInvalid = "query_invalid",
             RecipientRequired = "recipient_required",
             AddressInvalid = "address_invalid",
@@ -127,7 +127,7 @@ codes! {
         /// Wait, and send the form again: it has met a [limit of public forms](flows.md#protection-of-public-forms).
         429 => TooManyForAddress = "too_many_for_address", TooManyForms = "too_many_forms";
         /// Wait a second and repeat the request. It was not passed on to Resend.
-        429 => ResendPaceFull = "resend_pace_full";
+        429 => ResendRateLimitFull = "resend_pace_full";
         /// The request was passed on, and Resend did not respond. It may have been carried out.
         503 => ResendUnreachable = "resend_unreachable";
         /// The provider's event is [for your app](reference.md#events-about-other-mail), which has not accepted it, or it may be about a mail whose response Sealpost still waits for. The provider sends it again.

@@ -12,7 +12,7 @@ codes! {
         /// A mail is more than ten minutes late. Run `sealpost causes`.
         RowsLate = "rows_late";
         /// A row has waited in the [letterbox](flows.md#the-letterbox) for more than ten minutes. The log line `letters_not_adopted` says why.
-        LettersLate = "letters_late";
+        LetterboxLate = "letters_late";
         /// The queue refuses messages. Check in Cloudflare's dashboard whether it is full or deleted, or your plan's operations are used up. No mail is lost.
         QueueRefuses = "queue_refuses";
         /// Fix the reason for the [pause](runbook.md#pauses), and lift it. A pause for a temporary fault counts after ten minutes, and that of one provider only if a family has no other that works.
@@ -22,17 +22,17 @@ codes! {
         /// A [large request](reference.md#large-requests) or mail has waited more than ten seconds for the memory of the instance that responds, or was refused with `worker_busy` in the last minute. Send fewer large attachments at once.
         MemoryShort = "memory_short";
         /// Sealpost got input that it could not read. Look at the [unreadable input](runbook.md#unreadable-input).
-        InputParked = "input_parked";
+        InputQuarantined = "input_parked";
         /// An [alarm](monitoring.md#alarms) could not be posted to `ALARM_URL`. Check that address, and run `sealpost alarms` to see what you missed.
         AlarmsUnheard = "alarms_unheard";
         /// No app can send mail. Add a [token](deployment.md#tokens) for one, or name it in `BINDING_APPS`.
-        ProducerDoorClosed = "producer_door_closed";
+        ProducerEndpointClosed = "producer_door_closed";
         /// `PRODUCER_RULES` or `APP_WEBHOOK_URL` names an app that has no token and is not in `BINDING_APPS`. All apps still work, but if the name is misspelt, the real app lacks its rules or its events. Compare it with `sealpost token list`, and correct it or add the [token](deployment.md#tokens).
         AppWithoutToken = "app_without_token";
         /// `OPERATOR_RULES` names a token that does not exist, so [tokens without a role](team.md#roles) are not let in. Correct the name, or add the [token](deployment.md#tokens).
         OperatorRuleWithoutToken = "operator_rule_without_token";
         /// The provider's events cannot arrive. For Resend, set `WEBHOOK_SECRETS` to the webhook's signing secret; for Cloudflare, set `EVENTS_QUEUE_NAME`; for SES, `SES_TOPIC_ARN`. Then have the provider send the missed events again.
-        ReceiptDoorClosed = "receipt_door_closed", ReceiptSecretInvalid = "receipt_secret_invalid";
+        ProviderEventEndpointClosed = "receipt_door_closed", ProviderEventSecretInvalid = "receipt_secret_invalid";
         /// The database's schema does not fit this Worker. Run `sealpost migrate`, or deploy the newer Worker if the database is ahead.
         SchemaMismatch = "schema_mismatch";
         /// The database is closed for a [move or a restore](backups.md), and takes no mail. `sealpost check` says what to do.

@@ -7,7 +7,7 @@ use core::time::Duration;
 use serde::Serialize;
 
 use super::delivery::EventKind;
-use super::facts::{Mail, Pause, Surroundings};
+use super::facts::{Conditions, Mail, Pause};
 use super::next_step::{NextStep, StopCause, later, next_step};
 use super::rates::{PAUSED_FOR_RATE, is_rate_reason};
 use super::route::route;
@@ -86,7 +86,7 @@ pub const INVALID_DATA_CAUSES: [&str; 7] = [
 ];
 
 /// Explains a mail.
-pub fn explain<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanation<'a> {
+pub fn explain<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explanation<'a> {
     let ended = |why, may: &[May]| Explanation {
         why,
         until: None,
@@ -94,20 +94,20 @@ pub fn explain<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Ex
         pause: None,
         may: may.to_vec(),
     };
-    let suppressed: &[May] = if around.suppression_of(mail, now).is_some() {
+    let suppressed: &[May] = if conditions.suppression_of(mail, now).is_some() {
         &[May::LiftSuppression]
     } else {
         &[]
     };
     match mail.status {
-        Status::Pending | Status::Enqueued | Status::Processing | Status::Retry => open(mail, around, now),
+        Status::Pending | Status::Enqueued | Status::Processing | Status::Retry => open(mail, conditions, now),
         Status::Sent => match mail.delivery {
             Some(EventKind::Delivered | EventKind::Opened | EventKind::Clicked) => ended(Why::Delivered, &[]),
             Some(EventKind::Complained) => ended(Why::Unwanted, &[]),
             Some(EventKind::Failed | EventKind::Suppressed | EventKind::Bounced) => {
                 ended(Why::NotDelivered, suppressed)
             }
-            None if !around
+            None if !conditions
                 .program
                 .providers
                 .reports_delivery(mail.provider.as_deref().unwrap_or_default()) =>
@@ -134,9 +134,9 @@ pub fn explain<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Ex
 }
 
 /// Explains an open mail by its next step.
-fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanation<'a> {
+fn open<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explanation<'a> {
     let (mut stop, mut pause) = (None, None);
-    let (why, until) = match outlook(mail, around, now) {
+    let (why, until) = match outlook(mail, conditions, now) {
         NextStep::Stop(_, cause) => {
             stop = Some(cause);
             (Why::Stopped, None)
@@ -157,7 +157,7 @@ fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanati
     if why == Why::WaitsForTry && can_be_tried_now(&mail.cause) {
         may.push(May::TryNow);
     }
-    if why == Why::Stopped && around.suppression_of(mail, now).is_some() {
+    if why == Why::Stopped && conditions.suppression_of(mail, now).is_some() {
         may.push(May::LiftSuppression);
     }
     if why != Why::BeingSent && !(mail.is_in_a_batch() && mail.may_have_been_accepted()) {
@@ -178,8 +178,8 @@ fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanati
 }
 
 /// Returns the next step. For a mail that is not due yet, it returns what will still hold it back when it is due.
-fn outlook<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> NextStep<'a> {
-    let step = next_step(mail, around, now);
+fn outlook<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> NextStep<'a> {
+    let step = next_step(mail, conditions, now);
     let NextStep::NotDue(Why::TooEarly | Why::WaitsForTry, _) = step else {
         return step;
     };
@@ -191,7 +191,7 @@ fn outlook<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> NextSt
         mail.due_at()
     };
     let last_moment = later(due, now).map_or(now, |due| due.minus(Duration::from_millis(1)));
-    route(mail, around, last_moment).err().map_or(step, NextStep::Wait)
+    route(mail, conditions, last_moment).err().map_or(step, NextStep::Wait)
 }
 
 #[cfg(test)]

@@ -1,41 +1,41 @@
 //! The explanation of every kind of row.
 
 use super::super::next_step::tests::mail;
-use super::super::next_step::tests::{NOW, around, frozen, maybe_accepted, pause, suppression};
+use super::super::next_step::tests::{NOW, conditions, frozen, maybe_accepted, pause, suppression};
 use super::*;
 
 fn in_state(status: Status) -> Mail {
     Mail { status, ..mail() }
 }
 
-fn paused_until(until: i64) -> Surroundings<'static> {
-    Surroundings {
+fn paused_until(until: i64) -> Conditions<'static> {
+    Conditions {
         pauses: vec![pause("*", until)],
-        ..around()
+        ..conditions()
     }
 }
 
-fn why(mail: &Mail, around: &Surroundings<'_>) -> (Why, Option<i64>) {
-    let explanation = explain(mail, around, Millis::new(NOW));
+fn why(mail: &Mail, conditions: &Conditions<'_>) -> (Why, Option<i64>) {
+    let explanation = explain(mail, conditions, Millis::new(NOW));
     (explanation.why, explanation.until.map(Millis::get))
 }
 
-fn may(mail: &Mail, around: &Surroundings<'_>) -> Vec<May> {
-    explain(mail, around, Millis::new(NOW)).may
+fn may(mail: &Mail, conditions: &Conditions<'_>) -> Vec<May> {
+    explain(mail, conditions, Millis::new(NOW)).may
 }
 
 #[test]
 fn of_all_that_keeps_a_mail_back_the_weightiest_is_named() {
     let mut row = maybe_accepted(in_state(Status::Retry));
-    assert_eq!(why(&row, &around()), (Why::ToBePublished, None));
+    assert_eq!(why(&row, &conditions()), (Why::ToBePublished, None));
     row.next_attempt_at = Some(NOW + 5);
-    assert_eq!(why(&row, &around()), (Why::WaitsForTry, Some(NOW + 5)));
+    assert_eq!(why(&row, &conditions()), (Why::WaitsForTry, Some(NOW + 5)));
     row.not_before = Some(NOW + 9);
-    assert_eq!(why(&row, &around()), (Why::TooEarly, Some(NOW + 9)));
+    assert_eq!(why(&row, &conditions()), (Why::TooEarly, Some(NOW + 9)));
     row.provider_scope = Some("other".to_owned());
-    assert_eq!(why(&row, &around()), (Why::OtherAccount, None));
+    assert_eq!(why(&row, &conditions()), (Why::OtherAccount, None));
     row.family = "held".to_owned();
-    assert_eq!(why(&row, &around()), (Why::OnHold, None));
+    assert_eq!(why(&row, &conditions()), (Why::OnHold, None));
     // The pause lasts as long as the mail waits by itself.
     assert_eq!(why(&row, &paused_until(NOW + 9)), (Why::Paused, Some(NOW + 9)));
     row.not_after = Some(NOW);
@@ -48,7 +48,7 @@ fn a_request_for_another_account_that_was_not_accepted_keeps_nothing_back() {
         provider_scope: Some("other".to_owned()),
         ..frozen(in_state(Status::Enqueued))
     };
-    assert_eq!(why(&row, &around()), (Why::Queued, None));
+    assert_eq!(why(&row, &conditions()), (Why::Queued, None));
 }
 
 #[test]
@@ -79,15 +79,15 @@ fn a_live_claim_leaves_nothing_to_do_and_a_lost_one_does() {
         claim_expires_at: Some(NOW + 1),
         ..in_state(Status::Processing)
     };
-    assert_eq!(why(&row, &around()), (Why::BeingSent, Some(NOW + 1)));
-    assert_eq!(may(&row, &around()), []);
+    assert_eq!(why(&row, &conditions()), (Why::BeingSent, Some(NOW + 1)));
+    assert_eq!(may(&row, &conditions()), []);
     row.claim_expires_at = Some(NOW);
-    assert_eq!(why(&row, &around()), (Why::ClaimLost, None));
-    assert_eq!(may(&row, &around()), [May::Cancel]);
+    assert_eq!(why(&row, &conditions()), (Why::ClaimLost, None));
+    assert_eq!(may(&row, &conditions()), [May::Cancel]);
     row.request_id = Some("a list".to_owned());
-    assert_eq!(may(&row, &around()), [May::Cancel]);
+    assert_eq!(may(&row, &conditions()), [May::Cancel]);
     row.ambiguous_attempts = 1;
-    assert_eq!(may(&row, &around()), []);
+    assert_eq!(may(&row, &conditions()), []);
 }
 
 #[test]
@@ -104,14 +104,14 @@ fn who_got_nothing_is_never_told_that_all_is_well() {
             delivery,
             ..in_state(status)
         };
-        let around = Surroundings {
+        let conditions = Conditions {
             suppressions: suppressed_for
                 .map(|family| suppression("ada", family))
                 .into_iter()
                 .collect(),
-            ..around()
+            ..conditions()
         };
-        (why(&row, &around).0, may(&row, &around))
+        (why(&row, &conditions).0, may(&row, &conditions))
     };
     assert_eq!(after(Status::Sent, None, None), (Why::Taken, vec![]));
     assert_eq!(
@@ -131,15 +131,15 @@ fn who_got_nothing_is_never_told_that_all_is_well() {
 }
 
 #[test]
-fn a_letter_that_cannot_be_written_is_not_offered_another_try() {
+fn a_content_that_cannot_be_written_is_not_offered_another_try() {
     let row = Mail {
         cause: "template_data_incomplete".to_owned(),
         ..in_state(Status::DeadLetter)
     };
-    assert_eq!(why(&row, &around()).0, Why::Incomplete);
-    assert_eq!(may(&row, &around()), [May::Cancel]);
+    assert_eq!(why(&row, &conditions()).0, Why::Incomplete);
+    assert_eq!(may(&row, &conditions()), [May::Cancel]);
     assert_eq!(
-        may(&in_state(Status::DeadLetter), &around()),
+        may(&in_state(Status::DeadLetter), &conditions()),
         [May::RetryDead, May::Cancel]
     );
 }

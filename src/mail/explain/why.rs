@@ -28,7 +28,8 @@ pub enum Why {
     /// It was frozen for another account.
     OtherAccount,
     /// It waits for the pace to admit it.
-    WaitsForPace,
+    #[serde(rename = "waits_for_pace")]
+    WaitsForRateLimit,
     /// It is due, and on its way to the queue.
     ToBePublished,
     /// It waits in the queue.
@@ -82,7 +83,7 @@ impl Why {
         Self::OnHold,
         Self::AppLimit,
         Self::OtherAccount,
-        Self::WaitsForPace,
+        Self::WaitsForRateLimit,
         Self::ToBePublished,
         Self::Queued,
         Self::Taken,
@@ -110,7 +111,7 @@ impl Why {
             Self::ClaimLost
             | Self::TooEarly
             | Self::WaitsForTry
-            | Self::WaitsForPace
+            | Self::WaitsForRateLimit
             | Self::ToBePublished
             | Self::Queued => "It may have gone out. Sealpost tries again by itself.",
             Self::Stopped => {
@@ -190,7 +191,7 @@ impl Why {
             Self::OtherAccount => {
                 "Its request was frozen for another account of the provider. It goes out when PROVIDER_SCOPE names that account again."
             }
-            Self::WaitsForPace => "It is due, and waits until the pace of bulk mail admits it.",
+            Self::WaitsForRateLimit => "It is due, and waits until the pace of bulk mail admits it.",
             Self::ToBePublished => {
                 "It is due. The next tick of the relay hands it to the queue, if the intake has not done so yet."
             }

@@ -4,10 +4,10 @@ use serde_json::Value;
 
 use super::IntentRequest;
 use crate::mail::message::attachment::Attachment;
+use crate::mail::message::content::MailContent;
 use crate::mail::message::head::Head;
-use crate::mail::message::letter::Letter;
-use crate::mail::order::Order;
 use crate::mail::problem::FieldError;
+use crate::mail::sorting::StableSort;
 
 /// Bytes of a family's name.
 const NAME_BYTES_MAX: usize = 40;
@@ -54,7 +54,12 @@ pub trait FamilyLookup {
 
     /// Returns the field of this mail that the family's template cannot render, or that its provider cannot carry. The path
     /// starts at the intent. The default finds nothing.
-    fn invalid_data(&self, _family: &FamilyShape, _letter: &Letter, _attachments: &[Attachment]) -> Option<FieldError> {
+    fn invalid_data(
+        &self,
+        _family: &FamilyShape,
+        _content: &MailContent,
+        _attachments: &[Attachment],
+    ) -> Option<FieldError> {
         None
     }
 

@@ -8,8 +8,8 @@ use serde_json::Value;
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::json::{self, ReadError};
 use crate::mail::message::attachment::{self, Attachment, REQUEST_DATABASE_BYTES_MAX, Upload, total_bytes};
+use crate::mail::message::content::{Body, MailContent};
 use crate::mail::message::fields::{Member, request};
-use crate::mail::message::letter::{Body, Letter};
 use crate::mail::problem::{FIELD_ERRORS_MAX, Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::identity::Identity;
 use crate::mail::time::Millis;
@@ -67,7 +67,7 @@ pub struct Intent {
     /// Counted by the producer: a higher one is a new mail about the same thing.
     pub revision: u32,
     /// What is stored in the table of letters.
-    pub letter: Letter,
+    pub content: MailContent,
     /// The body to fingerprint instead of the letter's, where the letter has values local to the recipient, such as a date in
     /// their time zone.
     pub meant: Option<Body>,

@@ -10,12 +10,12 @@ use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::meant;
 use crate::mail::message::attachment::check::{AttachmentRequest, Rules};
 use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, Upload, base64_len};
-use crate::mail::message::content::{self, ContentRequest};
+use crate::mail::message::content::{Body, CONTENT_BYTES_MAX, MailContent, STORED_BYTES_MAX};
 use crate::mail::message::fields::{self, Member, request};
 use crate::mail::message::head::HeadRequest;
 use crate::mail::message::headers;
-use crate::mail::message::letter::{Body, LETTER_BYTES_MAX, Letter, STORED_BYTES_MAX};
 use crate::mail::message::locale;
+use crate::mail::message::ready_content::{self, ContentRequest};
 use crate::mail::message::recipients::{self, RecipientsRequest};
 use crate::mail::message::tags::Spelling;
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
@@ -39,9 +39,9 @@ const CONTENT_UNEXPECTED: Fault = Fault::new(
     FieldCode::ContentUnexpected,
     "This family has a template, so send data. To send content instead, remove `template` from the family in families.toml.",
 );
-const LETTER_TOO_LARGE: Fault = Fault::new(FieldCode::LetterTooLarge, "Send a letter of at most 256 KiB.");
+const CONTENT_TOO_LARGE: Fault = Fault::new(FieldCode::ContentTooLarge, "Send a letter of at most 256 KiB.");
 const STORED_TOO_LARGE: Fault = Fault::new(
-    FieldCode::LetterTooLarge,
+    FieldCode::ContentTooLarge,
     "Send less: html, text and the files in the database may have 4.5 MB together, as JSON. The R2 binding FILES takes files over 64 KiB out of that.",
 );
 const FAMILY_NOT_ALLOWED: Fault = Fault::new(
@@ -180,18 +180,18 @@ impl<'a> Checks<'a> {
         let recipients = request.recipients.check(limit, problems);
         let sent_content = request.content.get();
         let opened = sent_content.and_then(|_| request.content.open(problems, ContentRequest::take));
-        let content = request.content.ready.as_ref().or(opened.as_ref());
-        let body = check_body(request, content, family, problems);
+        let ready = request.content.ready.as_ref().or(opened.as_ref());
+        let body = check_body(request, ready, family, problems);
         let allowance = match (is_via_emails, has_link) {
             (true, _) => headers::VIA_EMAILS,
             (false, false) => headers::USUAL,
             (false, true) => headers::BESIDE_LINK,
         };
-        let inner_head = content.map(|content| &content.head);
+        let inner_head = ready.map(|ready| &ready.head);
         let head = request.head.check(inner_head, allowance, problems);
         let subject = request.subject.optional(problems, |value| match family {
             Some(family) if !family.has_template => Err(SUBJECT_MISPLACED),
-            _ => content::subject(value),
+            _ => ready_content::subject(value),
         });
         let spelling = if is_via_emails {
             Spelling::Plain
@@ -220,7 +220,7 @@ impl<'a> Checks<'a> {
             let holder = inner_head.filter(|head| head.from.is_sent()).unwrap_or(&request.head);
             problems.refuse(&holder.from.place, SENDER_NOT_ALLOWED);
         }
-        let letter = Letter {
+        let content = MailContent {
             recipients: recipients?,
             head,
             subject,
@@ -236,24 +236,24 @@ impl<'a> Checks<'a> {
             return None;
         }
         problems.keep(
-            &place.field(letter.body.kind()),
-            check_size(&letter, &attachments, rules),
+            &place.field(content.body.kind()),
+            check_size(&content, &attachments, rules),
         )?;
         let invalid_data = families
-            .invalid_data(family, &letter, &attachments)
+            .invalid_data(family, &content, &attachments)
             // A later revision may reuse the secrets of an earlier one.
             .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
             .map(|error| {
                 // A field of the head is reported where the caller put it.
                 let field = error.path.split('/').nth(1).unwrap_or_default();
-                let inner = sent_content.and_then(|content| content.get(field));
+                let inner = sent_content.and_then(|ready| ready.get(field));
                 let holder = inner.filter(|value| !value.is_null()).map_or("", |_| "/content");
                 FieldError {
                     path: format!("{}{holder}{}", place.as_str(), error.path),
                     ..error
                 }
             });
-        let further = Some(letter.further_members()).filter(|members| !members.is_empty());
+        let further = Some(content.further_members()).filter(|members| !members.is_empty());
         Some(Intent {
             family: family.name.clone(),
             prefix: family.prefix.clone(),
@@ -261,7 +261,7 @@ impl<'a> Checks<'a> {
             revision,
             further: further.map(|members| canonical(&Value::Object(members))),
             emails_request: self.emails_request.map(str::to_owned),
-            letter,
+            content,
             meant: None,
             attachments,
             not_before: schedule.requested.opens,
@@ -275,10 +275,10 @@ impl<'a> Checks<'a> {
 }
 
 /// Checks that the letter, and later its frozen request, fit into the database.
-fn check_size(letter: &Letter, attachments: &[Attachment], rules: Rules<'_>) -> Result<(), Fault> {
-    let bytes = letter.to_json().len();
-    if matches!(letter.body, Body::Data(_)) && bytes > LETTER_BYTES_MAX {
-        return Err(LETTER_TOO_LARGE);
+fn check_size(content: &MailContent, attachments: &[Attachment], rules: Rules<'_>) -> Result<(), Fault> {
+    let bytes = content.to_json().len();
+    if matches!(content.body, Body::Data(_)) && bytes > CONTENT_BYTES_MAX {
+        return Err(CONTENT_TOO_LARGE);
     }
     let sizes = attachments.iter().map(|file| file.content.size());
     let files: usize = sizes
@@ -311,6 +311,6 @@ fn check_body(
     } else {
         refuse_if(!intent.content.is_sent(), &intent.content.place, CONTENT_REQUIRED);
         refuse_if(intent.data.is_sent(), &intent.data.place, DATA_UNEXPECTED);
-        content.map(|content| Body::Content(Box::new(content)))
+        content.map(|content| Body::Ready(Box::new(content)))
     }
 }

@@ -7,11 +7,11 @@ use serde_json::Value;
 use super::IntentRequest;
 use super::families::{FamilyLookup, FamilyShape};
 use crate::mail::codes::FieldCode;
+use crate::mail::message::content::SECRET;
 use crate::mail::message::fields::{self, request};
-use crate::mail::message::letter::SECRET;
 use crate::mail::message::secrets::values_in;
-use crate::mail::order::Gather;
 use crate::mail::problem::{Fault, Problems};
+use crate::mail::sorting::Gather;
 
 /// Bytes of a send's name. It is hashed, so a longer one would gain nothing.
 pub const SEND_ID_BYTES_MAX: usize = 128;

@@ -155,17 +155,17 @@ request! {
 }
 
 impl RecipientsRequest<'_> {
-    pub(crate) fn check(&self, Limit(mut room, fault): Limit, problems: &mut Problems) -> Option<Recipients> {
+    pub(crate) fn check(&self, Limit(mut capacity, fault): Limit, problems: &mut Problems) -> Option<Recipients> {
         self.to.required(problems, |value| {
             let names_somebody = !value.is_null() && value.as_array().is_none_or(|list| !list.is_empty());
             names_somebody.then_some(()).ok_or(ADDRESS_EXPECTED)
         });
         let [to, cc, bcc] = [&self.to, &self.cc, &self.bcc].map(|member| {
-            let list = member.addresses(room, fault, problems);
-            if list.len() > room {
+            let list = member.addresses(capacity, fault, problems);
+            if list.len() > capacity {
                 problems.refuse(&member.place, fault);
             }
-            room = room.saturating_sub(list.len());
+            capacity = capacity.saturating_sub(list.len());
             list
         });
         Recipients::new(to, cc, bcc)

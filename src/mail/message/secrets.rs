@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 use url::Url;
 
-use crate::mail::order::{Gather, Order};
+use crate::mail::sorting::{Gather, StableSort};
 
 /// Stands for a secret link. It is a link itself, so that a template takes it.
 pub const HIDDEN_LINK: &str = "https://hidden.invalid/";
@@ -194,7 +194,7 @@ fn tokens(url: &Url) -> [Vec<&str>; 2] {
 }
 
 /// Where a secret stands in a text that has these letters.
-fn places(secret: &str, text: &str, letters: &[Letter]) -> impl Iterator<Item = Range<usize>> {
+fn places(secret: &str, text: &str, letters: &[DecodedByte]) -> impl Iterator<Item = Range<usize>> {
     let sought = bytes_of(&self::letters(secret));
     let as_written = (secret.len() >= IN_WORD_BYTES_MIN).then(|| text.match_indices(secret));
     let as_written = as_written.into_iter().flatten();
@@ -217,18 +217,18 @@ fn places(secret: &str, text: &str, letters: &[Letter]) -> impl Iterator<Item = 
 }
 
 /// One byte of a text after decoding, and where it is written.
-struct Letter {
+struct DecodedByte {
     byte: u8,
     place: Range<usize>,
     begins_word: bool,
 }
 
-fn bytes_of(letters: &[Letter]) -> Vec<u8> {
+fn bytes_of(letters: &[DecodedByte]) -> Vec<u8> {
     letters.iter().map(|letter| letter.byte).collect()
 }
 
 /// The letters and digits of a text, with those of ASCII in lower case.
-fn letters(text: &str) -> Vec<Letter> {
+fn letters(text: &str) -> Vec<DecodedByte> {
     let (mut bytes, mut starts) = (Vec::new(), Vec::new());
     for (at, byte) in text.bytes().enumerate() {
         bytes.push(byte);
@@ -244,15 +244,15 @@ fn letters(text: &str) -> Vec<Letter> {
     let ends = starts.iter().skip(1).copied().chain([text.len()]);
     let (mut letters, mut begins_word, mut was_ascii) = (Vec::new(), true, true);
     for ((byte, start), end) in bytes.into_iter().zip(&starts).zip(ends) {
-        let is_letter = byte.is_ascii_alphanumeric() || !byte.is_ascii();
-        letters.extend(is_letter.then_some(Letter {
+        let is_content = byte.is_ascii_alphanumeric() || !byte.is_ascii();
+        letters.extend(is_content.then_some(DecodedByte {
             byte: byte.to_ascii_lowercase(),
             place: *start..end,
             // Chinese has no spaces around a code.
             begins_word: begins_word || byte.is_ascii() != was_ascii,
         }));
         was_ascii = byte.is_ascii();
-        begins_word = !is_letter;
+        begins_word = !is_content;
     }
     letters
 }

@@ -8,7 +8,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::mail::order::Order;
+use crate::mail::sorting::StableSort;
 
 /// Longest tag name or value, in characters (Resend's limit).
 pub const TAG_CHARS_MAX: usize = 256;

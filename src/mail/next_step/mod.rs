@@ -5,10 +5,10 @@
 
 use super::codes::Cause;
 use super::explain::Why;
-use super::facts::{Mail, Surroundings};
+use super::facts::{Conditions, Mail};
 use super::providers::pause_scope;
 use super::route::route;
-use super::status::{Standing, Status};
+use super::status::{Phase, Status};
 use super::time::Millis;
 use super::wait::{Wait, Waiting};
 
@@ -95,14 +95,14 @@ impl StopCause {
 }
 
 /// Decides what happens to a mail next.
-pub fn next_step<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> NextStep<'a> {
-    if mail.status.standing() != Standing::Open {
+pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> NextStep<'a> {
+    if mail.status.phase() != Phase::Open {
         return NextStep::Nothing;
     }
     if let Some(end) = later(mail.claim_expires_at, now) {
         return NextStep::NotDue(Why::BeingSent, Some(end));
     }
-    if let Some(cause) = stop_cause(mail, around, now) {
+    if let Some(cause) = stop_cause(mail, conditions, now) {
         let state = if mail.may_have_been_accepted() || mail.first_copy_provider.is_some() {
             Status::Unknown
         } else {
@@ -121,26 +121,28 @@ pub fn next_step<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> 
         };
         return NextStep::NotDue(why, Some(due));
     }
-    if needs_second_copy(mail, around, now) {
+    if needs_second_copy(mail, conditions, now) {
         return NextStep::Send(Payload::SecondCopy);
     }
-    if let Err(waiting) = route(mail, around, now) {
+    if let Err(waiting) = route(mail, conditions, now) {
         return NextStep::Wait(waiting);
     }
-    if mail.needs_admission() && !around.is_dequeued {
-        return NextStep::NotDue(Why::WaitsForPace, None);
+    if mail.needs_admission() && !conditions.is_dequeued {
+        return NextStep::NotDue(Why::WaitsForRateLimit, None);
     }
-    let names_nobody_suppressed = around.suppression_in_request(mail, now).is_none();
-    NextStep::Send(if around.program.keeps_request_of(mail) && names_nobody_suppressed {
-        Payload::Frozen
-    } else {
-        Payload::New
-    })
+    let names_nobody_suppressed = conditions.suppression_in_request(mail, now).is_none();
+    NextStep::Send(
+        if conditions.program.keeps_request_of(mail) && names_nobody_suppressed {
+            Payload::Frozen
+        } else {
+            Payload::New
+        },
+    )
 }
 
 /// Why it must not be sent any more: the first cause that holds.
-fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<StopCause> {
-    let program = &around.program;
+fn stop_cause(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<StopCause> {
+    let program = &conditions.program;
     let is_due = later(mail.due_at(), now).is_none();
     // A frozen request is given up when the mail is due, and not before.
     let needs_a_request = mail.request_sha256.is_none() || (is_due && !program.keeps_request_of(mail));
@@ -156,7 +158,7 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
         Some(StopCause::ReplacedByCopy)
     } else if can_be_kept_back && mail.called_off_at.is_some() {
         Some(StopCause::CanceledByProducer)
-    } else if can_be_kept_back && around.suppression_of(mail, now).is_some() {
+    } else if can_be_kept_back && conditions.suppression_of(mail, now).is_some() {
         Some(StopCause::RecipientSuppressed)
     } else if mail.not_after.is_some_and(|end| end <= now.get()) {
         Some(StopCause::WindowMissed)
@@ -172,10 +174,10 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
 }
 
 /// Whether a mail that may go twice cannot be repeated any more, or only at a provider that is paused while another one is not.
-fn needs_second_copy(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> bool {
-    let program = &around.program;
+fn needs_second_copy(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> bool {
+    let program = &conditions.program;
     let is_paused = |provider: &str| {
-        around
+        conditions
             .pause(&pause_scope(provider))
             .is_some_and(|pause| !pause.is_partial())
     };

@@ -47,7 +47,7 @@ static PROVIDERS: LazyLock<Providers> = LazyLock::new(|| {
         takes_batches: false,
         reports_delivery: true,
         has_dialogue: false,
-        pace_per_second: None,
+        calls_per_second: None,
     };
     Providers {
         accounts: vec![account("resend", WINDOW), account("keyless", Duration::ZERO)],
@@ -58,8 +58,8 @@ static PROVIDERS: LazyLock<Providers> = LazyLock::new(|| {
 });
 
 /// Nothing is paused, and nobody suppressed.
-pub(crate) fn around() -> Surroundings<'static> {
-    Surroundings {
+pub(crate) fn conditions() -> Conditions<'static> {
+    Conditions {
         pauses: Vec::new(),
         suppressions: Vec::new(),
         program: Program {
@@ -165,9 +165,9 @@ fn claimed(claim_expires_at: Option<i64>) -> Mail {
     }
 }
 
-fn check(around: &Surroundings<'_>, cases: Vec<(&str, Mail, NextStep<'_>)>) {
+fn check(conditions: &Conditions<'_>, cases: Vec<(&str, Mail, NextStep<'_>)>) {
     for (what, mail, wanted) in cases {
-        assert_eq!(next_step(&mail, around, Millis::new(NOW)), wanted, "{what}");
+        assert_eq!(next_step(&mail, conditions, Millis::new(NOW)), wanted, "{what}");
     }
 }
 
@@ -176,7 +176,7 @@ fn check(around: &Surroundings<'_>, cases: Vec<(&str, Mail, NextStep<'_>)>) {
 fn a_mail_that_is_due_is_sent() {
     use NextStep::Send;
     check(
-        &around(),
+        &conditions(),
         vec![
             ("a new one", mail(), Send(Payload::New)),
             ("a frozen one", frozen(mail()), Send(Payload::Frozen)),
@@ -201,7 +201,7 @@ fn a_mail_waits_for_its_time_or_for_what_keeps_it_back() {
     let accepted_elsewhere = for_another_account(maybe_accepted(mail()));
     let bulk = Mail { bulk: true, ..mail() };
     check(
-        &around(),
+        &conditions(),
         vec![
             ("a worker has it", claimed(SOON), NotDue(Why::BeingSent, soon)),
             ("its window opens soon", opens_soon, NotDue(Why::TooEarly, soon)),
@@ -210,21 +210,21 @@ fn a_mail_waits_for_its_time_or_for_what_keeps_it_back() {
             ("its family is on hold", of_family("held", mail()), held(Wait::OnHold)),
             ("unknown family", of_family("gone", frozen(mail())), held(Wait::OnHold)),
             ("another account may have it", accepted_elsewhere, held(Wait::OtherAccount)),
-            ("bulk mail", bulk.clone(), NotDue(Why::WaitsForPace, None)),
+            ("bulk mail", bulk.clone(), NotDue(Why::WaitsForRateLimit, None)),
         ],
     );
-    let admitted = Surroundings {
+    let admitted = Conditions {
         is_dequeued: true,
-        ..around()
+        ..conditions()
     };
     check(&admitted, vec![("admitted", bulk, NextStep::Send(Payload::New))]);
 }
 
 #[test]
 fn the_longest_pause_of_its_family_or_of_everything_keeps_a_mail_back() {
-    let paused = Surroundings {
+    let paused = Conditions {
         pauses: vec![pause("*", NOW + 5), pause("news", NOW + 9), pause("held", NOW + 99)],
-        ..around()
+        ..conditions()
     };
     let wanted = NextStep::Wait(Waiting::for_pause(
         Wait::Paused,
@@ -232,9 +232,9 @@ fn the_longest_pause_of_its_family_or_of_everything_keeps_a_mail_back() {
         Millis::new(NOW + 9),
     ));
     check(&paused, vec![("paused", mail(), wanted)]);
-    let over = Surroundings {
+    let over = Conditions {
         pauses: vec![pause("*", NOW)],
-        ..around()
+        ..conditions()
     };
     check(&over, vec![("the pause is over", mail(), NextStep::Send(Payload::New))]);
 }
@@ -246,9 +246,9 @@ fn what_must_not_be_sent_any_more_is_stopped() {
         lifted_at: PAST,
         ..suppression("bob", "*")
     };
-    let around = Surroundings {
+    let conditions = Conditions {
         suppressions: vec![suppression("eve", "*"), suppression("kim", "held"), lifted],
-        ..around()
+        ..conditions()
     };
     let to = |recipient: &str, mail: Mail| Mail {
         recipient_hash: recipient.to_owned(),
@@ -278,7 +278,7 @@ fn what_must_not_be_sent_any_more_is_stopped() {
     let maybe_sent_to_eve = to("eve", maybe_accepted(mail()));
     let sent = NextStep::Send(Payload::New);
     check(
-        &around,
+        &conditions,
         vec![
             ("first sent", repeats_a_sent_one, stopped(Status::Canceled, StopCause::FirstWasSent)),
             ("called off", called_off, stopped(Status::Canceled, StopCause::CanceledByProducer)),
@@ -321,17 +321,17 @@ prop_compose! {
 }
 
 prop_compose! {
-    fn any_surroundings()(
+    fn any_conditions()(
         pause_until in time(),
         scope in prop::sample::select(vec!["*", "news", "held"]),
         suppressed in prop::sample::select(vec!["ada", "eve"]),
         is_dequeued in any::<bool>(),
-    ) -> Surroundings<'static> {
-        Surroundings {
+    ) -> Conditions<'static> {
+        Conditions {
             pauses: pause_until.map(|until| pause(scope, until)).into_iter().collect(),
             suppressions: vec![suppression(suppressed, "*")],
             is_dequeued,
-            ..around()
+            ..conditions()
         }
     }
 }
@@ -342,11 +342,11 @@ proptest! {
     #[test]
     fn whatever_the_mail_nothing_is_lost_sent_twice_or_falsely_said_to_have_failed(
         mail in any_mail(),
-        around in any_surroundings(),
+        conditions in any_conditions(),
     ) {
         let now = Millis::new(NOW);
-        let is_open = mail.status.standing() == Standing::Open;
-        let step = next_step(&mail, &around, now);
+        let is_open = mail.status.phase() == Phase::Open;
+        let step = next_step(&mail, &conditions, now);
         prop_assert_eq!(step == NextStep::Nothing, !is_open, "an open mail always goes on, and no other");
         match step {
             NextStep::Stop(state, _) if mail.may_have_been_accepted() => prop_assert_eq!(state, Status::Unknown),
@@ -356,9 +356,9 @@ proptest! {
             }
             NextStep::Send(request) => {
                 prop_assert!(mail.not_before <= Some(NOW) && mail.not_after.is_none_or(|end| end > NOW));
-                prop_assert!(around.suppression_of(&mail, now).is_none());
+                prop_assert!(conditions.suppression_of(&mail, now).is_none());
                 let is_another = |scope: &str| scope != "*" && scope != mail.family;
-                prop_assert!(around.pauses.iter().all(|pause| pause.until <= NOW || is_another(&pause.scope)));
+                prop_assert!(conditions.pauses.iter().all(|pause| pause.until <= NOW || is_another(&pause.scope)));
                 prop_assert!(mail.family != "held");
                 if mail.may_have_been_accepted() {
                     prop_assert_eq!(request, Payload::Frozen, "only the same request makes no second mail");

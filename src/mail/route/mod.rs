@@ -7,10 +7,10 @@ use core::time::Duration;
 
 use super::attempt::RATE_LIMITS_PER_REFUSAL;
 use super::codes::provider::ProviderCode;
-use super::facts::{Mail, Pause, Surroundings};
+use super::facts::{Conditions, Mail, Pause};
 use super::family::Mode;
-use super::order::Order;
 use super::providers::{Providers, pause_scope};
+use super::sorting::StableSort;
 use super::time::Millis;
 use super::wait::{Wait, Waiting};
 
@@ -33,7 +33,7 @@ pub struct Route<'m, 'a> {
     /// The mail.
     pub mail: &'m Mail,
     /// The pauses and the settings.
-    pub around: &'a Surroundings<'a>,
+    pub conditions: &'a Conditions<'a>,
     /// The scopes for which the caller has already chosen another mail as the probe.
     pub probes: &'m [String],
     /// The time for which it asks.
@@ -44,10 +44,10 @@ pub struct Route<'m, 'a> {
 ///
 /// # Errors
 /// Why the mail waits.
-pub fn route<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Result<&'static str, Waiting<'a>> {
+pub fn route<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Result<&'static str, Waiting<'a>> {
     Route {
         mail,
-        around,
+        conditions,
         probes: &[],
         now,
     }
@@ -81,7 +81,7 @@ impl<'a> Route<'_, 'a> {
     /// # Errors
     /// Why the mail waits.
     pub fn choose(&self, may_move: bool) -> Result<&'static str, Waiting<'a>> {
-        let (mail, program) = (self.mail, &self.around.program);
+        let (mail, program) = (self.mail, &self.conditions.program);
         let frozen_for = mail.provider.as_deref().filter(|_| mail.request_sha256.is_some());
         let present = program.providers.of_mail(&mail.family, frozen_for);
         let providers = match may_move && program.mode_of(&mail.family).is_some() {
@@ -106,10 +106,10 @@ impl<'a> Route<'_, 'a> {
 
     /// How long the mail's other provider is still paused for it, if it has one that has never refused it.
     pub fn other_provider_in(&self, provider: &str) -> Option<Duration> {
-        let providers = self.around.program.providers;
+        let providers = self.conditions.program.providers;
         let mut all = providers.ways_of(&self.mail.family);
         let other = all.find(|other| *other != provider && !has_refused(self.mail, other))?;
-        let until = self.around.pause(&pause_scope(other)).and_then(|pause| {
+        let until = self.conditions.pause(&pause_scope(other)).and_then(|pause| {
             let checked_at = providers.is_unclear(pause).then(|| self.now.plus(HEALTH_CHECK_POLL));
             self.for_pause(Wait::ProviderDown, pause, other)
                 .map_or(checked_at, |waiting| waiting.until)
@@ -119,8 +119,9 @@ impl<'a> Route<'_, 'a> {
 
     /// The wait that the pauses and settings of the mail's family put before a call to this provider.
     fn for_family(&self, provider: &str) -> Option<Waiting<'a>> {
-        let (mail, program) = (self.mail, &self.around.program);
-        let waits = ["*", &mail.family].map(|scope| self.for_pause(Wait::Paused, self.around.pause(scope)?, provider));
+        let (mail, program) = (self.mail, &self.conditions.program);
+        let waits =
+            ["*", &mail.family].map(|scope| self.for_pause(Wait::Paused, self.conditions.pause(scope)?, provider));
         if let Some(longest) = waits.into_iter().flatten().rev().max_by_key(|waiting| waiting.until) {
             return Some(longest);
         }
@@ -137,7 +138,7 @@ impl<'a> Route<'_, 'a> {
 
     /// The wait for one pause, unless the mail passes it or may be its probe.
     fn for_pause(&self, wait: Wait, pause: &'a Pause, provider: &str) -> Option<Waiting<'a>> {
-        let (mail, program) = (self.mail, &self.around.program);
+        let (mail, program) = (self.mail, &self.conditions.program);
         if pause.is_partial() && program.passes_partial_pause(mail, provider) {
             return None;
         }
@@ -165,14 +166,14 @@ impl<'a> Route<'_, 'a> {
     /// The wait for the pause of one of the mail's `providers`.
     fn for_provider(&self, provider: &str, providers: &[&str]) -> Option<Waiting<'a>> {
         let (mail, now) = (self.mail, self.now);
-        let pause = self.around.pause(&pause_scope(provider))?;
+        let pause = self.conditions.pause(&pause_scope(provider))?;
         let waits = |until| Waiting::for_pause(Wait::ProviderDown, pause, until);
         if let Some(waiting) = self.for_pause(Wait::ProviderDown, pause, provider) {
             return Some(waiting);
         }
         let failed_at = Millis::new(pause.mail_failed_at);
         let trusted_for = grown(
-            self.around.program.pause.saturating_mul(TRUSTED_CHECK_PAUSES),
+            self.conditions.program.pause.saturating_mul(TRUSTED_CHECK_PAUSES),
             failed_at.since(Millis::new(pause.created_at)),
         );
         let needs_a_mail = pause.mail_probes_at.map_or(failed_at.plus(trusted_for), Millis::new) <= now;
@@ -184,14 +185,14 @@ impl<'a> Route<'_, 'a> {
         }
         // The probe could leave it in doubt, so it keeps to its other provider for a while, and as long as health checks fail.
         let is_spared = !needs_a_mail && (pause.mail_probes_at.is_none() || mail.claim_count <= SPARED_CLAIMS);
-        (is_spared && providers.len() > 1 && self.around.program.providers.is_unclear(pause))
+        (is_spared && providers.len() > 1 && self.conditions.program.providers.is_unclear(pause))
             .then(|| waits(now.plus(HEALTH_CHECK_POLL)))
     }
 
     /// Orders the providers by what an attempt risks there. Of two pauses that have run out, the safer one is that which a mail may
     /// probe sooner. Without such a time, its health checks fail.
     fn risk(&self, provider: &str) -> i64 {
-        match self.around.pause(&pause_scope(provider)) {
+        match self.conditions.pause(&pause_scope(provider)) {
             None => i64::MIN,
             Some(pause) if self.for_pause(Wait::ProviderDown, pause, provider).is_some() => i64::MAX,
             Some(pause) if pause.is_partial() => -1,

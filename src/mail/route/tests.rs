@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::mail::attempt::Refusal;
-use crate::mail::next_step::tests::{self as facts, around, mail};
+use crate::mail::next_step::tests::{self as facts, conditions, mail};
 
 const NOW: Millis = Millis::new(facts::NOW);
 
@@ -49,10 +49,10 @@ fn routed(words: &str) -> (String, Option<u64>) {
             _ => panic!("{fact}"),
         }
     }
-    let mut around = Surroundings { pauses, ..around() };
-    let mut providers = around.program.providers.clone();
+    let mut conditions = Conditions { pauses, ..conditions() };
+    let mut providers = conditions.program.providers.clone();
     (providers.accounts[1].provider, providers.fallback) = ("smtp", Some("smtp"));
-    around.program.providers = &providers;
+    conditions.program.providers = &providers;
     let probes = Vec::from_iter(
         ["news", "provider:resend"]
             .into_iter()
@@ -61,12 +61,12 @@ fn routed(words: &str) -> (String, Option<u64>) {
     );
     let route = Route {
         mail: &mail,
-        around: &around,
+        conditions: &conditions,
         probes: &probes,
         now: NOW,
     };
     let chosen = if probes.is_empty() {
-        super::route(&mail, &around, NOW)
+        super::route(&mail, &conditions, NOW)
     } else {
         route.choose(true)
     };

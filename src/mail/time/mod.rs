@@ -3,8 +3,8 @@
 pub mod backoff;
 pub(in crate::mail) mod calendar;
 pub mod duration;
-pub mod pace;
 pub mod quiet;
+pub mod rate_limit;
 pub mod window;
 use core::fmt;
 use core::time::Duration;

@@ -3,7 +3,7 @@
 //! - whether it `shows` something (GET) or `changes` something (POST, and one transaction writes it all, unless the
 //!   entry ends with `in_steps`);
 //! - the lowest role that may run it;
-//! - its name, its path with at most one placeholder, its handler, and its variant of [`Answer`] with what that answers;
+//! - its name, its path with at most one placeholder, its handler, and its variant of [`OperationResponse`] with what that answers;
 //! - what it does, in one sentence;
 //! - its arguments, those in the path first.
 //!
@@ -15,20 +15,21 @@ use super::parts::{
 };
 use super::{ArgumentType, Operation, Shown};
 use crate::config::Role;
-use crate::http::answers::{Items, Paged};
 use crate::http::message::Response;
+use crate::http::responses::{Items, Paged};
 use crate::operate::handler::{Context, Done, Failure};
 use crate::operate::{
-    cancel, causes, explain, file, find, forget, mails, message, pauses, purge, queues, rates, replays, retry_dead,
-    reveal, search, send_again, story, suppressions, timeline, tokens, try_now, unknown, unreadable, watch, webhook,
+    cancel, causes, explain, file, find, forget, mails, message, monitoring, pauses, purge, queues, rates, replays,
+    retry_dead, reveal, search, send_again, story, suppressions, timeline, tokens, try_now, unknown, unreadable,
+    webhook,
 };
 use crate::ports::World;
 
 operations! {
-    shows(Viewer, "alarms", "/v1/alarms", watch::alarms => Alarms(Items<watch::RaisedAlarm>),
+    shows(Viewer, "alarms", "/v1/alarms", monitoring::alarms => Alarms(Items<monitoring::RaisedAlarm>),
         "Lists the alarms that need an operator's attention now.",
         []),
-    shows(Viewer, "causes", "/v1/causes", causes::answer => Causes(Items<causes::Holdup>),
+    shows(Viewer, "causes", "/v1/causes", causes::respond => Causes(Items<causes::Holdup>),
         "Groups held-up mails by cause, with their number and since when they have waited.",
         []),
     shows(Viewer, "queues", "/v1/queues", queues::list => Queues(Items<queues::Queue>),
@@ -37,7 +38,7 @@ operations! {
     shows(Viewer, "stats", "/v1/queues/{queue}/stats", queues::stats => Stats(queues::QueueStats),
         "Counts the mails that are ready, in flight, delayed, dead or unknown, and the quarantined inputs.",
         [QUEUE]),
-    shows(Viewer, "mails", "/v1/mails", mails::answer => Mails(Paged<mails::Mail>),
+    shows(Viewer, "mails", "/v1/mails", mails::respond => Mails(Paged<mails::Mail>),
         "Lists waiting mails, those due first; sent mails; or mails that were refused, bounced, suppressed or too late.",
         [
             choice("which", &["waiting", "sent", "unreached"],
@@ -48,14 +49,14 @@ operations! {
             optional("settledUntil", ArgumentType::Time, "Sent, or ended, at or before this time"),
             LIMIT, AFTER,
         ]),
-    shows(Support, "search", "/v1/mails/search", search::answer => Search(search::FoundMails),
+    shows(Support, "search", "/v1/mails/search", search::respond => Search(search::FoundMails),
         "Finds mails by an exact address, id, provider's id or key, or lists all mails, newest first; it shows no address or subject.",
         [
             optional("q", ArgumentType::Text,
                 "An address or its hash, an id, an idempotency key, or the values of a family's key in their order"),
             FAMILY, APP, STATE, RECORDED_FROM, RECORDED_UNTIL, LIMIT, AFTER,
         ]).by_post(),
-    shows(Support, "find", "/v1/mails/find", find::answer => Find(find::FoundByParts),
+    shows(Support, "find", "/v1/mails/find", find::respond => Find(find::FoundByParts),
         "Finds mails by any part of an address, name or subject, or by an id or key, newest first, and logs who asked.",
         [
             required("q", ArgumentType::Text, "What you know of the mail, typed or pasted; all its words must occur, in any case and with any accents"),
@@ -64,7 +65,7 @@ operations! {
     shows(Support, "reveal_mails", "/v1/mails/reveal", reveal::list => RevealMails(Items<reveal::RevealedMail>),
         "Shows the recipients and subjects of up to 100 mails, and logs who asked.",
         [required("ids", ArgumentType::Texts(100), "These mails"), NOTE]).by_post().reveals(),
-    shows(Viewer, "rates", "/v1/rates", rates::answer => Rates(rates::Rates),
+    shows(Viewer, "rates", "/v1/rates", rates::respond => Rates(rates::Rates),
         "Counts the mails that were sent, delivered, bounced and complained about, by family and day.",
         [
             optional("days", ArgumentType::Number(1, rates::DAYS_MAX), "So many days, today included; 7 where it is left out"),
@@ -73,7 +74,7 @@ operations! {
     shows(Viewer, "dead_letters", "/v1/queues/{queue}/dead-letters", queues::dead_letters => DeadLetters(Paged<queues::DeadMail>),
         "Lists the dead letters, which are mails that are no longer retried, oldest first.",
         [QUEUE, DEAD_CLASS, FAMILY, LIMIT, AFTER]),
-    changes(Support, "retry_dead", "/v1/queues/{queue}/retry-dead", retry_dead::answer => RetryDead(retry_dead::RetriedMails),
+    changes(Support, "retry_dead", "/v1/queues/{queue}/retry-dead", retry_dead::respond => RetryDead(retry_dead::RetriedMails),
         "Checks dead letters, or purged or failed mails, again, and gives those that may still be sent a new set of attempts.",
         [
             QUEUE,
@@ -89,10 +90,10 @@ operations! {
             optional("after", ArgumentType::Number(0, i64::MAX), "The next of the previous response, to continue after it"),
             NOTE,
         ]),
-    changes(Support, "try_now", "/v1/queues/{queue}/try-now", try_now::answer => TryNow(try_now::Woken),
+    changes(Support, "try_now", "/v1/queues/{queue}/try-now", try_now::respond => TryNow(try_now::Woken),
         "Makes up to 1000 mails that wait for a retry due at once, such as after an outage.",
         [QUEUE, FAMILY, IDS, NOTE]),
-    changes(Admin, "purge", "/v1/queues/{queue}/purge", purge::answer => Purge(purge::Purged),
+    changes(Admin, "purge", "/v1/queues/{queue}/purge", purge::respond => Purge(purge::Purged),
         "Cancels waiting mails or dead letters in bulk; never one that may be in flight or may have been sent.",
         [
             QUEUE,
@@ -104,28 +105,28 @@ operations! {
             optional("limit", ArgumentType::Number(1, 1_000), "Mails at most, the oldest first; 1000 where it is left out"),
             WHY,
         ]),
-    shows(Viewer, "explain", "/v1/explain/{id}", explain::answer => Explain(explain::Explained),
+    shows(Viewer, "explain", "/v1/explain/{id}", explain::respond => Explain(explain::Explained),
         "Tells a mail's state, why it has not been sent, what happens next, and what you can do now.",
         [INTENT]),
-    shows(Viewer, "intent", "/v1/intents/{id}", story::answer => Intent(story::Story),
+    shows(Viewer, "intent", "/v1/intents/{id}", story::respond => Intent(story::Story),
         "Shows a mail's full record: its times, attempts, changes of state and the provider's events.",
         [INTENT]).for_producers(),
-    changes(Admin, "cancel", "/v1/intents/{id}/cancel", cancel::answer => Cancel(cancel::Canceled),
+    changes(Admin, "cancel", "/v1/intents/{id}/cancel", cancel::respond => Cancel(cancel::Canceled),
         "Cancels one mail, unless it is being sent or has been sent.",
         [INTENT, NOTE]).for_producers(),
-    shows(Support, "reveal", "/v1/intents/{id}/reveal", reveal::answer => Reveal(reveal::Revealed),
+    shows(Support, "reveal", "/v1/intents/{id}/reveal", reveal::respond => Reveal(reveal::Revealed),
         "Shows a mail's recipients, and logs who asked.",
         [INTENT, NOTE]).by_post().reveals(),
-    shows(Viewer, "timeline", "/v1/intents/{id}/timeline", timeline::answer => Timeline(timeline::Timeline),
+    shows(Viewer, "timeline", "/v1/intents/{id}/timeline", timeline::respond => Timeline(timeline::Timeline),
         "Tells in plain words what happened to a mail, and what the app was told.",
         [INTENT]),
-    shows(Support, "message", "/v1/intents/{id}/message", message::answer => Message(message::ShownMessage),
+    shows(Support, "message", "/v1/intents/{id}/message", message::respond => Message(message::ShownMessage),
         "Shows a mail's content, attachments and timeline with its one-time codes hidden, and logs who asked.",
         [INTENT, NOTE]).by_post().reveals(),
-    shows(Support, "file", "/v1/intents/{id}/file", file::answer => File(file::MailFile),
+    shows(Support, "file", "/v1/intents/{id}/file", file::respond => File(file::MailFile),
         "Downloads one attachment of a mail, and logs who asked.",
         [INTENT, required("position", ArgumentType::Number(0, 19), "The attachment's position, as message lists it"), NOTE]).by_post().reveals(),
-    changes(Support, "send_again", "/v1/intents/{id}/send-again", send_again::answer => SendAgain(send_again::NewCopy),
+    changes(Support, "send_again", "/v1/intents/{id}/send-again", send_again::respond => SendAgain(send_again::NewCopy),
         "Sends a finished mail again as a new one, to its recipients or to a corrected address, and says who is left out.",
         [
             INTENT,
@@ -183,7 +184,7 @@ operations! {
     shows(Support, "recipient", "/v1/suppressions/look-up", suppressions::look_up => Recipient(suppressions::Recipient),
         "Shows what one recipient was sent lately, their refused mails, and their suppressions with the history.",
         [ADDRESS, RECIPIENT]).by_post(),
-    changes(Admin, "forget", "/v1/recipients/forget", forget::answer => Forget(forget::Forgotten),
+    changes(Admin, "forget", "/v1/recipients/forget", forget::respond => Forget(forget::Forgotten),
         "Removes one person's personal data, and says what it removed.",
         [
             optional("address", ArgumentType::Text, "The person's address, or else recipientHash"),
@@ -193,16 +194,16 @@ operations! {
             optional("keepPledges", ArgumentType::Flag, "Their pledges stay, with the forms that they came by"),
             NOTE,
         ]),
-    shows(Viewer, "parking", "/v1/parking", unreadable::list => Parking(Paged<unreadable::Parked>),
+    shows(Viewer, "parking", "/v1/parking", unreadable::list => Quarantine(Paged<unreadable::Quarantined>),
         "Lists the input that was quarantined because it could not be read.",
         [choice("state", &["parked", "replayed", "discarded"], "What became of it"), LIMIT, AFTER]),
-    shows(Support, "parked", "/v1/parking/{hash}", unreadable::show => Parked(unreadable::ParkedWithBody),
+    shows(Support, "parked", "/v1/parking/{hash}", unreadable::show => Quarantined(unreadable::QuarantinedWithBody),
         "Shows one quarantined input with its body, which may hold personal data.",
         [HASH]).reveals(),
-    changes(Admin, "replay_parked", "/v1/parking/{hash}/replay", unreadable::replay => ReplayParked(unreadable::ReplayedInput),
+    changes(Admin, "replay_parked", "/v1/parking/{hash}/replay", unreadable::replay => ReplayQuarantined(unreadable::ReplayedInput),
         "Processes one quarantined input again with the version that runs now.",
         [HASH, NOTE]).in_steps(),
-    changes(Admin, "discard_parked", "/v1/parking/{hash}/discard", unreadable::discard => DiscardParked(unreadable::Parked),
+    changes(Admin, "discard_parked", "/v1/parking/{hash}/discard", unreadable::discard => DiscardQuarantined(unreadable::Quarantined),
         "Discards one quarantined input for good.",
         [HASH, WHY]),
     changes(Admin, "discard_many", "/v1/parking/discard", unreadable::discard_many => DiscardMany(unreadable::Discarded),
@@ -228,7 +229,7 @@ operations! {
     changes(Admin, "lift_pause", "/v1/pauses/{scope}/lift", pauses::lift => LiftPause(pauses::PauseLifted),
         "Ends a pause, and releases the mails that waited for it.",
         [required("scope", ArgumentType::Text, "A family, or * for the pause of everything"), NOTE]),
-    shows(Viewer, "undelivered", "/v1/undelivered", watch::undelivered => Undelivered(Paged<watch::UndeliveredMail>),
+    shows(Viewer, "undelivered", "/v1/undelivered", monitoring::undelivered => Undelivered(Paged<monitoring::UndeliveredMail>),
         "Lists the mails that the provider accepted and for which it has sent no final event.",
         [
             optional("hours", ArgumentType::Number(1, 168), "Taken so many hours ago or longer; 24 where it is left out"),
@@ -240,16 +241,16 @@ operations! {
     changes(Admin, "retry_events", "/v1/webhook/retry", webhook::retry => RetryEvents(webhook::RetriedEvents),
         "Sends up to 10000 events again that the app's endpoint has not accepted, and retries them for another day.",
         [optional("event", ArgumentType::Text, "The one with this id"), NOTE]),
-    shows(Viewer, "reconciliation", "/v1/reconciliation", watch::reconciliation => Reconciliation(Items<watch::ReconciledDay>),
+    shows(Viewer, "reconciliation", "/v1/reconciliation", monitoring::reconciliation => Reconciliation(Items<monitoring::ReconciledDay>),
         "Shows for each day whether every recorded mail is still stored, and every sent mail has an event.",
         [LIMIT]),
-    shows(Viewer, "differences", "/v1/reconciliation/{day}", watch::differences => Differences(watch::Differences),
+    shows(Viewer, "differences", "/v1/reconciliation/{day}", monitoring::differences => Differences(monitoring::Differences),
         "Lists what a day's reconciliation found: missing rows, mails still waiting, mails without events and events without a mail.",
         [DAY, LIMIT]),
-    changes(Admin, "accept_missing", "/v1/reconciliation/{day}/accept", watch::accept => AcceptMissing(watch::MissingAccepted),
+    changes(Admin, "accept_missing", "/v1/reconciliation/{day}/accept", monitoring::accept => AcceptMissing(monitoring::MissingAccepted),
         "Ends the alarm about missing rows once somebody has found out what became of them.",
         [DAY, WHY]),
-    shows(Admin, "audit", "/v1/audit", watch::audit => Audit(Paged<watch::LogEntry>),
+    shows(Admin, "audit", "/v1/audit", monitoring::audit => Audit(Paged<monitoring::LogEntry>),
         "Lists what operators have changed, each entry with its link to the one before.",
         [
             choice("first", &["newest", "oldest"], "Where the list begins"),

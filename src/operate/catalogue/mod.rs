@@ -16,8 +16,8 @@ use crate::config::Role;
 pub use columns::{label, names_entry, place};
 pub use list::OPERATIONS;
 #[cfg(feature = "schemas")]
-pub(crate) use list::answer_schema;
-pub(crate) use list::{Answer, handle};
+pub(crate) use list::response_schema;
+pub(crate) use list::{OperationResponse, handle};
 
 /// An argument of every changing operation: run it and roll it back.
 pub const DRY_RUN: &str = "dryRun";
@@ -54,7 +54,7 @@ pub(crate) trait Shown: Sized {
     const OPERATION: &str;
 
     /// `None` for the answer of another operation.
-    fn of(answer: Answer) -> Option<Self>;
+    fn of(response: OperationResponse) -> Option<Self>;
 }
 
 /// What an operation does to the data.

@@ -9,7 +9,7 @@ use crate::mail::status::STATES;
 /// generic over the world, so the table cannot hold them.
 macro_rules! operations {
     ($(
-        $kind:ident($role:ident, $name:literal, $path:literal, $handler:path => $variant:ident($answer:ty), $about:literal, [$($argument:expr),* $(,)?])
+        $kind:ident($role:ident, $name:literal, $path:literal, $handler:path => $variant:ident($response:ty), $about:literal, [$($argument:expr),* $(,)?])
         $(.$more:ident())*
     ),* $(,)?) => {
         /// Every operation.
@@ -20,22 +20,22 @@ macro_rules! operations {
         /// What an operation answers.
         #[derive(serde::Serialize)]
         #[serde(untagged)]
-        pub(crate) enum Answer { $($variant($answer),)* }
-        $(shown!($kind, $name, $variant, $answer);)*
+        pub(crate) enum OperationResponse { $($variant($response),)* }
+        $(shown!($kind, $name, $variant, $response);)*
 
         /// Calls the handler of an operation.
-        pub(crate) async fn handle<W: World>(operation: &Operation, context: Context<'_, W>) -> Result<Done<Answer>, Failure> {
+        pub(crate) async fn handle<W: World>(operation: &Operation, context: Context<'_, W>) -> Result<Done<OperationResponse>, Failure> {
             match operation.name {
-                $($name => Ok(Done::<$answer>::from($handler(context).await?).map(Answer::$variant)),)*
+                $($name => Ok(Done::<$response>::from($handler(context).await?).map(OperationResponse::$variant)),)*
                 _ => Err(Response::no_such_endpoint().into()),
             }
         }
 
         /// The schema of an operation's answer.
         #[cfg(feature = "schemas")]
-        pub(crate) fn answer_schema(operation: &Operation) -> Option<fn(&mut schemars::SchemaGenerator) -> schemars::Schema> {
+        pub(crate) fn response_schema(operation: &Operation) -> Option<fn(&mut schemars::SchemaGenerator) -> schemars::Schema> {
             match operation.name {
-                $($name => Some(schemars::SchemaGenerator::subschema_for::<$answer>),)*
+                $($name => Some(schemars::SchemaGenerator::subschema_for::<$response>),)*
                 _ => None,
             }
         }
@@ -45,13 +45,13 @@ macro_rules! operations {
 /// Ties the answer of an operation that changes nothing to that operation.
 macro_rules! shown {
     (changes, $($rest:tt)*) => {};
-    (shows, $name:literal, $variant:ident, $answer:ty) => {
-        impl Shown for $answer {
+    (shows, $name:literal, $variant:ident, $response:ty) => {
+        impl Shown for $response {
             const OPERATION: &str = $name;
 
-            fn of(answer: Answer) -> Option<Self> {
-                if let Answer::$variant(answer) = answer {
-                    Some(answer)
+            fn of(response: OperationResponse) -> Option<Self> {
+                if let OperationResponse::$variant(response) = response {
+                    Some(response)
                 } else {
                     None
                 }

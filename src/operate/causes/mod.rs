@@ -1,23 +1,23 @@
 //! `GET /v1/causes`: what keeps mails from going out, grouped by cause, with what it means and what to do next.
 
-mod meaning;
+mod explanation;
 pub(crate) mod refused;
 
 use futures_util::future::try_join;
 use serde::Serialize;
 
-use self::meaning::{EVERYTHING, Meaning, meaning, means};
+use self::explanation::{EVERYTHING, Explanation, explanation, means};
 use super::handler::{Context, Failure};
 use super::story::time;
-use crate::db::watch::alarms;
-use crate::db::watch::causes::{Kept, causes};
-use crate::db::watch::refusals::{self, Refused};
-use crate::http::answers::{Items, Time, answers};
+use crate::db::monitoring::alarms;
+use crate::db::monitoring::causes::{Kept, causes};
+use crate::db::monitoring::refusals::{self, Refused};
+use crate::http::responses::{Items, Time, responses};
 use crate::mail::alarm::{UNHEARD, UNHEARD_TEXT, mail_page};
 use crate::mail::codes::{PASSED_ON, RefusalCode};
 use crate::mail::explain::May;
-use crate::mail::order::Order;
 use crate::mail::providers::PAUSE_PREFIX;
+use crate::mail::sorting::StableSort;
 use crate::ports::{Clock as _, World};
 
 /// Where a cause lies. The answer is sorted in this order, with the classes that hold back the most mails first.
@@ -49,14 +49,20 @@ pub(crate) enum Class {
 const DEAD: [&str; 2] = ["pipeline", "recipient"];
 
 /// Lists the causes, and adds a last entry if alarms cannot be posted.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Items<Holdup>, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Items<Holdup>, Failure> {
     let world = context.world;
     let (database, now) = (world.database(), world.clock().now());
     let (kept, refused) = try_join(causes(database, now), refusals::lately(database, now)).await?;
     let providers = &context.config.providers;
     let mut items: Vec<_> = kept
         .iter()
-        .map(|kept| shown(&meaning(kept, providers), kept, context.config.public_url.as_deref()))
+        .map(|kept| {
+            shown(
+                &explanation(kept, providers),
+                kept,
+                context.config.public_url.as_deref(),
+            )
+        })
         .collect();
     items.extend(refused.into_iter().map(of_refusals));
     // The sort is stable, so causes with the same title keep the database's order, the oldest first.
@@ -70,18 +76,18 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Items<Ho
     Ok(Items { items })
 }
 
-fn without_mails(meaning: &Meaning, cause: String, since: i64) -> Holdup {
+fn without_mails(explanation: &Explanation, cause: String, since: i64) -> Holdup {
     Holdup {
         cause,
-        class: meaning.class,
+        class: explanation.class,
         mails: 0,
         since: time(since),
         family: None,
         example: None,
         dead_class: None,
-        title: meaning.title,
-        text: meaning.text,
-        may: meaning.may,
+        title: explanation.title,
+        text: explanation.text,
+        may: explanation.may,
         paused_for: None,
         pause_reason: None,
         until: None,
@@ -93,7 +99,7 @@ fn without_mails(meaning: &Meaning, cause: String, since: i64) -> Holdup {
     }
 }
 
-fn shown(meaning: &Meaning, kept: &Kept, public_url: Option<&str>) -> Holdup {
+fn shown(explanation: &Explanation, kept: &Kept, public_url: Option<&str>) -> Holdup {
     let scope = kept
         .scope
         .clone()
@@ -102,19 +108,19 @@ fn shown(meaning: &Meaning, kept: &Kept, public_url: Option<&str>) -> Holdup {
         mails: kept.mails,
         family: kept.family.clone().or(scope),
         example: kept.example.clone(),
-        dead_class: DEAD.contains(&kept.standing.as_str()).then(|| kept.standing.clone()),
+        dead_class: DEAD.contains(&kept.category.as_str()).then(|| kept.category.clone()),
         paused_for: kept.reason.as_ref().and(kept.scope.clone()),
         pause_reason: kept.reason.clone(),
         until: kept.until.map(time),
         link: kept.caused_by.as_ref().map(|id| mail_page(public_url, id)),
-        ..without_mails(meaning, kept.cause.clone(), kept.since)
+        ..without_mails(explanation, kept.cause.clone(), kept.since)
     }
 }
 
 fn of_refusals(refused: Refused) -> Holdup {
     let is_about_mails = !refused.code.starts_with(PASSED_ON);
     let (title, text) = match refused.code.as_str() {
-        code if code == RefusalCode::ResendPaceFull.as_str() => (
+        code if code == RefusalCode::ResendRateLimitFull.as_str() => (
             "An app asks more of Resend than the pace allows",
             "These requests for contacts, domains or the like were refused, and the app may not have repeated them. Let it make fewer at once, or raise PACE_PER_SECOND, as far as Resend's limit allows.",
         ),
@@ -122,7 +128,7 @@ fn of_refusals(refused: Refused) -> Holdup {
             "Requests of an app were not passed on to Resend",
             "The app asked for contacts, domains or the like, and may have taken the refusal for an answer. Give it the rule resend= in PRODUCER_RULES and set RESEND_ACCOUNT_KEY, or let it use Resend's own key for what is never passed on.",
         ),
-        code if code == RefusalCode::KeyKnownWithOtherMeaning.as_str() => (
+        code if code == RefusalCode::KeyKnownWithOtherFingerprint.as_str() => (
             "An app has used one idempotency key for different mails",
             "The first mail of each key was recorded, and these were not. If they were repetitions whose text had changed, nothing is lost. Otherwise give each mail its own key.",
         ),
@@ -141,7 +147,7 @@ fn of_refusals(refused: Refused) -> Holdup {
     }
 }
 
-answers! {
+responses! {
     /// The mails that one cause keeps from going out.
     struct Holdup {
         cause: String,

@@ -1,7 +1,7 @@
 //! Says what was wrong with a refused mail, of which only the code is stored.
 
-use crate::db::watch::refusals::RefusedFor;
-use crate::http::answers::{Time, answers};
+use crate::db::monitoring::refusals::RefusedFor;
+use crate::http::responses::{Time, responses};
 use crate::mail::codes::{Codes as _, FieldCode, RefusalCode};
 use crate::operate::story::time;
 
@@ -73,7 +73,7 @@ impl From<RefusedFor> for RefusedMail {
     }
 }
 
-answers! {
+responses! {
     /// A mail to this recipient whose request was refused. Another request may have recorded it.
     struct RefusedMail {
         app: String,

@@ -5,8 +5,8 @@ use serde::Deserialize;
 use super::{ALL_FAMILIES, Reason, known_family};
 use crate::config::Config;
 use crate::db::operate::suppressions::{self, List};
-use crate::http::answers::answers;
 use crate::http::lists::note;
+use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
@@ -103,7 +103,7 @@ fn families<'a>(config: &Config, arguments: &'a Arguments) -> Result<Vec<&'a str
     Ok(families)
 }
 
-answers! {
+responses! {
     /// What became of a list. `lifted` and `invalid` are positions in `addresses`, from 0.
     #[derive(Default)]
     struct ImportedSuppressions {

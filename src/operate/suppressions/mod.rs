@@ -11,12 +11,12 @@ use super::causes::refused::RefusedMail;
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::config::Config;
+use crate::db::monitoring::refusals;
 use crate::db::operate::mails::Latest;
 use crate::db::operate::suppressions::{self, Change, Entry, Lifted, Subject};
-use crate::db::watch::refusals;
-use crate::http::answers::{Paged, Time, answers};
 use crate::http::lists::{Page, is_sha256, note, query_invalid};
 use crate::http::message::Response;
+use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::EventKind;
 use crate::mail::message::address;
@@ -47,7 +47,7 @@ pub(crate) async fn list<W: World>(
     let after = (at, Subject { recipient_hash, family });
     let now = world.clock().now();
     let entries = suppressions::list(world.database(), now, listed, after, page.rows_max()).await?;
-    Ok(page.answer(
+    Ok(page.respond(
         &entries,
         |entry| {
             let at = at.map(|_| format!(".{}", entry.created_at)).unwrap_or_default();
@@ -267,7 +267,7 @@ fn mail(mail: &Latest, hash: &str) -> RecipientMail {
     }
 }
 
-answers! {
+responses! {
     /// One recipient's suppressions and latest mails.
     struct Recipient {
         recipient_hash: String,

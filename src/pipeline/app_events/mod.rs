@@ -19,7 +19,7 @@ const HIDDEN_IN_SUBJECT: &str = "***";
 
 /// The event for a row; `None` if a newer version has written a type that this one does not know.
 pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
-    let event_type = AppEventType::of(&row.word, row.is_news)?;
+    let event_type = AppEventType::of(&row.word, row.is_provider_event)?;
     let created_at = Millis::new(row.at).to_string();
     let view = MailView::of(&row.mail, config);
     let data = EventData {
@@ -31,7 +31,7 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
             recipient_unclear: row.recipient_unclear.then_some(true),
         },
         detail: detail(event_type, row, view.as_ref(), &created_at),
-        ..view.map(|view| of_letter(&view, row, config)).unwrap_or_default()
+        ..view.map(|view| of_content(&view, row, config)).unwrap_or_default()
     };
     Some(AppEvent {
         id: event_id(&row.outbox_id, row.seq),
@@ -41,7 +41,7 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
     })
 }
 
-fn of_letter(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData {
+fn of_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData {
     let mut to = view.recipients();
     let named = row.recipient_hash.as_ref().and_then(|hash| {
         // Somebody whom the mail server refused is no recipient any more.
@@ -107,7 +107,7 @@ fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>,
         AppEventType::Failed => Detail::Failed {
             reason: text("reason", &row.cause),
         },
-        AppEventType::Suppressed if row.is_news => Detail::Suppressed {
+        AppEventType::Suppressed if row.is_provider_event => Detail::Suppressed {
             r#type: word("type", "OnAccountSuppressionList"),
             message: text("message", "The recipient is on the provider's suppression list."),
         },

@@ -5,7 +5,7 @@ use core::time::Duration;
 use az::SaturatingAs;
 
 use crate::config::Timing;
-use crate::db::consume::standing::MailState;
+use crate::db::consume::mail_states::MailState;
 use crate::mail::status;
 use crate::mail::time::Millis;
 
@@ -53,7 +53,7 @@ pub(super) fn queue_holds_message(wait: Duration, timing: &Timing) -> bool {
 
 /// The decision for the message of a mail that this invocation has no claim on, or no longer has.
 pub(super) fn for_unclaimed_mail(mail: &MailState, now: Millis, timing: &Timing) -> AckOrRetry {
-    if mail.status.standing() != status::Standing::Open {
+    if mail.status.phase() != status::Phase::Open {
         return AckOrRetry::Acknowledge;
     }
     if let Some(end) = mail.claim_expires_at.map(Millis::new) {

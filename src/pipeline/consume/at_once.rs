@@ -5,8 +5,8 @@ use core::time::Duration;
 use super::ack_or_retry::AckOrRetry;
 use super::run::{ClaimKind, MessageOutcome, Run};
 use crate::config::Config;
-use crate::db::publish::{Haste, Reservation};
-use crate::pipeline::haste::CLAIM_TIME_MAX;
+use crate::db::publish::{InlineSend, Reservation};
+use crate::pipeline::inline_send::CLAIM_TIME_MAX;
 use crate::ports::subrequests::INTAKE;
 use crate::ports::{Clock as _, World};
 
@@ -20,11 +20,11 @@ pub(in crate::pipeline) async fn send_at_once<W: World>(
     config: &Config,
     mails: &[Reservation],
 ) -> Vec<(String, u32)> {
-    let at_once = mails.iter().filter(|mail| mail.haste >= Haste::IfRoom);
+    let at_once = mails.iter().filter(|mail| mail.inline_send >= InlineSend::IfSlotFree);
     let ids: Vec<&str> = at_once.map(|mail| mail.id.as_str()).collect();
-    let kind = match mails.iter().map(|mail| mail.haste).max() {
-        Some(Haste::Urgent) => ClaimKind::Ordinary,
-        Some(Haste::IfRoom) => ClaimKind::IfRoomBy(world.clock().now().plus(ROOM_WITHIN)),
+    let kind = match mails.iter().map(|mail| mail.inline_send).max() {
+        Some(InlineSend::Urgent) => ClaimKind::Ordinary,
+        Some(InlineSend::IfSlotFree) => ClaimKind::IfSlotFreeBy(world.clock().now().plus(ROOM_WITHIN)),
         _ => return Vec::new(),
     };
     let mut subrequests = config.timing.subrequests();

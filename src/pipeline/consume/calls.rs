@@ -12,16 +12,16 @@ use futures_util::stream::FuturesUnordered;
 use super::breaker::{Breaker, Signal};
 use super::decide::History;
 use super::handover::{Dialogue, Handovers};
-use super::next_state::{NotCalled, after_answer, release};
+use super::next_state::{NotCalled, after_response, release};
 use super::request::ProviderRequest;
 use super::run::Claim;
 use super::send_or_wait::withheld;
 use crate::config::Config;
 use crate::db::consume::change::Change;
 use crate::mail::codes::{Cause, LogCode};
-use crate::mail::facts::Surroundings;
+use crate::mail::facts::Conditions;
 use crate::mail::proof::frozen::Assembled;
-use crate::mail::time::pace::Lane;
+use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::{Clock as _, Field, Level, Log as _, MailRequest, Mailer as _, World};
 use crate::provider;
@@ -34,7 +34,7 @@ struct CallRound<'a, 'claim, W> {
     world: &'a W,
     config: &'a Config,
     claim: &'a Claim,
-    surroundings: &'a Surroundings<'a>,
+    conditions: &'a Conditions<'a>,
     breaker: RefCell<&'a mut Breaker<'claim>>,
     handovers: Handovers,
     /// The earliest time of each provider's next call in each lane. It keeps calls apart even if earlier ones were late.
@@ -46,7 +46,7 @@ struct CallRound<'a, 'claim, W> {
 pub(super) async fn call_all<W: World>(
     world: &W,
     config: &Config,
-    (claim, surroundings): (&Claim, &Surroundings<'_>),
+    (claim, conditions): (&Claim, &Conditions<'_>),
     breaker: &mut Breaker<'_>,
     round: Vec<(&ProviderRequest, Millis, Lane)>,
 ) -> Vec<Change> {
@@ -54,7 +54,7 @@ pub(super) async fn call_all<W: World>(
         world,
         config,
         claim,
-        surroundings,
+        conditions,
         breaker: RefCell::new(breaker),
         handovers: Handovers::default(),
         next_call_at: RefCell::default(),
@@ -124,7 +124,7 @@ impl<W: World> CallRound<'_, '_, W> {
             return release(request, reason, &history, config);
         }
         // While it waited for its slot, a mail or the key may have expired, or quiet hours may have begun.
-        if let Some(changes) = withheld(request, self.surroundings, world, config) {
+        if let Some(changes) = withheld(request, self.conditions, world, config) {
             return changes;
         }
         let Some((provider, claimed)) = provider::named(request.provider).zip(request.mails.first()) else {
@@ -144,7 +144,7 @@ impl<W: World> CallRound<'_, '_, W> {
             claimed,
             is_called_off: Cell::new(false),
         };
-        let answer = match provider.has_dialogue() {
+        let response = match provider.has_dialogue() {
             true => world.mailer().send_in_dialogue(sent, &dialogue).await,
             false => world.mailer().send(sent).await,
         };
@@ -154,8 +154,8 @@ impl<W: World> CallRound<'_, '_, W> {
             return release(request, NotCalled::LeaseTooShort, &history, config);
         }
         let mut breaker = self.breaker.borrow_mut();
-        let (changes, signal) = after_answer((request, history), (provider, &answer), &breaker, config);
-        breaker.hear(signal, &claimed.mail, request.provider, now);
+        let (changes, signal) = after_response((request, history), (provider, &response), &breaker, config);
+        breaker.observe(signal, &claimed.mail, request.provider, now);
         if provider.has_dialogue() {
             self.handovers.finished.borrow_mut().extend(changes.iter().cloned());
         }

@@ -11,13 +11,13 @@ use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 
 /// What a claim may send of the apps that have a limit.
-pub(super) struct Room {
+pub(super) struct DailyQuota {
     allowances: Vec<Allowance>,
     /// What its requests have taken so far, by app.
     taken: BTreeMap<usize, i64>,
 }
 
-impl Room {
+impl DailyQuota {
     pub(super) const fn new(allowances: Vec<Allowance>) -> Self {
         Self {
             allowances,
@@ -49,7 +49,7 @@ impl Room {
             reasons.push(match over {
                 // Another claim may hold a whole mailing, of which it is about to put most back.
                 Some(own) if is_urgent && own.counted < own.ceiling.min(own.used) => {
-                    NotCalled::Waits(Wait::Paced, now.plus(SHORT_WAIT))
+                    NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))
                 }
                 Some(_) => NotCalled::Waits(Wait::AppLimit, NEVER),
                 None => NotCalled::BatchStopped,

@@ -99,11 +99,11 @@ async fn call<W: World>(world: &W, config: &Config, scope: &str) -> Option<Signa
         idempotency_key: key,
         batch: false,
     };
-    let answer = world.mailer().send(request).await;
-    let answers = provider.answers(&answer, &body, None, world.clock().now());
+    let response = world.mailer().send(request).await;
+    let responses = provider.classify(&response, &body, None, world.clock().now());
     let case = Case {
         role: Role::Own,
         ..Case::default()
     };
-    Some(decide(answers.first()?, case, config.timing_of(provider.name())).1)
+    Some(decide(responses.first()?, case, config.timing_of(provider.name())).1)
 }

@@ -22,7 +22,7 @@
 //! If little of the provider's window is left, steps 2 and 3 run in several rounds (`rounds.rs`). The transaction that
 //! opens a round also writes the results of the one before.
 //!
-//! Mails with haste (`pipeline/haste.rs`) go through steps 1 to 4 in the invocation that recorded them (`at_once.rs`).
+//! Mails with haste (`pipeline/inline_send.rs`) go through steps 1 to 4 in the invocation that recorded them (`at_once.rs`).
 //!
 //! A *poison message* is that of a mail whose last claim ended without a settle, so the mail may be what crashed the
 //! Worker. Each goes through steps 1 to 4 in isolation, after all other mails.

@@ -13,18 +13,18 @@ use crate::db::consume::change::{Change, Reply};
 use crate::mail::attempt::{GivesUp, Outcome};
 use crate::mail::codes::Cause;
 use crate::mail::message::address;
-use crate::mail::order::Gather;
 use crate::mail::route::providers_of;
+use crate::mail::sorting::Gather;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::time::backoff::spread;
 use crate::mail::wait::{Wait, Waiting};
-use crate::ports::MailAnswer;
+use crate::ports::CallResult;
 use crate::provider::Provider;
 use crate::provider::summary::MailSummary;
 
 /// The longest wait for room in the pace, so that a raised pace takes effect within this time.
-const PACED_WAIT_MAX: Duration = Duration::from_secs(900);
+const RATE_LIMITED_WAIT_MAX: Duration = Duration::from_secs(900);
 /// The longest wait of a mail that is blocked by its family's mode or by a change of account. A person has to act, and
 /// the relay wakes the mail once they have (`db::relay::kept_back`).
 const BLOCKED_WAIT_MAX: Duration = Duration::from_secs(3_600);
@@ -45,7 +45,7 @@ pub(super) enum NotCalled {
     /// Its batch request cannot go out because of another mail. It goes on without that one.
     BatchStopped,
     /// The pace has no room for it before this time.
-    Paced(Millis),
+    RateLimited(Millis),
     /// The answer to another call was a rate limit until this time.
     CoolingDown(Millis),
     /// The claim could end before the answer comes.
@@ -96,8 +96,8 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
         NotCalled::RequestOutdated => anew(Cause::FrozenAnew, GivesUp::Outdated),
         NotCalled::SecondCopy => anew(Cause::SecondCopy, GivesUp::FirstCopy),
         NotCalled::BatchStopped => waits(Cause::BatchStopped, SHORT_WAIT),
-        NotCalled::Paced(until) => waits(Cause::Paced, throttled(until).min(PACED_WAIT_MAX)),
-        NotCalled::CoolingDown(until) => with_error(Cause::ProviderBraked, throttled(until)),
+        NotCalled::RateLimited(until) => waits(Cause::RateLimited, throttled(until).min(RATE_LIMITED_WAIT_MAX)),
+        NotCalled::CoolingDown(until) => with_error(Cause::ProviderCooldown, throttled(until)),
         NotCalled::LeaseTooShort => with_error(
             Cause::LeaseTooShort,
             spread(SHORT_WAIT, timing.backoff_base, history.random),
@@ -113,15 +113,15 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
 }
 
 /// The next states of a request's mails after its call, and what the answer says about the provider.
-pub(super) fn after_answer(
+pub(super) fn after_response(
     (request, history): (&ProviderRequest, History),
-    (provider, raw): (&dyn Provider, &MailAnswer),
+    (provider, raw): (&dyn Provider, &CallResult),
     breaker: &Breaker<'_>,
     config: &Config,
 ) -> (Vec<Change>, Signal) {
     let timing = config.timing_of(request.provider);
-    let answers = provider.answers(raw, request.body(), request.batch_size, history.now);
-    let is_accepted = answers.iter().all(|answer| answer.message_id().is_some());
+    let responses = provider.classify(raw, request.body(), request.batch_size, history.now);
+    let is_accepted = responses.iter().all(|response| response.message_id().is_some());
     let sent = if is_accepted {
         Vec::new()
     } else {
@@ -132,18 +132,18 @@ pub(super) fn after_answer(
     let refused = provider.refused_recipients(raw);
     let (mut changes, mut signals) = (Vec::new(), Vec::new());
     for claimed in &request.mails {
-        let Some(answer) = answers.get(claimed.position) else {
+        let Some(response) = responses.get(claimed.position) else {
             continue;
         };
         let (decision, signal) = decide(
-            answer,
+            response,
             case(claimed, history, (provider, &sent), breaker, config),
             timing,
         );
         let change = Change {
             http_status: raw.status(),
             reply: reply.as_deref().map(Reply::of),
-            message_id: answer.message_id().map(str::to_owned),
+            message_id: response.message_id().map(str::to_owned),
             refusals: decision
                 .refusal
                 .map(|refusal| claimed.mail.refusals_with(refusal, request.provider, history.now)),

@@ -33,6 +33,6 @@ pub async fn consume<W: World>(world: &W, config: &Config, messages: &[ReceivedM
             None => {}
         }
     }
-    batch.park_orphans(world, &orphans).await;
+    batch.quarantine_orphans(world, &orphans).await;
     batch.decisions
 }

@@ -5,7 +5,7 @@ use crate::db::consume::change::{Bounce, Change, Reply};
 use crate::mail::attempt::Outcome;
 use crate::mail::proof::keys::{Secret, recipient_hash};
 use crate::mail::status::Status;
-use crate::provider::answer::RefusedRecipient;
+use crate::provider::response::RefusedRecipient;
 
 /// Adds them to the change of their mail: those who do not exist are suppressed, and a mail that was or may have been accepted went
 /// without them all, which the app hears as a bounce for each.

@@ -4,11 +4,11 @@ use super::breaker::Breaker;
 use super::next_state::{NotCalled, due_after};
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
 use crate::config::Config;
-use crate::db::consume::claim::StoredLetter;
+use crate::db::consume::claim::StoredContent;
 use crate::mail::codes::Cause;
-use crate::mail::facts::Surroundings;
+use crate::mail::facts::Conditions;
 use crate::mail::message::attachment::{Attachment, base64_len};
-use crate::mail::message::letter::{Body, Letter};
+use crate::mail::message::content::{Body, MailContent};
 use crate::mail::message::{redirect, unsubscribe};
 use crate::mail::proof::frozen::freeze;
 use crate::mail::status::Status;
@@ -24,7 +24,7 @@ use crate::render::{Draft, RenderError};
 pub(super) fn route_and_render(
     request: &mut ProviderRequest,
     breaker: &Breaker<'_>,
-    surroundings: &Surroundings<'_>,
+    conditions: &Conditions<'_>,
     config: &Config,
     now: Millis,
 ) -> Result<(), NotCalled> {
@@ -34,22 +34,22 @@ pub(super) fn route_and_render(
         chosen.map_err(|waiting| NotCalled::Waits(waiting.wait, due_after(&waiting, request, now)))
     };
     let chosen = choose(request, !request.is_in_doubt())?;
-    let letter = match core::mem::replace(&mut request.body, RequestBody::Unusable(Cause::LetterMissing)) {
-        RequestBody::Unrendered(letter) => letter,
+    let content = match core::mem::replace(&mut request.body, RequestBody::Unusable(Cause::ContentMissing)) {
+        RequestBody::Unrendered(content) => content,
         body @ (RequestBody::Ready(_) | RequestBody::Unusable(_)) => {
             request.body = body;
             let stays = chosen == request.provider;
             return stays.then_some(()).ok_or(NotCalled::RequestOutdated);
         }
     };
-    let write = |request: &mut ProviderRequest, letter, provider| {
-        let claimed = request.mails.first_mut().ok_or(Cause::LetterMissing)?;
+    let write = |request: &mut ProviderRequest, content, provider| {
+        let claimed = request.mails.first_mut().ok_or(Cause::ContentMissing)?;
         let template = claimed.mail.template.as_deref();
         claimed.template_version = template.and_then(|name| config.policy.version_of(name));
         claimed.link_needs_row = false;
-        let mut suppressed = surroundings.suppressed_positions(&claimed.mail, now);
+        let mut suppressed = conditions.suppressed_positions(&claimed.mail, now);
         suppressed.extend(&claimed.left_out);
-        let (body, left_out) = render(claimed, letter, &suppressed, provider, config, now)?;
+        let (body, left_out) = render(claimed, content, &suppressed, provider, config, now)?;
         let frozen = freeze(body);
         let files = frozen.files().iter().map(|file| base64_len(file.bytes));
         claimed.size = files.fold(frozen.body().len(), usize::saturating_add);
@@ -58,11 +58,11 @@ pub(super) fn route_and_render(
         Ok(())
     };
     // An unrendered request has its family's provider, so another one is the fallback.
-    let spare = (chosen != request.provider).then(|| letter.clone());
-    let written = match (write(request, letter, chosen), spare) {
-        (Err(Cause::NotCarried | Cause::LetterTooLarge), Some(letter)) => {
+    let spare = (chosen != request.provider).then(|| content.clone());
+    let written = match (write(request, content, chosen), spare) {
+        (Err(Cause::NotCarried | Cause::ContentTooLarge), Some(content)) => {
             let own = choose(request, false)?;
-            write(request, letter, own)
+            write(request, content, own)
         }
         (written, _) => written,
     };
@@ -80,44 +80,44 @@ pub(super) fn route_and_render(
 /// The cause that says what is wrong with the letter, its attachments or its template, or that nobody may get it.
 fn render(
     claimed: &ClaimedMail,
-    stored: StoredLetter,
+    stored: StoredContent,
     suppressed: &[usize],
     provider: &str,
     config: &Config,
     now: Millis,
 ) -> Result<(String, Vec<usize>), Cause> {
     let provider = provider::named(provider).ok_or(Cause::ProviderMissing)?;
-    let mut letter =
-        Letter::from_json(&stored.letter.ok_or(Cause::LetterMissing)?).map_err(|_| Cause::LetterUnreadable)?;
-    let selected = letter.recipients.select(suppressed, config.allowed.as_ref());
-    let (recipients, left_out) = selected.ok_or_else(|| match letter.recipients.select(suppressed, None) {
+    let mut content =
+        MailContent::from_json(&stored.content.ok_or(Cause::ContentMissing)?).map_err(|_| Cause::ContentUnreadable)?;
+    let selected = content.recipients.select(suppressed, config.allowed.as_ref());
+    let (recipients, left_out) = selected.ok_or_else(|| match content.recipients.select(suppressed, None) {
         Some(_) => Cause::RecipientNotAllowed,
         // Some in `to` were over their limit, and the others are suppressed.
         None => Cause::RecipientSuppressed,
     })?;
-    let attachments = attachments(stored.attachments, &letter)?;
-    let unsubscribe = unsubscribe_link(claimed, &letter, config)?;
-    if unsubscribe.is_some() && letter.recipients.are_several() {
+    let attachments = attachments(stored.attachments, &content)?;
+    let unsubscribe = unsubscribe_link(claimed, &content, config)?;
+    if unsubscribe.is_some() && content.recipients.are_several() {
         return Err(Cause::NotCarried);
     }
     let template = claimed.mail.template.as_deref();
-    match (&letter.body, template) {
+    match (&content.body, template) {
         (Body::Data(_), Some(name)) if config.policy.version_of(name).is_none() => return Err(Cause::TemplateMissing),
-        (Body::Data(_), None) | (Body::Content(_), Some(_)) => return Err(Cause::LetterUnreadable),
+        (Body::Data(_), None) | (Body::Ready(_), Some(_)) => return Err(Cause::ContentUnreadable),
         _ => {}
     }
     if let Some(allowed) = &config.allowed {
-        let headers = &mut letter.head.headers;
+        let headers = &mut content.head.headers;
         if allowed.redirect_to.is_some() {
             let replaced = Vec::from_iter(left_out.iter().copied().filter(|at| !suppressed.contains(at)));
-            headers.extend(redirect::headers(&letter.recipients, &replaced, &recipients));
+            headers.extend(redirect::headers(&content.recipients, &replaced, &recipients));
         }
         headers.retain(|name, value| allowed.admits_header(name, value));
     }
-    letter.recipients = recipients;
+    content.recipients = recipients;
     // The intake has asked only the family's own provider about the headers.
     let head = Outline {
-        head: &letter.head,
+        head: &content.head,
         has_unsubscribe_link: unsubscribe.is_some(),
         reply_addresses: 0,
         parts: Some(["", ""]),
@@ -128,7 +128,7 @@ fn render(
         return Err(Cause::NotCarried);
     }
     let draft = Draft {
-        letter: &letter,
+        content: &content,
         family: claimed.family,
         template,
         outbox_id: &claimed.mail.id,
@@ -147,8 +147,8 @@ const fn cause_of(error: RenderError) -> Cause {
         RenderError::DataInvalid => Cause::TemplateDataInvalid,
         RenderError::TemplateFailed => Cause::TemplateFailed,
         RenderError::SubjectInvalid => Cause::SubjectInvalid,
-        RenderError::LetterEmpty => Cause::LetterEmpty,
-        RenderError::LetterTooLarge => Cause::LetterTooLarge,
+        RenderError::ContentEmpty => Cause::ContentEmpty,
+        RenderError::ContentTooLarge => Cause::ContentTooLarge,
         RenderError::HeaderInvalid => Cause::HeaderInvalid,
         RenderError::TagsInvalid => Cause::TagsInvalid,
         RenderError::NotCarried => Cause::NotCarried,
@@ -157,10 +157,10 @@ const fn cause_of(error: RenderError) -> Cause {
 
 /// Reads all of the letter's attachments: a mail never goes out with one missing. The stored text is taken by value and
 /// freed here, because it may have megabytes that the request is about to need.
-fn attachments(text: Option<String>, letter: &Letter) -> Result<Vec<Attachment>, Cause> {
+fn attachments(text: Option<String>, content: &MailContent) -> Result<Vec<Attachment>, Cause> {
     let stored = text.map_or(Ok(Vec::new()), |text| Attachment::list_from_json(&text));
     let attachments = stored.map_err(|_| Cause::AttachmentsUnreadable)?;
-    if attachments.len() == letter.attachments {
+    if attachments.len() == content.attachments {
         Ok(attachments)
     } else {
         Err(Cause::AttachmentsMissing)
@@ -168,7 +168,7 @@ fn attachments(text: Option<String>, letter: &Letter) -> Result<Vec<Attachment>,
 }
 
 /// The unsubscribe link, if the mail's family has one. A mail that should have the link never goes out without it.
-fn unsubscribe_link(claimed: &ClaimedMail, letter: &Letter, config: &Config) -> Result<Option<String>, Cause> {
+fn unsubscribe_link(claimed: &ClaimedMail, content: &MailContent, config: &Config) -> Result<Option<String>, Cause> {
     if !claimed.family.is_some_and(|family| family.unsubscribe) {
         return Ok(None);
     }
@@ -178,7 +178,7 @@ fn unsubscribe_link(claimed: &ClaimedMail, letter: &Letter, config: &Config) -> 
     let (secret, mail) = (&config.recipient_secret, &claimed.mail);
     let token = unsubscribe::token(secret, &mail.id);
     // The page is shown without the letter, which is gone by then.
-    let mut query = Vec::from_iter(letter.locale.iter().map(|locale| format!("lang={locale}")));
+    let mut query = Vec::from_iter(content.locale.iter().map(|locale| format!("lang={locale}")));
     let subject = unsubscribe::subject(secret, &mail.id, &mail.family, &mail.recipient_hash);
     query.push(format!("{}={subject}", unsubscribe::SUBJECT_PARAMETER));
     Ok(Some(format!("{public_url}/v1/unsubscribe/{token}?{}", query.join("&"))))

@@ -6,7 +6,7 @@ use super::breaker::Breaker;
 use super::decide::History;
 use super::next_state::NotCalled;
 use crate::config::Config;
-use crate::db::consume::claim::{Claimed, FrozenRequest, StoredLetter};
+use crate::db::consume::claim::{Claimed, FrozenRequest, StoredContent};
 use crate::db::consume::open::{Opening, OpeningMail, Take};
 use crate::mail::codes::Cause;
 use crate::mail::daily::Place;
@@ -14,10 +14,10 @@ use crate::mail::facts::Mail;
 use crate::mail::family::Family;
 use crate::mail::id::attempt_id;
 use crate::mail::message::attachment::{Bytes, StoredFile};
-use crate::mail::order::{Gather, Order};
 use crate::mail::proof::frozen::FrozenBody;
+use crate::mail::sorting::{Gather, StableSort};
 use crate::mail::time::Millis;
-use crate::mail::time::pace::Lane;
+use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::window::Repetition;
 use crate::pipeline::quiet_hours::QuietHours;
 use crate::ports::{Clock as _, World, random_number};
@@ -49,7 +49,7 @@ pub(super) struct ProviderRequest {
 #[derive(Debug)]
 pub(super) enum RequestBody {
     /// There is no body yet: the letter of its one mail has to be rendered.
-    Unrendered(StoredLetter),
+    Unrendered(StoredContent),
     /// It is sent byte for byte. Step 2 stores it, unless an earlier claim has.
     Ready(FrozenBody),
     /// The body cannot be had, for this cause.
@@ -87,21 +87,21 @@ pub(super) struct ClaimedMail {
 /// Groups the claimed mails by their frozen requests, the most urgent first. A mail without one gets a request of its
 /// own.
 pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, config: &Config) -> Vec<ProviderRequest> {
-    let mut letters: BTreeMap<_, _> = read.letters.drain(..).map(|one| (one.id.clone(), one)).gather();
+    let mut contents: BTreeMap<_, _> = read.contents.drain(..).map(|one| (one.id.clone(), one)).gather();
     let mut frozen: BTreeMap<_, _> = read.requests.drain(..).map(|one| (one.id.clone(), one)).gather();
     let mut requests: Vec<ProviderRequest> = Vec::new();
     for mail in read.mails.drain(..) {
         let id = mail.request_id.as_ref().unwrap_or(&mail.idempotency_key).clone();
         let frozen_for = mail.provider.as_deref().filter(|_| mail.request_sha256.is_some());
         let provider = config.providers.of_mail(&mail.family, frozen_for);
-        let letter = letters.remove(&mail.id);
+        let content = contents.remove(&mail.id);
         let family = config.policy.family(&mail.family);
-        let time_zone = letter.as_ref().and_then(|letter| letter.time_zone.as_deref());
+        let time_zone = content.as_ref().and_then(|content| content.time_zone.as_deref());
         let claimed = ClaimedMail {
             hours: family.and_then(|family| QuietHours::of(family, time_zone)),
             family,
-            own_sender: letter.as_ref().is_some_and(|letter| letter.own_sender),
-            has_files: letter.as_ref().is_some_and(|letter| letter.attachments.is_some()),
+            own_sender: content.as_ref().is_some_and(|content| content.own_sender),
+            has_files: content.as_ref().is_some_and(|content| content.attachments.is_some()),
             attempt: attempt_id(world.clock().now(), world.random()),
             position: mail.request_position.unwrap_or(0),
             size: 0,
@@ -117,7 +117,7 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
         }
         let mut earlier = frozen.remove(&id).filter(|_| claimed.mail.request_sha256.is_some());
         let body = match (&claimed.mail.request_sha256, &mut earlier) {
-            (None, _) => letter.map_or(RequestBody::Unusable(Cause::LetterMissing), RequestBody::Unrendered),
+            (None, _) => content.map_or(RequestBody::Unusable(Cause::ContentMissing), RequestBody::Unrendered),
             (Some(_), None) => RequestBody::Unusable(Cause::SealMissing),
             (Some(sha256), Some(earlier)) => FrozenBody::verify(core::mem::take(&mut earlier.body), sha256)
                 .map_or(RequestBody::Unusable(Cause::SealCorrupt), RequestBody::Ready),

@@ -2,7 +2,7 @@
 
 use super::request::ProviderRequest;
 use super::run::Run;
-use crate::mail::order::Order;
+use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
 
 /// The most bytes of the requests of one claim, beyond the first. Templates can render far more than the claim has read, and a call

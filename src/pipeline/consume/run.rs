@@ -7,7 +7,7 @@ use super::ack_or_retry::{self, AckOrRetry};
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
 use crate::db::consume::claim::{ClaimRequest, Claimed, claim};
-use crate::db::consume::standing::MailState;
+use crate::db::consume::mail_states::MailState;
 use crate::mail::codes::LogCode;
 use crate::mail::id::claim_token;
 use crate::mail::status;
@@ -39,7 +39,7 @@ pub(super) enum ClaimKind {
     /// All but poison messages.
     Ordinary,
     /// The same, if the pace has a slot by then and few other mails are claimed.
-    IfRoomBy(Millis),
+    IfSlotFreeBy(Millis),
     /// Only a poison message.
     Isolated,
 }
@@ -133,9 +133,9 @@ impl<'a, W: World> Run<'a, W> {
             expires_at: now.plus(self.claim_time),
             took: Duration::ZERO,
         };
-        let (calls_max, room_by) = match kind {
+        let (calls_max, slot_by) = match kind {
             ClaimKind::Ordinary => (self.calls_max, None),
-            ClaimKind::IfRoomBy(at) => (self.calls_max, Some(at)),
+            ClaimKind::IfSlotFreeBy(at) => (self.calls_max, Some(at)),
             ClaimKind::Isolated => (1, None),
         };
         let calls_max = calls_max.clamp(1, BATCH_MAX);
@@ -149,7 +149,7 @@ impl<'a, W: World> Run<'a, W> {
             calls_beside_poison: self.calls_max.saturating_sub(POISON_MESSAGE).clamp(1, calls_max),
             bytes_max: CLAIM_BYTES_MAX,
             alone: kind == ClaimKind::Isolated,
-            room_by,
+            slot_by,
             daily_limits: &self.config.daily_limits,
             batch_families: &self.config.batch_families(),
         };
@@ -174,7 +174,7 @@ impl<'a, W: World> Run<'a, W> {
             .extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::MailMissing)));
         // A batch request is isolated as a whole, and claiming one of its mails claims them all.
         let (mut poison_ids, mut requests) = (Vec::new(), BTreeSet::new());
-        for mail in &claimed.standings {
+        for mail in &claimed.states {
             let decision = if mail.is_ours {
                 // Unless the settle decides otherwise, the message comes again after the claim's end.
                 ack_or_retry::retry_after(self.claim_time.saturating_add(timing.skew))
@@ -208,7 +208,7 @@ impl<'a, W: World> Run<'a, W> {
 /// Whether a mail could be claimed now, but only in isolation, because its last claim ended without a settle.
 fn must_run_isolated(mail: &MailState, now: Millis) -> bool {
     let is_over = |at: i64| at <= now.get();
-    mail.status.standing() == status::Standing::Open
+    mail.status.phase() == status::Phase::Open
         && mail.is_poison
         && is_over(mail.due_at)
         && mail.claim_expires_at.is_none_or(is_over)

@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::batch_requests::merge_into_batches;
 use super::breaker::Breaker;
 use super::calls::call_all;
-use super::daily_limit::Room;
+use super::daily_limit::DailyQuota;
 use super::decide::SHORT_WAIT;
 use super::files::load_files;
 use super::next_state::{NotCalled, release};
@@ -14,14 +14,14 @@ use super::request::{ClaimedMail, ProviderRequest, group_by_request};
 use super::rounds::{self, RoundPlan};
 use super::run::{Claim, ClaimKind, Run};
 use super::send_or_wait::{release_each, withheld};
-use super::slots::{Pace, PlannedCall};
+use super::slots::{PlannedCall, RateLimits};
 use crate::db::consume::change::Change;
 use crate::db::consume::claim::Claimed;
 use crate::db::consume::open::{OpenRequest, Opened, open};
 use crate::mail::codes::LogCode;
-use crate::mail::facts::Surroundings;
-use crate::mail::order::Order;
+use crate::mail::facts::Conditions;
 use crate::mail::providers::pause_scope;
+use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 use crate::ports::database::DatabaseError;
@@ -35,20 +35,20 @@ impl<W: World> Run<'_, W> {
         let (world, config) = (self.world, self.config);
         let now = world.clock().now();
         let requests = group_by_request(&mut claimed, world, config);
-        let surroundings = &claimed.surroundings;
-        let mut breaker = Breaker::new(config, surroundings, claimed.streaks);
-        let mut room = Room::new(claimed.allowances);
+        let conditions = &claimed.conditions;
+        let mut breaker = Breaker::new(config, conditions, claimed.streaks);
+        let mut daily_quota = DailyQuota::new(claimed.allowances);
         let (mut ready, mut changes) = (Vec::new(), Vec::new());
         for mut request in requests {
-            if let Some(next) = withheld(&request, surroundings, world, config) {
+            if let Some(next) = withheld(&request, conditions, world, config) {
                 changes.extend(next);
-            } else if let Some(reasons) = room.place(&mut request, now) {
+            } else if let Some(reasons) = daily_quota.place(&mut request, now) {
                 changes.extend(release_each(&request, reasons, world, config));
-            } else if let Err(reason) = route_and_render(&mut request, &breaker, surroundings, config, now) {
+            } else if let Err(reason) = route_and_render(&mut request, &breaker, conditions, config, now) {
                 changes.extend(release(&request, reason, &request.history(world), config));
             } else if let Some(claimed) = request.mails.first() {
                 breaker.admit(&claimed.mail, request.provider);
-                room.take(&request);
+                daily_quota.take(&request);
                 ready.push(request);
             }
         }
@@ -69,9 +69,9 @@ impl<W: World> Run<'_, W> {
             run: self,
             claim,
             breaker,
-            pace: Pace(claimed.free_at),
+            rate_limit: RateLimits(claimed.free_at),
             changes,
-            surroundings,
+            conditions,
         };
         holding(share.as_ref(), world.clock(), dispatch.run_rounds(plan)).await;
         drop(share);
@@ -87,9 +87,9 @@ impl<W: World> Run<'_, W> {
 struct Dispatch<'a, 'run, W> {
     run: &'a mut Run<'run, W>,
     claim: &'a Claim,
-    surroundings: &'a Surroundings<'a>,
+    conditions: &'a Conditions<'a>,
     breaker: Breaker<'a>,
-    pace: Pace,
+    rate_limit: RateLimits,
     /// What is decided and not written yet. The next round's transaction writes it with the breaker's findings, or else the settle does.
     changes: Vec<Change>,
 }
@@ -128,7 +128,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         );
         self.breaker.findings.probed = probed;
         self.run.report(&opened.settled, &changes, &findings, now);
-        self.run.report_lost_claims(&opened.standings);
+        self.run.report_lost_claims(&opened.states);
         self.call_provider(&planned, &opened, now).await;
         Ok(())
     }
@@ -138,7 +138,7 @@ impl<W: World> Dispatch<'_, '_, W> {
     fn latest_slot(&self, now: Millis) -> Millis {
         let timing = &self.run.config.timing;
         let last_call = self.claim.ends.minus(timing.provider_timeout).minus(timing.skew);
-        now.plus(timing.pace_wait).min(last_call)
+        now.plus(timing.rate_limit_wait).min(last_call)
     }
 
     /// Gives each request a slot of the pace, and releases those whose slot is too far ahead.
@@ -146,16 +146,16 @@ impl<W: World> Dispatch<'_, '_, W> {
         let config = self.run.config;
         // The first call can only start after the next round trip. If the slots began now, every call would be late, and the
         // last one would come too close to the first call of the next queue batch.
-        let is_paced = |request: &ProviderRequest| config.timing_of(request.provider).pace_interval_ms() > 0;
-        let lead = if round.iter().any(is_paced) {
-            self.claim.took.min(config.timing.pace_wait)
+        let is_rate_limited = |request: &ProviderRequest| config.timing_of(request.provider).call_interval_ms() > 0;
+        let lead = if round.iter().any(is_rate_limited) {
+            self.claim.took.min(config.timing.rate_limit_wait)
         } else {
             Duration::ZERO
         };
         let latest = self.latest_slot(now);
-        let mut planned = self.pace.plan(round, config, now.plus(lead), latest);
+        let mut planned = self.rate_limit.plan(round, config, now.plus(lead), latest);
         for late in planned.extract_if(.., |call| call.at > latest) {
-            self.release(late.request, NotCalled::Paced(late.at));
+            self.release(late.request, NotCalled::RateLimited(late.at));
         }
         planned
     }
@@ -175,7 +175,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         let probes = planned
             .iter()
             .filter(|call| !call.request.probes(&self.breaker).is_empty());
-        let answered_at = probes.map(|call| {
+        let responded_at = probes.map(|call| {
             let last_reply = call.request.has_dialogue().then(|| config.timing.last_reply_time());
             let timed_out = call.at.plus(config.timing.provider_timeout);
             timed_out.plus(last_reply.unwrap_or_default())
@@ -183,7 +183,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         let request = OpenRequest {
             token: &self.claim.token,
             now,
-            probe_ends: answered_at.max().unwrap_or(now).plus(config.timing.skew),
+            probe_ends: responded_at.max().unwrap_or(now).plus(config.timing.skew),
             provider_scope: &config.provider_scope,
             changes: &self.changes,
             findings: &self.breaker.findings,
@@ -202,14 +202,14 @@ impl<W: World> Dispatch<'_, '_, W> {
             match granted_slot(opened, request) {
                 Some(at) => calls.push((request, at, lane)),
                 // Since the claim, another Worker has taken the slot or the probe, or has begun a pause. The next claim sees which.
-                None => self.release(request, NotCalled::Waits(Wait::Paced, now.plus(SHORT_WAIT))),
+                None => self.release(request, NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))),
             }
         }
         // Calls start in the order of their slots, so one that waits long for its family or domain delays no other.
         calls.order_by_key(|(_, planned_at, _)| *planned_at);
         let Run { world, config, .. } = *self.run;
         self.run.subrequests.take(calls.len());
-        let changes = call_all(world, config, (self.claim, self.surroundings), &mut self.breaker, calls).await;
+        let changes = call_all(world, config, (self.claim, self.conditions), &mut self.breaker, calls).await;
         self.changes.extend(changes);
     }
 

@@ -8,7 +8,7 @@ use crate::db::consume::change::Change;
 use crate::mail::attempt::GivesUp;
 use crate::mail::codes::Cause;
 use crate::mail::daily::day_of;
-use crate::mail::facts::Surroundings;
+use crate::mail::facts::Conditions;
 use crate::mail::next_step::{NextStep, Payload, next_step};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -27,11 +27,11 @@ enum Withheld {
 /// The next states of a request's mails, unless it goes out now. They go out, wait and end together.
 pub(super) fn withheld(
     request: &ProviderRequest,
-    surroundings: &Surroundings<'_>,
+    conditions: &Conditions<'_>,
     world: &impl World,
     config: &Config,
 ) -> Option<Vec<Change>> {
-    Some(match why_not_called(request, surroundings, world, config)? {
+    Some(match why_not_called(request, conditions, world, config)? {
         Withheld::All(reason) => release(request, reason, &request.history(world), config),
         Withheld::Each(reasons) => release_each(request, reasons, world, config),
     })
@@ -62,12 +62,12 @@ pub(super) fn release_each(
 /// Why a request does not go out now; `None` if it does.
 fn why_not_called(
     request: &ProviderRequest,
-    surroundings: &Surroundings<'_>,
+    conditions: &Conditions<'_>,
     world: &impl World,
     config: &Config,
 ) -> Option<Withheld> {
     let (now, mails) = (world.clock().now(), request.mails.iter());
-    let steps = Vec::from_iter(mails.map(|claimed| next_step(&claimed.mail, surroundings, now)));
+    let steps = Vec::from_iter(mails.map(|claimed| next_step(&claimed.mail, conditions, now)));
     if steps == [NextStep::Send(Payload::SecondCopy)] {
         return Some(Withheld::All(NotCalled::SecondCopy));
     }
@@ -85,7 +85,7 @@ fn why_not_called(
     let waits = steps.iter().filter_map(|step| match step {
         NextStep::Wait(waiting) => Some((waiting.wait, due_after(waiting, request, now))),
         // A claim takes only mails that are due, so this needs a clock that has gone back.
-        NextStep::NotDue(_, until) => Some((Wait::Paced, until.unwrap_or(now))),
+        NextStep::NotDue(_, until) => Some((Wait::RateLimited, until.unwrap_or(now))),
         NextStep::Send(_) | NextStep::Stop(_, _) | NextStep::Nothing => None,
     });
     if let Some((wait, until)) = waits.max_by_key(|(_, until)| *until) {
@@ -93,7 +93,7 @@ fn why_not_called(
     }
     let mut places = request.mails.iter().filter_map(|claimed| claimed.place);
     if places.any(|place| place.day != day_of(now)) {
-        return Some(Withheld::All(NotCalled::Waits(Wait::Paced, now.plus(SHORT_WAIT))));
+        return Some(Withheld::All(NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))));
     }
     let is_forbidden = request.is_frozen() && names_somebody_not_allowed(request, config);
     let is_outdated = is_forbidden || (request.is_frozen() && steps.contains(&NextStep::Send(Payload::New)));

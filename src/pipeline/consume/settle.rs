@@ -66,7 +66,7 @@ impl<W: World> Run<'_, W> {
         let mut sent = 0;
         for change in changes {
             let id = [("outboxId", Field::Id(&change.id))];
-            let Some(mail) = settled.standings.iter().find(|mail| mail.id == change.id) else {
+            let Some(mail) = settled.states.iter().find(|mail| mail.id == change.id) else {
                 log.write(Level::Warn, LogCode::ClaimLost, &id);
                 continue;
             };
@@ -104,7 +104,7 @@ impl<W: World> Run<'_, W> {
             rows.saturating_as::<i64>()
         };
         for (cause, code) in [
-            (Cause::Paced, LogCode::RowsWithoutSlot),
+            (Cause::RateLimited, LogCode::RowsWithoutSlot),
             (Cause::OutsideHours, LogCode::RowsOutsideHours),
         ] {
             let rows = count(&|change| cause == change.cause);

@@ -7,7 +7,7 @@ use super::request::{ClaimedMail, ProviderRequest};
 use crate::config::Config;
 use crate::db::consume::open::Take;
 use crate::mail::time::Millis;
-use crate::mail::time::pace::{Buckets, Lane, Takes};
+use crate::mail::time::rate_limit::{Buckets, Lane, Takes};
 
 /// An urgent call takes an ordinary slot only if that is this near, in ms. So a flood of urgent mails cannot fill the ordinary lane
 /// as far ahead as other mails may wait.
@@ -24,9 +24,9 @@ pub(super) struct PlannedCall<'a> {
 
 /// The time from which each bucket has room (Unix ms). A bucket that is not listed always has room.
 #[derive(Debug)]
-pub(super) struct Pace(pub(super) BTreeMap<String, i64>);
+pub(super) struct RateLimits(pub(super) BTreeMap<String, i64>);
 
-impl Pace {
+impl RateLimits {
     /// Gives a slot to each request, in their order of urgency. Those up to `latest` are charged to the buckets.
     pub(super) fn plan<'a>(
         &mut self,
@@ -73,7 +73,7 @@ impl Pace {
         let lane_of = |request: &ProviderRequest| {
             let timing = config.timing_of(request.provider);
             // Without any pace, a lane of their own still keeps them from moving back with the others' domains.
-            let has_two_lanes = timing.urgent_per_second > 0 || timing.pace_per_second == 0;
+            let has_two_lanes = timing.urgent_per_second > 0 || timing.calls_per_second == 0;
             if !has_two_lanes || !request.is_urgent() {
                 return Lane::Ordinary;
             }
@@ -82,8 +82,8 @@ impl Pace {
                 .entry(request.provider)
                 .or_insert_with(|| (stored(Lane::Ordinary), stored(Lane::Urgent)));
             let is_near = *ordinary <= now.get().saturating_add(BORROWED_SLOT_MS_MAX);
-            let is_paced = |claimed: &ClaimedMail| config.policy.interval_ms(&claimed.mail.family) > 0;
-            let (lane, next) = if *ordinary < *urgent && is_near && !request.mails.iter().any(is_paced) {
+            let is_rate_limited = |claimed: &ClaimedMail| config.policy.interval_ms(&claimed.mail.family) > 0;
+            let (lane, next) = if *ordinary < *urgent && is_near && !request.mails.iter().any(is_rate_limited) {
                 (Lane::Ordinary, ordinary)
             } else {
                 (Lane::Urgent, urgent)

@@ -4,8 +4,8 @@ use crate::config::Config;
 use crate::mail::codes::FieldCode;
 use crate::mail::intent::{FamilyLookup, FamilyShape};
 use crate::mail::message::attachment::Attachment;
+use crate::mail::message::content::{Body, MailContent, SECRET};
 use crate::mail::message::head::Head;
-use crate::mail::message::letter::{Body, Letter, SECRET};
 use crate::mail::problem::{Fault, FieldError, Pointer};
 use crate::pipeline::quiet_hours::is_zone;
 use crate::ports::{World, Zones};
@@ -85,26 +85,29 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         self.has_file_store
     }
 
-    fn invalid_data(&self, family: &FamilyShape, letter: &Letter, attachments: &[Attachment]) -> Option<FieldError> {
+    fn invalid_data(
+        &self,
+        family: &FamilyShape,
+        content: &MailContent,
+        attachments: &[Attachment],
+    ) -> Option<FieldError> {
         let declared = self.config.policy.family(&family.name);
         let outline = Outline {
-            head: &letter.head,
+            head: &content.head,
             has_unsubscribe_link: family.has_unsubscribe_link,
-            reply_addresses: self.config.sender.mailboxes(declared, &letter.head).1.len(),
-            parts: match &letter.body {
-                Body::Content(content) => {
-                    Some([&content.html, &content.text].map(|part| part.as_deref().unwrap_or_default()))
-                }
+            reply_addresses: self.config.sender.mailboxes(declared, &content.head).1.len(),
+            parts: match &content.body {
+                Body::Ready(ready) => Some([&ready.html, &ready.text].map(|part| part.as_deref().unwrap_or_default())),
                 Body::Data(_) => None,
             },
             attachments,
         };
         let not_carried = provider::named(self.config.providers.of_family(&family.name))?.cannot_carry(&outline);
-        let (Body::Data(data), None) = (&letter.body, &not_carried) else {
+        let (Body::Data(data), None) = (&content.body, &not_carried) else {
             return not_carried;
         };
-        let context = Context::of(letter, declared, &self.config.sender.company);
-        let invalid_data = fill(declared?.template?, &letter.template_data(data), &context).err()?;
+        let context = Context::of(content, declared, &self.config.sender.company);
+        let invalid_data = fill(declared?.template?, &content.template_data(data), &context).err()?;
         let fault = fault_of(invalid_data.error)?;
         let root = Pointer::default();
         let place = match invalid_data.place.first() {
@@ -127,16 +130,16 @@ const SUBJECT_INVALID: Fault = Fault::new(
     FieldCode::SubjectInvalid,
     "Send one line of text: it stands in the subject.",
 );
-const LETTER_TOO_LARGE: Fault = Fault::new(FieldCode::LetterTooLarge, "Send a letter of at most 256 KiB.");
+const CONTENT_TOO_LARGE: Fault = Fault::new(FieldCode::ContentTooLarge, "Send a letter of at most 256 KiB.");
 
 /// The fault that the caller is told. `None` if the caller cannot mend it; the mail then waits for another version of
 /// the program.
 const fn fault_of(error: RenderError) -> Option<Fault> {
     match error {
         RenderError::DataIncomplete => Some(DATA_INCOMPLETE),
-        RenderError::DataInvalid | RenderError::LetterEmpty => Some(DATA_INVALID),
+        RenderError::DataInvalid | RenderError::ContentEmpty => Some(DATA_INVALID),
         RenderError::SubjectInvalid => Some(SUBJECT_INVALID),
-        RenderError::LetterTooLarge => Some(LETTER_TOO_LARGE),
+        RenderError::ContentTooLarge => Some(CONTENT_TOO_LARGE),
         RenderError::TemplateMissing
         | RenderError::TemplateFailed
         | RenderError::HeaderInvalid

@@ -55,7 +55,7 @@ impl Hashes {
                 .chain(&spaces.stored)
                 .flat_map(|space| facts(space.as_str()))
                 .collect();
-            if revision > 0 || !intent.letter.secret.is_empty() {
+            if revision > 0 || !intent.content.secret.is_empty() {
                 hashes.former.former_facts = spaces.former().flat_map(facts).collect();
             }
         }

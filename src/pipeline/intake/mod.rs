@@ -38,7 +38,7 @@ use crate::mail::problem::{FieldError, Problem};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files;
-use crate::pipeline::haste::{haste, is_urgent, leave_to_queue, offer};
+use crate::pipeline::inline_send::{inline_send, is_urgent, leave_to_queue, offer};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -78,7 +78,7 @@ pub struct AcceptedIntent {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Accepted {
     /// One for each intent, in the order of the request.
-    pub receipts: Vec<AcceptedIntent>,
+    pub provider_events: Vec<AcceptedIntent>,
     /// To be published after the answer.
     pub to_publish: Vec<Reservation>,
 }
@@ -116,7 +116,7 @@ pub(crate) async fn record_parsed<W: World>(
     let now = world.clock().now();
     let new = new_intents(world, config, intents, now);
     refuse_unless_known(world, intents, &new).await?;
-    refuse_two_meanings(&new)?;
+    refuse_two_fingerprints(&new)?;
     let first_of = first_positions(&new);
     let unique = distinct_intents(&new, &first_of);
     files::write(world, &unique).await?;
@@ -128,25 +128,29 @@ pub(crate) async fn record_parsed<W: World>(
     };
     let (recorded, requests, holds) = match record(world, intake, now).await? {
         Recorded::Committed { rows, requests, holds } => (rows, requests, holds),
-        Recorded::MeaningConflict => return Err(explain_conflict(world, &unique, &new).await),
+        Recorded::FingerprintConflict => return Err(explain_conflict(world, &unique, &new).await),
     };
     files::delete_duplicates(world, &unique, &recorded).await;
-    let mut accepted = build_answer(&new, &unique, &first_of, &recorded, config, now)
+    let mut accepted = build_response(&new, &unique, &first_of, &recorded, config, now)
         .ok_or(IntakeError::Database(DatabaseError::Shape))?;
-    let around = holds.with(config.program());
-    for (receipt, asked) in accepted.receipts.iter_mut().zip(intents.iter().zip(&new)) {
-        let row = recorded.iter().find(|row| row.id == receipt.id);
-        match row.and_then(|row| obstacle(asked, row, &around, config, now)) {
-            Some(Obstacle::Waits(cause)) => receipt.waits_for = Some(cause.to_owned()),
-            Some(Obstacle::Stopped(cause)) => receipt.stopped_by = Some(cause.to_owned()),
+    let conditions = holds.with(config.program());
+    for (accepted_intent, asked) in accepted.provider_events.iter_mut().zip(intents.iter().zip(&new)) {
+        let row = recorded.iter().find(|row| row.id == accepted_intent.id);
+        match row.and_then(|row| obstacle(asked, row, &conditions, config, now)) {
+            Some(Obstacle::Waits(cause)) => accepted_intent.waits_for = Some(cause.to_owned()),
+            Some(Obstacle::Stopped(cause)) => accepted_intent.stopped_by = Some(cause.to_owned()),
             None => {}
         }
     }
     leave_to_queue(&mut accepted.to_publish, requests);
-    let duplicates = accepted.receipts.iter().filter(|receipt| receipt.duplicate).count();
+    let duplicates = accepted
+        .provider_events
+        .iter()
+        .filter(|accepted_intent| accepted_intent.duplicate)
+        .count();
     let expired = new.iter().filter(|intent| intent.status == Status::Expired).count();
     let fields = [
-        ("intents", Field::count(accepted.receipts.len())),
+        ("intents", Field::count(accepted.provider_events.len())),
         ("duplicates", Field::count(duplicates)),
         ("closedBefore", Field::count(expired)),
     ];
@@ -183,13 +187,13 @@ pub(crate) async fn refuse_unless_known<W: World>(
 }
 
 /// Refuses a request that has one idempotency key twice with different fingerprints.
-fn refuse_two_meanings(new: &[NewIntent]) -> Result<(), Problem> {
+fn refuse_two_fingerprints(new: &[NewIntent]) -> Result<(), Problem> {
     let contradicts = |intent: &NewIntent| first_with_same_key(new, intent).fingerprint != intent.fingerprint;
     let errors: Vec<FieldError> = new
         .iter()
         .enumerate()
         .filter(|(_, intent)| contradicts(intent))
-        .map(|(position, _)| other_meaning(position))
+        .map(|(position, _)| other_fingerprint(position))
         .collect();
     if errors.is_empty() {
         Ok(())
@@ -211,7 +215,7 @@ async fn explain_conflict<W: World>(world: &W, unique: &[NewIntent], all: &[NewI
                 .iter()
                 .enumerate()
                 .filter(|(_, intent)| facts.contains(&intent.idempotency_key.as_str()))
-                .map(|(position, _)| other_meaning(position))
+                .map(|(position, _)| other_fingerprint(position))
                 .collect();
             IntakeError::Request(conflict_problem(errors))
         }
@@ -222,21 +226,21 @@ async fn explain_conflict<W: World>(world: &W, unique: &[NewIntent], all: &[NewI
 fn conflict_problem(errors: Vec<FieldError>) -> Problem {
     Problem {
         errors,
-        ..Problem::new(RefusalCode::KeyKnownWithOtherMeaning)
+        ..Problem::new(RefusalCode::KeyKnownWithOtherFingerprint)
     }
 }
 
-fn other_meaning(position: usize) -> FieldError {
+fn other_fingerprint(position: usize) -> FieldError {
     FieldError {
         path: format!("/intents/{position}"),
-        code: FieldCode::KeyKnownWithOtherMeaning,
+        code: FieldCode::KeyKnownWithOtherFingerprint,
         detail: "This key was recorded with another recipient, content, attachments or window. Raise the revision to send a second mail on purpose.".into(),
     }
 }
 
 /// Builds the answer for each intent of `new` from the rows that were recorded for `unique`. `first_of` is from
 /// [`first_positions`]. `None` if a row is missing.
-pub(crate) fn build_answer(
+pub(crate) fn build_response(
     new: &[NewIntent],
     unique: &[NewIntent],
     first_of: &[usize],
@@ -244,14 +248,14 @@ pub(crate) fn build_answer(
     config: &Config,
     now: Millis,
 ) -> Option<Accepted> {
-    let mut receipts = Vec::with_capacity(new.len());
+    let mut provider_events = Vec::with_capacity(new.len());
     let mut to_publish = Vec::new();
     for (position, first) in first_of.iter().enumerate() {
         let intent = new.get(*first)?;
         let at = unique.iter().position(|other| other.id == intent.id)?;
         let row = recorded.iter().find(|row| row.position == at)?;
         let duplicate = row.id != intent.id || position != *first;
-        receipts.push(AcceptedIntent {
+        provider_events.push(AcceptedIntent {
             id: row.id.clone(),
             seq: row.seq,
             duplicate,
@@ -271,11 +275,14 @@ pub(crate) fn build_answer(
                 claim_count: 0,
                 due_at,
                 admitted: false,
-                haste: haste(intent, new.len(), config, now),
+                inline_send: inline_send(intent, new.len(), config, now),
             });
         }
     }
-    Some(Accepted { receipts, to_publish })
+    Some(Accepted {
+        provider_events,
+        to_publish,
+    })
 }
 
 /// Where the mail's secret is from, as one of the two words that an answer may carry.

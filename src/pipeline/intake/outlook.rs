@@ -4,7 +4,7 @@ use crate::config::Config;
 use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::mail::codes::Cause;
 use crate::mail::explain::Why;
-use crate::mail::facts::{Mail, Surroundings};
+use crate::mail::facts::{Conditions, Mail};
 use crate::mail::intent::Intent;
 use crate::mail::next_step::{NextStep, next_step};
 use crate::mail::status::Status;
@@ -24,7 +24,7 @@ pub(super) enum Obstacle<'a> {
 pub(super) fn obstacle<'a>(
     (intent, new): (&Intent, &NewIntent),
     row: &'a RecordedIntent,
-    around: &Surroundings<'_>,
+    conditions: &Conditions<'_>,
     config: &Config,
     now: Millis,
 ) -> Option<Obstacle<'a>> {
@@ -50,14 +50,14 @@ pub(super) fn obstacle<'a>(
         mail.recipient_hash.clone_from(&new.recipient_hash);
         mail.recipients.clone_from(&new.recipients);
     }
-    match next_step(&mail, around, now) {
+    match next_step(&mail, conditions, now) {
         NextStep::Stop(Status::Suppressed, cause) => Some(Obstacle::Waits(cause.as_str())),
         NextStep::Wait(waiting) => Some(Obstacle::Waits(waiting.wait.entry().cause.as_str())),
-        NextStep::NotDue(Why::WaitsForPace, _) => Some(Obstacle::Waits(Cause::Paced.as_str())),
+        NextStep::NotDue(Why::WaitsForRateLimit, _) => Some(Obstacle::Waits(Cause::RateLimited.as_str())),
         NextStep::NotDue(..) => Some(Obstacle::Waits(SCHEDULED)),
         NextStep::Send(_) if is_next => {
-            let suppressed = around.suppressed_positions(&mail, now);
-            let allowed = intent.letter.recipients.select(&suppressed, config.allowed.as_ref());
+            let suppressed = conditions.suppressed_positions(&mail, now);
+            let allowed = intent.content.recipients.select(&suppressed, config.allowed.as_ref());
             allowed
                 .is_none()
                 .then_some(Obstacle::Waits(Cause::RecipientNotAllowed.as_str()))

@@ -64,15 +64,15 @@ fn rows_of<W: World>(
 ) -> Vec<NewIntent> {
     let owners = Arc::new(Owners::of_caller(config));
     let has_store = large == LargeFiles::ToStore && world.file_store().is_some();
-    let mut database_room = REQUEST_DATABASE_BYTES_MAX;
+    let mut database_space = REQUEST_DATABASE_BYTES_MAX;
     let mut new: Vec<NewIntent> = Vec::with_capacity(intents.len());
     for (at, intent) in intents.iter().enumerate() {
         let id = outbox_id(&intent.prefix, now, world.random());
         let files = intent.attachments.iter().filter(|_| intent.refusal.is_none());
         let attachments = files.enumerate().map(|(position, attachment)| {
             let size = attachment.content.size();
-            let stays = !has_store || size <= SMALL_FILE_BYTES_MAX.min(database_room);
-            database_room = database_room.saturating_sub(if stays { size } else { 0 });
+            let stays = !has_store || size <= SMALL_FILE_BYTES_MAX.min(database_space);
+            database_space = database_space.saturating_sub(if stays { size } else { 0 });
             new_attachment(attachment, (!stays).then(|| object_key(config, &id, position)))
         });
         let attachments = attachments.collect();
@@ -173,7 +173,10 @@ pub(crate) fn default_deadlines(zones: &impl Zones, config: &Config, at: Millis)
 fn send_times(zones: &impl Zones, config: &Config, intent: &Intent, asked_at: Millis, now: Millis) -> SendTimes {
     let opens = intent.window.opens.max(intent.delay.map(|delay| now.plus(delay)));
     let at = opens.unwrap_or(now).max(now);
-    let (family, zone) = (config.policy.family(&intent.family), intent.letter.time_zone.as_deref());
+    let (family, zone) = (
+        config.policy.family(&intent.family),
+        intent.content.time_zone.as_deref(),
+    );
     let permitted = family.map_or(at, |family| outside_quiet_hours(zones, family, zone, at));
     let due = opens.unwrap_or(asked_at).max(asked_at);
     let by_default = || family?.default_deadline(outside_quiet_hours(zones, family?, zone, due));
@@ -225,9 +228,9 @@ fn new_intent(
         (_, Some(at)) => Some(at.plus(config.timing.pending_grace).max(grace)),
         (_, None) => Some(grace),
     };
-    let letter = intent.letter.to_json();
+    let content = intent.content.to_json();
     // A later revision may inherit the secret of an earlier one, whose size is not known yet.
-    let room = if hashes.facts.is_empty() || intent.revision == 0 {
+    let capacity = if hashes.facts.is_empty() || intent.revision == 0 {
         0
     } else {
         SECRET_ROOM_BYTES
@@ -237,7 +240,7 @@ fn new_intent(
         .iter()
         .flat_map(|file| [file.body.len(), stored_bytes(file)])
         .sum();
-    let recipients = hashed(config, &intent.letter.recipients);
+    let recipients = hashed(config, &intent.content.recipients);
     let (recipient_hash, domain_hash) = recipients
         .first()
         .map(|first| (first.hash.clone(), first.domain_hash.clone()))
@@ -252,7 +255,7 @@ fn new_intent(
     let search_text = intent
         .refusal
         .is_none()
-        .then(|| MailView::of_letter(&stored, &intent.letter, config).search_text());
+        .then(|| MailView::of_content(&stored, &intent.content, config).search_text());
     NewIntent {
         family: stored.family,
         template,
@@ -268,7 +271,7 @@ fn new_intent(
             .filter(|one| one.is_to)
             .map(|one| one.hash.clone())
             .collect(),
-        recipients: if intent.letter.recipients.are_several() {
+        recipients: if intent.content.recipients.are_several() {
             recipients
         } else {
             Vec::new()
@@ -297,13 +300,13 @@ fn new_intent(
         publish_count: u8::from(publishes_now),
         not_before: not_before.map(Millis::get),
         not_after: times.not_after.map(Millis::get),
-        letter_bytes: letter.len().saturating_add(room).saturating_add(attachment_bytes),
-        letter: letter.into(),
+        content_bytes: content.len().saturating_add(capacity).saturating_add(attachment_bytes),
+        content: content.into(),
         attachments: attachments.into(),
         keys: hashes.keys,
         send_id: hashes.send_id,
         facts: hashes.facts,
-        secret: intent.letter.secret_json(),
+        secret: intent.content.secret_json(),
         copies: 0,
         again: intent.refusal.is_some(),
         contradicts: false,

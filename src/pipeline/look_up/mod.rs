@@ -17,7 +17,7 @@ use core::time::Duration;
 use self::search::{Search, SearchEnd, SearchResult, SearchStop};
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
-use crate::db::receipts::look_up::{BeginRequest, Finding, LookedUp, UnknownMail, UnusedSlots, begin, finish};
+use crate::db::provider_events::look_up::{BeginRequest, Finding, LookedUp, UnknownMail, UnusedSlots, begin, finish};
 use crate::mail::codes::LogCode;
 use crate::mail::status::Status;
 use crate::mail::time::{Millis, whole_ms};
@@ -128,7 +128,7 @@ pub async fn look_up<W: World>(
 ) -> Result<Vec<LookUpReport>, DatabaseError> {
     let now = world.clock().now();
     let timing = &config.timing;
-    let interval = config.timing_of(crate::provider::resend::NAME).pace_interval_ms();
+    let interval = config.timing_of(crate::provider::resend::NAME).call_interval_ms();
     let request = BeginRequest {
         ids,
         due_only: look_up_request.attribution.is_none(),
@@ -137,8 +137,8 @@ pub async fn look_up<W: World>(
         lease_ms: whole_ms(timing.lease),
         call_ms: whole_ms(timing.provider_timeout.saturating_add(timing.skew)),
         calls_max: look_up_request.calls_max,
-        pace_interval_ms: interval,
-        pace_wait_ms_max: whole_ms(timing.pace_wait),
+        call_interval_ms: interval,
+        rate_limit_wait_ms_max: whole_ms(timing.rate_limit_wait),
     };
     let plan = begin(world.database(), &request).await?;
     if plan.mails.is_empty() {
@@ -223,7 +223,7 @@ impl SearchResult {
             SearchEnd::Incomplete | SearchEnd::Stopped(SearchStop::UsedUp) => LookUpResult::NotConclusive,
             SearchEnd::Stopped(SearchStop::Restricted) => LookUpResult::RestrictedKey,
             SearchEnd::Stopped(SearchStop::NotOffered) => LookUpResult::NotOffered,
-            SearchEnd::Stopped(SearchStop::Throttled(_) | SearchStop::NoAnswer | SearchStop::NoSlot) => {
+            SearchEnd::Stopped(SearchStop::Throttled(_) | SearchStop::NoResponse | SearchStop::NoSlot) => {
                 LookUpResult::NotNow
             }
         }
@@ -240,7 +240,7 @@ impl SearchResult {
             SearchEnd::Incomplete if asked_nobody => (None, false, Some(RETRY_WAIT_CAP)),
             SearchEnd::NotFound
             | SearchEnd::Incomplete
-            | SearchEnd::Stopped(SearchStop::NoAnswer | SearchStop::UsedUp) => (None, true, None),
+            | SearchEnd::Stopped(SearchStop::NoResponse | SearchStop::UsedUp) => (None, true, None),
             SearchEnd::Stopped(SearchStop::Throttled(wait)) => (None, false, Some(*wait)),
             SearchEnd::Stopped(SearchStop::Restricted | SearchStop::NotOffered | SearchStop::NoSlot) => {
                 (None, false, Some(RETRY_WAIT_BASE))

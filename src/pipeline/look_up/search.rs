@@ -3,12 +3,12 @@
 use core::time::Duration;
 
 use crate::config::Config;
-use crate::db::receipts::look_up::{LookUpPlan, UnknownMail};
+use crate::db::provider_events::look_up::{LookUpPlan, UnknownMail};
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::pipeline::view::MailView;
-use crate::ports::{Clock as _, LookUp, MailAnswer, Mailer as _, World};
-use crate::provider::look_up::{IsOurs, LookUpAnswer, Page, ProviderRecord};
+use crate::ports::{CallResult, Clock as _, LookUp, Mailer as _, World};
+use crate::provider::look_up::{IsOurs, LookUpResult, Page, ProviderRecord};
 use crate::provider::{self, Access, Provider};
 
 /// The most pages of one look-up: 500 mails back from where it starts.
@@ -31,7 +31,7 @@ pub(super) enum SearchStop {
     /// Too many requests.
     Throttled(Duration),
     /// The provider did not answer, or not in a way that can be read.
-    NoAnswer,
+    NoResponse,
     /// The pace had no slot in time.
     NoSlot,
     /// The calls or the time of this look-up are used up.
@@ -131,7 +131,7 @@ impl<'a, W: World> Search<'a, W> {
             world,
             config,
             first_slot_at: plan.first_slot_at,
-            interval: config.timing_of(provider::resend::NAME).pace_interval_ms(),
+            interval: config.timing_of(provider::resend::NAME).call_interval_ms(),
             calls: 0,
             calls_max: 0,
             ends_at,
@@ -200,11 +200,11 @@ impl<'a, W: World> Search<'a, W> {
             let page = match (self.page(after.as_deref()).await, cursor.take()) {
                 (Ok(Some(page)), None) => page,
                 (Ok(Some(page)), Some(_)) if !page.mails.is_empty() => page,
-                (Ok(_) | Err(SearchStop::NoAnswer), Some(_)) => {
+                (Ok(_) | Err(SearchStop::NoResponse), Some(_)) => {
                     after = None;
                     continue;
                 }
-                (Ok(None), None) => return Err(SearchStop::NoAnswer),
+                (Ok(None), None) => return Err(SearchStop::NoResponse),
                 (Err(stop), _) => return Err(stop),
             };
             searched.pages = searched.pages.saturating_add(1);
@@ -250,7 +250,7 @@ impl<'a, W: World> Search<'a, W> {
         match self.mail(id).await {
             Ok(Some(mail)) => Ok(mail.is_of(&unknown.id, &self.config.sender.environment)),
             // Too large, or no mail at all: the next one may still be ours.
-            Ok(None) | Err(SearchStop::NoAnswer) => Ok(IsOurs::CannotSay),
+            Ok(None) | Err(SearchStop::NoResponse) => Ok(IsOurs::CannotSay),
             Err(stop) => Err(stop),
         }
     }
@@ -263,26 +263,26 @@ impl<'a, W: World> Search<'a, W> {
     /// One mail; `None` where the provider has none of this id.
     async fn mail(&mut self, id: &str) -> Result<Option<ProviderRecord>, SearchStop> {
         let provider = self.provider;
-        let read = |answer: &MailAnswer, now| provider.mail(answer, now);
+        let read = |response: &CallResult, now| provider.mail(response, now);
         match self.call(LookUp::Mail(id), read).await? {
-            LookUpAnswer::Found(mail) => Ok(Some(mail).filter(|mail| mail.id == id)),
-            LookUpAnswer::NotFound => Ok(None),
-            LookUpAnswer::Restricted => self.stop(SearchStop::Restricted),
-            LookUpAnswer::Throttled(wait) => self.stop(SearchStop::Throttled(wait)),
-            LookUpAnswer::NotNow => Err(SearchStop::NoAnswer),
+            LookUpResult::Found(mail) => Ok(Some(mail).filter(|mail| mail.id == id)),
+            LookUpResult::NotFound => Ok(None),
+            LookUpResult::Restricted => self.stop(SearchStop::Restricted),
+            LookUpResult::Throttled(wait) => self.stop(SearchStop::Throttled(wait)),
+            LookUpResult::NotNow => Err(SearchStop::NoResponse),
         }
     }
 
     /// One page; `None` where the provider knows no such place in its list.
     async fn page(&mut self, after: Option<&str>) -> Result<Option<Page>, SearchStop> {
         let provider = self.provider;
-        let read = |answer: &MailAnswer, now| provider.page(answer, now);
+        let read = |response: &CallResult, now| provider.page(response, now);
         match self.call(LookUp::Page { after }, read).await? {
-            LookUpAnswer::Found(page) => Ok(Some(page)),
-            LookUpAnswer::NotFound => Ok(None),
-            LookUpAnswer::Restricted => self.stop(SearchStop::Restricted),
-            LookUpAnswer::Throttled(wait) => self.stop(SearchStop::Throttled(wait)),
-            LookUpAnswer::NotNow => Err(SearchStop::NoAnswer),
+            LookUpResult::Found(page) => Ok(Some(page)),
+            LookUpResult::NotFound => Ok(None),
+            LookUpResult::Restricted => self.stop(SearchStop::Restricted),
+            LookUpResult::Throttled(wait) => self.stop(SearchStop::Throttled(wait)),
+            LookUpResult::NotNow => Err(SearchStop::NoResponse),
         }
     }
 
@@ -296,8 +296,8 @@ impl<'a, W: World> Search<'a, W> {
     async fn call<T>(
         &mut self,
         query: LookUp<'_>,
-        read: impl FnOnce(&MailAnswer, Millis) -> LookUpAnswer<T>,
-    ) -> Result<LookUpAnswer<T>, SearchStop> {
+        read: impl FnOnce(&CallResult, Millis) -> LookUpResult<T>,
+    ) -> Result<LookUpResult<T>, SearchStop> {
         if let Some(stop) = self.stopped {
             return Err(stop);
         }
@@ -313,7 +313,7 @@ impl<'a, W: World> Search<'a, W> {
             clock.sleep(wait).await;
         }
         self.calls = self.calls.saturating_add(1);
-        let answer = self.world.mailer().look_up(self.provider.name(), query).await;
-        Ok(read(&answer, clock.now()))
+        let response = self.world.mailer().look_up(self.provider.name(), query).await;
+        Ok(read(&response, clock.now()))
     }
 }

@@ -4,14 +4,14 @@
 use core::time::Duration;
 
 use crate::config::Config;
-use crate::db::receipts::look_up::due;
+use crate::db::provider_events::look_up::due;
 use crate::db::relay::delete::delete_page;
 use crate::db::relay::prune::{FEW_MAILS, prune, prune_early};
 use crate::db::relay::tick::Cleanup;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::look_up::{self, LookUpRequest};
-use crate::ports::database::{DatabaseError, Room};
+use crate::ports::database::{DatabaseError, SpaceReport};
 use crate::ports::subrequests::{LOOK_UP, REQUEST, Subrequests};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -102,7 +102,7 @@ pub(super) async fn clean_up<W: World>(
             left.prunes = next.inspect_err(warn).unwrap_or(None);
         }
     }
-    while let Some(age) = world.database_object().and_then(|object| early_age(object.room())) {
+    while let Some(age) = world.database_object().and_then(|object| early_age(object.space())) {
         let Some(now) = turn().await else { return };
         let Ok(mails @ 1..) = prune_early(world.database(), now, now.minus(age))
             .await
@@ -116,8 +116,9 @@ pub(super) async fn clean_up<W: World>(
 }
 
 /// How long a finished mail keeps its content in an object that is short of room.
-fn early_age(room: Room) -> Option<Duration> {
-    let is_pressing = room.bytes.saturating_mul(100) > room.limit_bytes.saturating_mul(PRESSING_PERCENT);
-    room.is_short
+fn early_age(space: SpaceReport) -> Option<Duration> {
+    let is_pressing = space.bytes.saturating_mul(100) > space.limit_bytes.saturating_mul(PRESSING_PERCENT);
+    space
+        .is_short
         .then_some(if is_pressing { Duration::ZERO } else { EARLY_AGE })
 }

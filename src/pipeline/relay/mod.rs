@@ -34,19 +34,19 @@ use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
 use crate::db::backup;
 use crate::db::daily::Release;
+use crate::db::monitoring::alarms::AlarmSettings;
 use crate::db::operate::operator_log::link_lines;
+use crate::db::provider_events::reconciliations::reconcile;
 use crate::db::publish::{PageRequest, reserve_page};
-use crate::db::receipts::reconciliations::reconcile;
 use crate::db::relay::kept_back::Sender;
 use crate::db::relay::tick::{Cleanup, TickRecord, record_tick};
-use crate::db::watch::alarms::Watch;
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
-use crate::mail::order::Order;
+use crate::mail::sorting::StableSort;
 use crate::mail::time::{Millis, whole_ms};
 use crate::pipeline::admission::{admit, bulk_page_size};
 use crate::pipeline::consume::check_paused_providers;
-use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
+use crate::pipeline::letterbox::{RowSelection, adopt_letterbox_rows};
 use crate::pipeline::publish::publish_page;
 use crate::pipeline::{alarms, files};
 use crate::ports::subrequests::{ADOPTION, HEALTH_CHECKS, PAGE, RECONCILIATION, REQUEST, Subrequests, TICK_END};
@@ -134,7 +134,7 @@ async fn publish_pages<W: World>(
     let clock = world.clock();
     let began = clock.now();
     let mut tick = Tick::default();
-    let (mut adopts, mut letters_left) = (true, false);
+    let (mut adopts, mut contents_left) = (true, false);
     // This reason stands unless the loop ends for another one.
     tick.stopped_by = Some("pages_used_up");
     for number in 0..PAGES_MAX {
@@ -150,13 +150,13 @@ async fn publish_pages<W: World>(
         // Each further hundred mails of the page need one more request to the queue.
         let mails_max = BULK_ROWS_MAX.min(BATCH_MAX.saturating_mul(subrequests.left.saturating_add(1)));
         let request = page_request(config, now, mails_max, number == 0);
-        let (page, waits_for_room) = match reserve_page(world.database(), &request).await {
+        let (page, waits_for_slot) = match reserve_page(world.database(), &request).await {
             Ok(mut page) => {
-                let room = mails_max.saturating_sub(page.reserved.len());
-                let admitted = admit(&page, config, now, room);
+                let capacity = mails_max.saturating_sub(page.reserved.len());
+                let admitted = admit(&page, config, now, capacity);
                 page.reserved.extend(admitted.mails);
                 page.reserved.order_by_key(|mail| mail.due_at.max(now.get()));
-                (page, admitted.waits_for_room)
+                (page, admitted.waits_for_slot)
             }
             Err(error) => {
                 tick.stopped_by = Some(error.code());
@@ -165,17 +165,17 @@ async fn publish_pages<W: World>(
         };
         tick.moved = tick.moved.saturating_add(page.moved);
         subrequests.take(page.reserved.len().saturating_sub(1) / BATCH_MAX);
-        let letters = page.letters && adopts && subrequests.try_take(ADOPTION);
-        if letters {
+        let letterbox_rows = page.letterbox_rows && adopts && subrequests.try_take(ADOPTION);
+        if letterbox_rows {
             // It may have to ask whether a refused letter is known. That is rare, and must not keep a small budget from
             // adopting at all: the end of the tick has a request to spare.
             subrequests.take(REQUEST);
             // A failed adoption does not stop the pages, and the next tick tries the letters again.
             adopts = adopt_and_publish(world, broker, config, &mut tick).await;
-            letters_left = !adopts;
+            contents_left = !adopts;
         }
-        if page.reserved.is_empty() && page.moved == 0 && !letters && !waits_for_room {
-            tick.stopped_by = (page.letters || letters_left).then_some("letters_wait");
+        if page.reserved.is_empty() && page.moved == 0 && !letterbox_rows && !waits_for_slot {
+            tick.stopped_by = (page.letterbox_rows || contents_left).then_some("letters_wait");
             break;
         }
         let published = publish_page(world, broker, config, &page.reserved).await;
@@ -189,7 +189,7 @@ async fn publish_pages<W: World>(
             tick.stopped_by = published.unmarked;
             break;
         }
-        if waits_for_room {
+        if waits_for_slot {
             if clock.now().since(began) >= room_time_max {
                 tick.stopped_by = Some(BULK_WAITS);
                 break;
@@ -202,17 +202,17 @@ async fn publish_pages<W: World>(
 
 /// Adopts the next letters and publishes their mails. Returns whether it is worth trying for more.
 async fn adopt_and_publish<W: World>(world: &W, broker: &impl Broker, config: &Config, tick: &mut Tick) -> bool {
-    match adopt_letters(world, config, LetterSelection::Waiting).await {
+    match adopt_letterbox_rows(world, config, RowSelection::Waiting).await {
         Ok(adopted) => {
             if !adopted.to_publish.is_empty() {
                 let published = publish_page(world, broker, config, &adopted.to_publish).await;
                 tick.published = tick.published.saturating_add(published.taken);
             }
-            tick.moved = tick.moved.saturating_add(adopted.letters);
-            adopted.letters > 0
+            tick.moved = tick.moved.saturating_add(adopted.letterbox_rows);
+            adopted.letterbox_rows > 0
         }
         Err(error) => {
-            world.log().warn(LogCode::LettersNotAdopted, error.code());
+            world.log().warn(LogCode::LetterboxRowsNotAdopted, error.code());
             false
         }
     }
@@ -234,8 +234,8 @@ async fn finish_tick<W: World>(
     };
     let now = world.clock().now();
     let stuck = backlog.filter(|backlog| backlog.oldest_at.is_some_and(|oldest| now.since(oldest) > LATE_MAX));
-    let room = world.database_object().map(|object| object.room());
-    let megabytes = room.map(|room| room.bytes / 1_000_000);
+    let space = world.database_object().map(|object| object.space());
+    let megabytes = space.map(|space| space.bytes / 1_000_000);
     let large_mb = megabytes.filter(|size| *size >= config.database_alarm_mb);
     let guarded = config.policy.families().filter(|family| family.pause_on_bounces);
     let record = TickRecord {
@@ -251,12 +251,12 @@ async fn finish_tick<W: World>(
         },
         pause_scopes: &config.providers.pause_scopes(),
         guarded_families: &guarded.map(|family| family.name).collect::<Vec<_>>(),
-        watch: Watch {
-            parked_alarm_at: config.parked_alarm_at,
+        alarm_settings: AlarmSettings {
+            quarantined_alarm_at: config.quarantined_alarm_at,
             several_providers: config.providers.are_several(),
             stuck: stuck.map_or(0, |backlog| backlog.messages),
             large_mb: large_mb.map_or(0, az::saturating_cast),
-            is_full: room.is_some_and(|room| room.is_full),
+            is_full: space.is_some_and(|space| space.is_full),
         },
         daily_limits: &config.daily_limits,
         has_webhook: !config.app_endpoints.is_empty(),

@@ -11,13 +11,13 @@ use serde_json::Value;
 use crate::config::Config;
 use crate::db::stored_mail::StoredMail;
 use crate::mail::message::address::{Address, without_needless_quotes};
+use crate::mail::message::content::{Body, MailContent, SECRET};
 use crate::mail::message::head::Head;
 use crate::mail::message::headers::MESSAGE_ID;
-use crate::mail::message::letter::{Body, Letter, SECRET};
 use crate::mail::message::recipients::Role;
 use crate::mail::message::secrets::{HIDDEN_CODE, Secrets, hide_in_data, stand_in};
-use crate::mail::order::Gather;
 use crate::mail::search::SearchText;
+use crate::mail::sorting::Gather;
 use crate::provider;
 use crate::render::message::message_id;
 use crate::render::template::{Rendered, fill};
@@ -32,9 +32,9 @@ const SEARCHED_BYTES_MAX: usize = 512 * 1024;
 pub(crate) struct MailView<'a> {
     mail: &'a StoredMail,
     config: &'a Config,
-    letter: Cow<'a, Letter>,
+    content: Cow<'a, MailContent>,
     /// The real letter of a sensitive mail: only to be compared with what a provider says.
-    withheld: Option<Cow<'a, Letter>>,
+    withheld: Option<Cow<'a, MailContent>>,
     secrets: Secrets,
 }
 
@@ -60,34 +60,34 @@ pub(crate) struct Wording {
 impl<'a> MailView<'a> {
     /// `None` if the letter is gone or unreadable. Nobody knows its secrets then, so no text about the mail may be shown.
     pub(crate) fn of(mail: &'a StoredMail, config: &'a Config) -> Option<Self> {
-        let letter = Letter::from_json(mail.letter.as_deref()?).ok()?;
-        Some(Self::new(mail, Cow::Owned(letter), config))
+        let content = MailContent::from_json(mail.content.as_deref()?).ok()?;
+        Some(Self::new(mail, Cow::Owned(content), config))
     }
 
     /// The view of a mail whose letter is at hand.
-    pub(crate) fn of_letter(mail: &'a StoredMail, letter: &'a Letter, config: &'a Config) -> Self {
-        Self::new(mail, Cow::Borrowed(letter), config)
+    pub(crate) fn of_content(mail: &'a StoredMail, content: &'a MailContent, config: &'a Config) -> Self {
+        Self::new(mail, Cow::Borrowed(content), config)
     }
 
-    fn new(mail: &'a StoredMail, letter: Cow<'a, Letter>, config: &'a Config) -> Self {
-        let secrets = letter.secrets();
-        let (letter, withheld) = if config.policy.is_sensitive(&mail.family) || secrets.len() > SECRETS_MAX {
-            (Cow::Owned(letter.without_content()), Some(letter))
+    fn new(mail: &'a StoredMail, content: Cow<'a, MailContent>, config: &'a Config) -> Self {
+        let secrets = content.secrets();
+        let (content, withheld) = if config.policy.is_sensitive(&mail.family) || secrets.len() > SECRETS_MAX {
+            (Cow::Owned(content.without_content()), Some(content))
         } else {
-            (letter, None)
+            (content, None)
         };
         Self {
             secrets: Secrets::of(secrets.iter().map(String::as_str)),
             withheld,
             mail,
             config,
-            letter,
+            content,
         }
     }
 
     /// Where the letter names no sender or reply addresses, they are those of today's settings.
     pub(crate) fn head(&self) -> ShownHead {
-        let Letter {
+        let MailContent {
             head:
                 head @ Head {
                     from: _,
@@ -105,7 +105,7 @@ impl<'a> MailView<'a> {
             time_zone: _,
             locale: _,
             attachments: _,
-        } = &*self.letter;
+        } = &*self.content;
         let family = self.config.policy.family(&self.mail.family);
         let (from, reply_to) = self.config.sender.mailboxes(family, head);
         let shown = |mailbox| self.secrets.hide(&without_needless_quotes(mailbox));
@@ -141,7 +141,7 @@ impl<'a> MailView<'a> {
 
     /// Everybody whom the app named, by position.
     pub(crate) fn named(&self) -> impl Iterator<Item = (Role, &Address)> {
-        self.letter.recipients.iter()
+        self.content.recipients.iter()
     }
 
     /// Those to whom the mail went or is to go. Who was left out is stored, but a redirect is that of today's settings.
@@ -178,7 +178,7 @@ impl<'a> MailView<'a> {
 
     /// The app's own tags. Names that only look like a secret stay, because they would collide.
     pub(crate) fn tags(&self) -> BTreeMap<String, String> {
-        let tags = self.letter.tags.iter();
+        let tags = self.content.tags.iter();
         tags.map(|(name, value)| (self.secrets.hide(name), self.hide(value)))
             .gather()
     }
@@ -186,12 +186,12 @@ impl<'a> MailView<'a> {
     /// The names of the secrets that are hidden.
     pub(crate) fn secret_names(&self) -> Vec<String> {
         let in_data = self
-            .letter
+            .content
             .secret_in_data()
             .and_then(Value::as_object)
             .into_iter()
             .flat_map(serde_json::Map::keys);
-        self.letter.secret.keys().chain(in_data).cloned().collect()
+        self.content.secret.keys().chain(in_data).cloned().collect()
     }
 
     /// Whether nothing is shown of what the mail says.
@@ -199,8 +199,8 @@ impl<'a> MailView<'a> {
         self.withheld.is_some()
     }
 
-    fn real(&self) -> &Letter {
-        self.withheld.as_ref().unwrap_or(&self.letter)
+    fn real(&self) -> &MailContent {
+        self.withheld.as_ref().unwrap_or(&self.content)
     }
 
     /// Whether something in the mail is secret. Its files are then withheld, and it goes to no other address.
@@ -222,12 +222,12 @@ impl<'a> MailView<'a> {
 
     /// The subject as it went out, with its secrets: only to be compared with a provider's record. `None` if it may have been another.
     pub(crate) fn sent_subject(&self) -> Option<String> {
-        let letter = self.real();
-        match (&letter.body, &letter.subject) {
-            (Body::Content(content), _) => Some(content.subject.clone()),
+        let content = self.real();
+        match (&content.body, &content.subject) {
+            (Body::Ready(ready), _) => Some(ready.subject.clone()),
             (Body::Data(_), Some(own)) => Some(own.clone()),
             (Body::Data(_), None) if self.has_template_changed() => None,
-            (Body::Data(_), None) => Some(self.render(letter, Parts::Subject)?.subject),
+            (Body::Data(_), None) => Some(self.render(content, Parts::Subject)?.subject),
         }
     }
 
@@ -242,9 +242,9 @@ impl<'a> MailView<'a> {
 
     /// The subject that the app gave, if it gave one.
     pub(crate) fn own_subject(&self) -> Option<String> {
-        let subject = match &self.letter.body {
-            Body::Content(content) => &content.subject,
-            Body::Data(_) => self.letter.subject.as_ref()?,
+        let subject = match &self.content.body {
+            Body::Ready(content) => &content.subject,
+            Body::Data(_) => self.content.subject.as_ref()?,
         };
         Some(self.hide(subject))
     }
@@ -252,7 +252,7 @@ impl<'a> MailView<'a> {
     /// What the mail says.
     pub(crate) fn wording(&self) -> Wording {
         let subject = self.own_subject();
-        if let Body::Content(content) = &self.letter.body {
+        if let Body::Ready(content) = &self.content.body {
             let [html, text] = [&content.html, &content.text].map(|part| Some(self.hide_in_part(part.as_ref()?)));
             return Wording { subject, html, text };
         }
@@ -303,7 +303,7 @@ impl<'a> MailView<'a> {
     /// Renders the mail with stand-ins. The template never sees a secret, so no filter can print it in a form that is not found.
     fn harmless(&self, parts: Parts) -> Option<Rendered> {
         if !self.has_secrets() {
-            return self.render(&self.letter, parts);
+            return self.render(&self.content, parts);
         }
         // A date or an amount may look like a revision's own code, and the template may need it.
         self.render_hiding(&|text| self.hide(text), parts)
@@ -311,12 +311,12 @@ impl<'a> MailView<'a> {
     }
 
     fn render_hiding(&self, hide: &dyn Fn(&str) -> String, parts: Parts) -> Option<Rendered> {
-        let mut letter = Letter::clone(&self.letter);
-        for secret in letter.secret.values_mut() {
+        let mut content = MailContent::clone(&self.content);
+        for secret in content.secret.values_mut() {
             *secret = stand_in(secret).to_owned();
         }
-        if let Body::Data(data) = &mut letter.body {
-            let secrets = self.letter.secrets();
+        if let Body::Data(data) = &mut content.body {
+            let secrets = self.content.secrets();
             for (name, value) in data {
                 let hide = |text: &str| {
                     if name == SECRET {
@@ -328,19 +328,19 @@ impl<'a> MailView<'a> {
                 hide_in_data(value, &secrets, &hide);
             }
         }
-        self.render(&letter, parts)
+        self.render(&content, parts)
     }
 
-    fn render(&self, letter: &Letter, parts: Parts) -> Option<Rendered> {
-        let Body::Data(data) = &letter.body else {
+    fn render(&self, content: &MailContent, parts: Parts) -> Option<Rendered> {
+        let Body::Data(data) = &content.body else {
             return None;
         };
         let family = self.config.policy.family(&self.mail.family);
         let context = Context {
             parts,
-            ..Context::of(letter, family, &self.config.sender.company)
+            ..Context::of(content, family, &self.config.sender.company)
         };
-        fill(self.mail.template.as_deref()?, &letter.template_data(data), &context).ok()
+        fill(self.mail.template.as_deref()?, &content.template_data(data), &context).ok()
     }
 }
 

@@ -1,7 +1,7 @@
 //! What a provider says of a mail, as it may be shown.
 
 use super::MailView;
-use crate::mail::message::letter::{Body, Letter};
+use crate::mail::message::content::{Body, MailContent};
 use crate::mail::message::reason::without_quotes;
 use crate::mail::message::secrets::Secrets;
 use crate::mail::message::unsubscribe;
@@ -13,9 +13,9 @@ impl MailView<'_> {
     /// whatever its template made of a secret. It may also quote our key or password.
     pub(crate) fn hide_in_report(&self, text: &str) -> String {
         let hidden = match &self.withheld {
-            Some(letter) => {
+            Some(content) => {
                 let recipients = Vec::from_iter(self.named().map(|(_, address)| address.email.as_str()));
-                without_quotes(text, self.all_words(letter).as_deref(), &recipients)
+                without_quotes(text, self.all_words(content).as_deref(), &recipients)
             }
             None => self.quoted_secrets(text).hide(text),
         };
@@ -23,22 +23,22 @@ impl MailView<'_> {
     }
 
     /// All that a mail says; `None` if its text was not read or cannot be rendered.
-    fn all_words(&self, letter: &Letter) -> Option<String> {
-        let rendered = match &letter.body {
-            Body::Content(content) => content.html.as_ref().or(content.text.as_ref()).map(|_| String::new()),
-            Body::Data(_) => self.render(letter, Parts::All).map(whole),
+    fn all_words(&self, content: &MailContent) -> Option<String> {
+        let rendered = match &content.body {
+            Body::Ready(ready) => ready.html.as_ref().or(ready.text.as_ref()).map(|_| String::new()),
+            Body::Data(_) => self.render(content, Parts::All).map(whole),
         };
-        Some(rendered? + &letter.to_json())
+        Some(rendered? + &content.to_json())
     }
 
     fn quoted_secrets(&self, text: &str) -> Secrets {
         let token = unsubscribe::token(&self.config.recipient_secret, &self.mail.id);
         // The token begins with the mail's id, which is no secret.
-        let values = self.letter.secrets();
+        let values = self.content.secrets();
         let mut secrets = Secrets::of(values.iter().map(String::as_str).chain(token.rsplit('.').next()));
-        if !values.is_empty() && matches!(self.letter.body, Body::Data(_)) {
+        if !values.is_empty() && matches!(self.content.body, Body::Data(_)) {
             let (real, harmless) = (
-                self.render(&self.letter, Parts::All).map(whole),
+                self.render(&self.content, Parts::All).map(whole),
                 self.harmless(Parts::All).map(whole),
             );
             if let Some((real, harmless)) = real.as_ref().zip(harmless.as_ref()) {

@@ -9,7 +9,7 @@ use crate::mail::message::head::Head;
 use crate::mail::message::headers::{HEADER_NAME_BYTES_MAX, MESSAGE_ID};
 use crate::mail::problem::{Fault, FieldError, Pointer};
 use crate::provider::outline::Outline;
-use crate::render::template::{LETTER_BYTES_MAX, SUBJECT_BYTES_MAX};
+use crate::render::template::{CONTENT_BYTES_MAX, SUBJECT_BYTES_MAX};
 
 /// Bytes of all headers, each with `: ` and its line break.
 const HEADERS_BYTES_MAX: usize = 16 * 1024;
@@ -129,7 +129,7 @@ pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
     if let Some(error) = mail.file_to_fetch() {
         return Some(error);
     }
-    let parts = mail.parts.map_or(LETTER_BYTES_MAX * 3, |parts| {
+    let parts = mail.parts.map_or(CONTENT_BYTES_MAX * 3, |parts| {
         parts.into_iter().map(encoded_text_bytes).sum()
     });
     let files: usize = mail

@@ -5,17 +5,17 @@
 //!
 //! Source: <https://developers.cloudflare.com/email-service/api/send-emails/workers-api/>.
 
-mod answers;
 mod events;
 mod limits;
+mod responses;
 
 use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::answer::Answer;
 use super::file_types::type_with_charset;
 use super::outline::Outline;
+use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
 use super::summary::{MailSummary, leading_members, of_members, one_or_list};
 use super::webhook::{EventWays, Trust, Verified, Webhook, WebhookRefusal};
@@ -25,10 +25,10 @@ use crate::mail::message::address;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::headers::MESSAGE_ID;
 use crate::mail::message::recipients::Role;
-use crate::mail::order::Gather;
 use crate::mail::problem::FieldError;
+use crate::mail::sorting::Gather;
 use crate::mail::time::Millis;
-use crate::ports::{MailAnswer, MailRequest};
+use crate::ports::{CallResult, MailRequest};
 use crate::render::{Message, inline};
 
 /// The binding that sends.
@@ -123,7 +123,7 @@ impl Provider for Cloudflare {
         settings.required(BINDING).map(|_| Access::default())
     }
 
-    fn pace_setting(&self) -> &'static str {
+    fn rate_limit_setting(&self) -> &'static str {
         "CLOUDFLARE_PACE_PER_SECOND"
     }
 
@@ -219,8 +219,14 @@ impl Provider for Cloudflare {
         Some(Call::Binding(BINDING))
     }
 
-    fn answers(&self, answer: &MailAnswer, _body: &str, _batch_size: Option<usize>, _now: Millis) -> Vec<Answer> {
-        vec![answers::classify(answer)]
+    fn classify(
+        &self,
+        response: &CallResult,
+        _body: &str,
+        _batch_size: Option<usize>,
+        _now: Millis,
+    ) -> Vec<ProviderResponse> {
+        vec![responses::classify(response)]
     }
 
     /// Cloudflare itself sends no webhooks. `POST /v1/receipts/cloudflare` is a released route all the same, and takes an event

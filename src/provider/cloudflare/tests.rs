@@ -5,9 +5,9 @@ use serde_json::{Value as Json, json};
 use super::*;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::delivery::{BounceKind, EventKind, Named};
+use crate::mail::message::content::MailContent;
 use crate::mail::message::head::Head;
-use crate::mail::message::letter::Letter;
-use crate::provider::answer::ThrottleKind;
+use crate::provider::response::ThrottleKind;
 use crate::provider::{BINDING_MISSING, build_request};
 use crate::render::{Draft, Sender};
 
@@ -26,7 +26,7 @@ fn a_request_has_the_fields_of_the_binding() {
     });
     let draft = Draft {
         date: crate::mail::time::Millis::new(0),
-        letter: &Letter::from_json(&stored.to_string()).unwrap(),
+        content: &MailContent::from_json(&stored.to_string()).unwrap(),
         family: None,
         template: None,
         outbox_id: "ntc_01",
@@ -95,23 +95,23 @@ fn headers_leave_room_for_ours() {
     assert_eq!(refused(&headers, false).as_deref(), Some("/headers/X-26"));
 }
 
-fn answered(body: &Json) -> Answer {
-    let answer = MailAnswer::Response {
+fn responded(body: &Json) -> ProviderResponse {
+    let response = CallResult::Response {
         status: 200,
         headers: Vec::new(),
         body: Some(body.to_string().into_bytes()),
     };
-    Cloudflare.answers(&answer, "", None, Millis::new(0)).remove(0)
+    Cloudflare.classify(&response, "", None, Millis::new(0)).remove(0)
 }
 
 #[test]
-fn an_answer_is_an_acceptance_only_with_an_id() {
-    let accepted = |id: &str| Answer::Accepted {
+fn a_response_is_an_acceptance_only_with_an_id() {
+    let accepted = |id: &str| ProviderResponse::Accepted {
         message_id: id.to_owned(),
     };
-    assert_eq!(answered(&json!({ "messageId": "0101-msg" })), accepted("0101-msg"));
+    assert_eq!(responded(&json!({ "messageId": "0101-msg" })), accepted("0101-msg"));
     assert_eq!(
-        answered(&json!({ "messageId": "<a+b@x.example>" })),
+        responded(&json!({ "messageId": "<a+b@x.example>" })),
         accepted("a_b_x.example")
     );
     for body in [
@@ -120,14 +120,18 @@ fn an_answer_is_an_acceptance_only_with_an_id() {
         json!({ "messageId": 7 }),
         json!(null),
     ] {
-        let code = Code::AnswerWithoutId;
-        assert_eq!(answered(&body), Answer::Ambiguous { code, wait: None }, "{body}");
+        let code = Code::ResponseWithoutId;
+        assert_eq!(
+            responded(&body),
+            ProviderResponse::Ambiguous { code, wait: None },
+            "{body}"
+        );
     }
 }
 
 #[test]
 fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
-    let thrown = |code: &str| answered(&json!({ "code": code }));
+    let thrown = |code: &str| responded(&json!({ "code": code }));
     for code in [
         "E_VALIDATION_ERROR",
         "E_CONTENT_TOO_LARGE",
@@ -135,12 +139,12 @@ fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
         "E_RECIPIENT_SUPPRESSED",
         "E_TOO_MANY_ATTACHMENTS",
     ] {
-        assert!(matches!(thrown(code), Answer::Refused { .. }), "{code}");
+        assert!(matches!(thrown(code), ProviderResponse::Refused { .. }), "{code}");
     }
     let about_us = json!({ "code": "E_VALIDATION_ERROR", "message": "This account has no such sender" });
-    assert!(matches!(answered(&about_us), Answer::Unexplained { .. }));
+    assert!(matches!(responded(&about_us), ProviderResponse::Unexplained { .. }));
     for code in ["E_DELIVERY_FAILED", "E_INTERNAL_SERVER_ERROR", "E_NEW", ""] {
-        assert!(matches!(thrown(code), Answer::Ambiguous { .. }), "{code}");
+        assert!(matches!(thrown(code), ProviderResponse::Ambiguous { .. }), "{code}");
     }
     for code in [
         "E_SENDER_NOT_VERIFIED",
@@ -154,7 +158,7 @@ fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
     ] {
         let has_remedy = |ours: Code| Cloudflare.remedy(ours.as_str()).is_some();
         assert!(
-            matches!(thrown(code), Answer::Misconfigured { code } if has_remedy(code)),
+            matches!(thrown(code), ProviderResponse::Misconfigured { code } if has_remedy(code)),
             "{code}"
         );
     }
@@ -163,7 +167,7 @@ fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
         ("E_DAILY_LIMIT_EXCEEDED", ThrottleKind::Day),
     ] {
         assert!(
-            matches!(thrown(code), Answer::Throttled { kind, .. } if kind == wanted),
+            matches!(thrown(code), ProviderResponse::Throttled { kind, .. } if kind == wanted),
             "{code}"
         );
     }
@@ -171,7 +175,7 @@ fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
 
 #[test]
 fn an_error_without_a_code_proves_something_only_by_a_known_sentence() {
-    let thrown = |message: &str| answered(&json!({ "code": null, "message": message }));
+    let thrown = |message: &str| responded(&json!({ "code": null, "message": message }));
     for (message, code) in [
         ("email to ada@example.net not allowed", "E_RECIPIENT_NOT_ALLOWED"),
         ("email from post@example.com not allowed", "E_SENDER_NOT_VERIFIED"),
@@ -180,10 +184,13 @@ fn an_error_without_a_code_proves_something_only_by_a_known_sentence() {
             BINDING_MISSING,
         ),
     ] {
-        assert_eq!(thrown(message), answered(&json!({ "code": code })), "{message}");
+        assert_eq!(thrown(message), responded(&json!({ "code": code })), "{message}");
     }
     for message in ["Network connection lost.", "not allowed", ""] {
-        assert!(matches!(thrown(message), Answer::Ambiguous { .. }), "{message}");
+        assert!(
+            matches!(thrown(message), ProviderResponse::Ambiguous { .. }),
+            "{message}"
+        );
     }
 }
 

@@ -86,19 +86,19 @@ pub(super) fn folded(name: &str, value: &str) -> String {
         header.extend([" ", word]);
     };
     for word in words(value) {
-        if word.len() <= room(name) {
+        if word.len() <= capacity(name) {
             push(word);
         } else {
             // Readers ignore spaces between ids, and within a link (RFC 2369, section 2).
             let items = word.split_inclusive('>').flat_map(str::split_ascii_whitespace);
-            items.flat_map(|item| chunks(item, room(name))).for_each(&mut push);
+            items.flat_map(|item| chunks(item, capacity(name))).for_each(&mut push);
         }
     }
     header + "\r\n"
 }
 
 /// Bytes of the longest word that fits a line with this name.
-const fn room(name: &str) -> usize {
+const fn capacity(name: &str) -> usize {
     (LINE_BYTES_MAX - ": ".len()).saturating_sub(name.len())
 }
 
@@ -159,7 +159,7 @@ fn after_encoded_word(opened: &str) -> Option<&str> {
 fn unstructured(name: &str, text: &str) -> String {
     let is_encoded = text.contains("=?") && is_ready(text);
     let words = Vec::from_iter(words(if is_encoded { text.trim() } else { text }));
-    let fits = |word: &str| word.is_ascii() && word.len() <= room(name) && word.trim() == word;
+    let fits = |word: &str| word.is_ascii() && word.len() <= capacity(name) && word.trim() == word;
     if words.iter().copied().all(fits) && (is_ready(text) || !text.contains("?=")) {
         return words.join(" ");
     }

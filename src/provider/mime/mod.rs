@@ -13,8 +13,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value as Json};
 
 use self::file::{Label, Stretch};
-use super::answer::Answer;
 use super::outline::Outline;
+use super::response::ProviderResponse;
 use super::summary::{MailSummary, leading_members, of_members};
 use crate::mail::codes::FieldCode;
 use crate::mail::codes::provider::ProviderCode;
@@ -22,7 +22,7 @@ use crate::mail::message::attachment::{DATABASE_BYTES_MAX, base64_len, from_base
 use crate::mail::message::recipients::Role;
 use crate::mail::problem::{Fault, FieldError, Pointer};
 use crate::mail::proof::frozen::Assembled;
-use crate::ports::MailAnswer;
+use crate::ports::CallResult;
 use crate::render::Message;
 use crate::render::message::REQUEST_BYTES_MAX;
 
@@ -143,17 +143,22 @@ pub(super) fn health_check(from: &str) -> String {
 
 /// SES has the same errors for a sender and for recipients that are not verified or not allowed, by its API and by SMTP. The
 /// addresses in them tell which.
-pub(super) fn sender_or_sandbox(meaning: Answer, answer: &MailAnswer, body: &str) -> Answer {
-    let misconfigured = |code| Answer::Misconfigured { code };
-    if meaning == misconfigured(ProviderCode::TestingRecipient) && names_sender(answer, body) {
+pub(super) fn sender_or_sandbox(
+    classification: ProviderResponse,
+    response: &CallResult,
+    body: &str,
+) -> ProviderResponse {
+    let misconfigured = |code| ProviderResponse::Misconfigured { code };
+    if classification == misconfigured(ProviderCode::TestingRecipient) && names_sender(response, body) {
         misconfigured(ProviderCode::DomainNotVerified)
     } else {
-        meaning
+        classification
     }
 }
 
-fn names_sender(answer: &MailAnswer, body: &str) -> bool {
-    let (MailAnswer::Response { body: Some(said), .. }, Some(from)) = (answer, of_members(&leading_members(body)).from)
+fn names_sender(response: &CallResult, body: &str) -> bool {
+    let (CallResult::Response { body: Some(said), .. }, Some(from)) =
+        (response, of_members(&leading_members(body)).from)
     else {
         return false;
     };

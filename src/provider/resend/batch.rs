@@ -8,9 +8,9 @@ use super::classify::classify;
 use crate::mail::codes::provider::ProviderCode;
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
-use crate::ports::MailAnswer;
+use crate::ports::CallResult;
 use crate::provider::Batching;
-use crate::provider::answer::Answer;
+use crate::provider::response::ProviderResponse;
 
 /// A batch request is the JSON array of its mails' own bodies, byte for byte and in their order.
 pub(super) struct JsonArray;
@@ -30,8 +30,8 @@ impl Batching for JsonArray {
 /// An error applies to the whole batch, because the provider takes all or nothing. A success lists one id for each
 /// mail, in order. If that list has another length, no id is trusted. A mail is also ambiguous if its position has no
 /// usable id, or an id that occurs twice.
-pub(super) fn classify_batch(answer: &MailAnswer, mails: usize, now: Millis) -> Vec<Answer> {
-    if let MailAnswer::Response { status, body, .. } = answer
+pub(super) fn classify_batch(response: &CallResult, mails: usize, now: Millis) -> Vec<ProviderResponse> {
+    if let CallResult::Response { status, body, .. } = response
         && (200..=299).contains(status)
     {
         let json = body
@@ -49,25 +49,25 @@ pub(super) fn classify_batch(answer: &MailAnswer, mails: usize, now: Millis) -> 
         twice.extend((0..mails).filter_map(id_at).filter(|id| !seen.insert(*id)));
         return (0..mails)
             .map(|place| match id_at(place).filter(|id| !twice.contains(id)) {
-                Some(id) => Answer::Accepted {
+                Some(id) => ProviderResponse::Accepted {
                     message_id: id.to_owned(),
                 },
-                None => Answer::Ambiguous {
-                    code: ProviderCode::AnswerWithoutId,
+                None => ProviderResponse::Ambiguous {
+                    code: ProviderCode::ResponseWithoutId,
                     wait: None,
                 },
             })
             .collect();
     }
-    vec![classify(answer, now); mails]
+    vec![classify(response, now); mails]
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn answered(status: u16, body: &str) -> MailAnswer {
-        MailAnswer::Response {
+    fn responded(status: u16, body: &str) -> CallResult {
+        CallResult::Response {
             status,
             headers: Vec::new(),
             body: Some(body.as_bytes().to_vec()),
@@ -76,20 +76,20 @@ mod tests {
 
     /// The ids that the mails got, `-` for none, `?` for anything else.
     fn read(status: u16, body: &str, mails: usize) -> Vec<String> {
-        classify_batch(&answered(status, body), mails, Millis::new(0))
+        classify_batch(&responded(status, body), mails, Millis::new(0))
             .into_iter()
-            .map(|answer| match answer {
-                Answer::Accepted { message_id } => message_id,
-                Answer::Ambiguous { .. } => "-".to_owned(),
-                Answer::Refused { .. }
-                | Answer::Malformed { .. }
-                | Answer::Declined { .. }
-                | Answer::Unexplained { .. }
-                | Answer::Throttled { .. }
-                | Answer::Misconfigured { .. }
-                | Answer::Unavailable { .. }
-                | Answer::InProgress { .. }
-                | Answer::PayloadConflict => "?".to_owned(),
+            .map(|response| match response {
+                ProviderResponse::Accepted { message_id } => message_id,
+                ProviderResponse::Ambiguous { .. } => "-".to_owned(),
+                ProviderResponse::Refused { .. }
+                | ProviderResponse::Malformed { .. }
+                | ProviderResponse::Declined { .. }
+                | ProviderResponse::Unexplained { .. }
+                | ProviderResponse::Throttled { .. }
+                | ProviderResponse::Misconfigured { .. }
+                | ProviderResponse::Unavailable { .. }
+                | ProviderResponse::InProgress { .. }
+                | ProviderResponse::PayloadConflict => "?".to_owned(),
             })
             .collect()
     }
@@ -115,7 +115,7 @@ mod tests {
         }
         assert_eq!(
             classify_batch(
-                &MailAnswer::Response {
+                &CallResult::Response {
                     status: 200,
                     headers: Vec::new(),
                     body: None
@@ -144,7 +144,7 @@ mod tests {
     fn an_error_is_about_all_of_them() {
         assert_eq!(read(422, r#"{"name":"validation_error"}"#, 2), ["?", "?"]);
         assert_eq!(read(500, r#"{"data":[{"id":"a"},{"id":"b"}]}"#, 2), ["-", "-"]);
-        let all = classify_batch(&MailAnswer::TimedOut, 3, Millis::new(0));
-        assert_eq!(all, vec![classify(&MailAnswer::TimedOut, Millis::new(0)); 3]);
+        let all = classify_batch(&CallResult::TimedOut, 3, Millis::new(0));
+        assert_eq!(all, vec![classify(&CallResult::TimedOut, Millis::new(0)); 3]);
     }
 }

@@ -17,8 +17,8 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use serde_json::{Map, Value as Json};
 
-use super::answer::Answer;
-use super::look_up::{LookUpAnswer, Page, ProviderRecord};
+use super::look_up::{LookUpResult, Page, ProviderRecord};
+use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
 use super::summary::{MailSummary, leading_members, of_members, one_or_list};
 use super::webhook::{EventWays, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
@@ -27,10 +27,10 @@ use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::address::Address;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
-use crate::mail::order::Gather;
 use crate::mail::rates::Tolerance;
+use crate::mail::sorting::Gather;
 use crate::mail::time::Millis;
-use crate::ports::{LookUp, MailAnswer, MailRequest};
+use crate::ports::{CallResult, LookUp, MailRequest};
 use crate::render::Message;
 
 /// Its name in settings and in the database.
@@ -123,7 +123,7 @@ impl Provider for Resend {
         })
     }
 
-    fn pace_setting(&self) -> &'static str {
+    fn rate_limit_setting(&self) -> &'static str {
         "RESEND_PACE_PER_SECOND"
     }
 
@@ -220,10 +220,16 @@ impl Provider for Resend {
         })
     }
 
-    fn answers(&self, answer: &MailAnswer, _body: &str, batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
+    fn classify(
+        &self,
+        response: &CallResult,
+        _body: &str,
+        batch_size: Option<usize>,
+        now: Millis,
+    ) -> Vec<ProviderResponse> {
         match batch_size {
-            Some(mails) => batch::classify_batch(answer, mails, now),
-            None => vec![classify::classify(answer, now)],
+            Some(mails) => batch::classify_batch(response, mails, now),
+            None => vec![classify::classify(response, now)],
         }
     }
 
@@ -262,12 +268,12 @@ impl Provider for Resend {
         })
     }
 
-    fn mail(&self, answer: &MailAnswer, now: Millis) -> LookUpAnswer<ProviderRecord> {
-        look_up::mail(answer, now)
+    fn mail(&self, response: &CallResult, now: Millis) -> LookUpResult<ProviderRecord> {
+        look_up::mail(response, now)
     }
 
-    fn page(&self, answer: &MailAnswer, now: Millis) -> LookUpAnswer<Page> {
-        look_up::page(answer, now)
+    fn page(&self, response: &CallResult, now: Millis) -> LookUpResult<Page> {
+        look_up::page(response, now)
     }
 }
 

@@ -4,11 +4,11 @@
 //! message. The sentences are compared in lower case.
 
 use crate::mail::codes::provider::ProviderCode;
-use crate::provider::answer::ThrottleKind;
+use crate::provider::response::ThrottleKind;
 
 /// What a line of the table decides; waits are filled in when it is applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Meaning {
+pub(crate) enum Classification {
     /// The status or the name blames this mail. It is refused for good, unless the message speaks of our account.
     Refuse(ProviderCode),
     /// Not taken. This mail is refused for good only if the message blames it.
@@ -41,47 +41,47 @@ pub(crate) struct Rule {
     /// The line asks for a body that is a JSON object.
     pub(crate) readable: bool,
     /// What it decides.
-    pub(crate) meaning: Meaning,
+    pub(crate) classification: Classification,
 }
 
 /// A line for one status, whatever the body.
-const fn any(status: u16, meaning: Meaning) -> Rule {
-    range(status, status, meaning)
+const fn any(status: u16, classification: Classification) -> Rule {
+    range(status, status, classification)
 }
 
 /// A line for a range of statuses, whatever the body.
-const fn range(from: u16, to: u16, meaning: Meaning) -> Rule {
+const fn range(from: u16, to: u16, classification: Classification) -> Rule {
     Rule {
         from,
         to,
         name: None,
         says: None,
         readable: false,
-        meaning,
+        classification,
     }
 }
 
 /// A line for a status with a name.
-const fn named(status: u16, name: &'static str, meaning: Meaning) -> Rule {
+const fn named(status: u16, name: &'static str, classification: Classification) -> Rule {
     Rule {
         name: Some(name),
-        ..any(status, meaning)
+        ..any(status, classification)
     }
 }
 
 /// A line for a status with words in the message, whatever the name.
-const fn says(status: u16, words: &'static str, meaning: Meaning) -> Rule {
+const fn says(status: u16, words: &'static str, classification: Classification) -> Rule {
     Rule {
         says: Some(words),
-        ..any(status, meaning)
+        ..any(status, classification)
     }
 }
 
 /// A line for a range of statuses with a body that the provider's application wrote.
-const fn readable(from: u16, to: u16, meaning: Meaning) -> Rule {
+const fn readable(from: u16, to: u16, classification: Classification) -> Rule {
     Rule {
         readable: true,
-        ..range(from, to, meaning)
+        ..range(from, to, classification)
     }
 }
 
@@ -105,7 +105,7 @@ pub(crate) const MALFORMED_WORDS: [&str; 9] = [
     "missing `html` or `text` field",
 ];
 
-use Meaning::{Ambiguous, Decline, InProgress, Misconfigured, NotTaken, PayloadConflict, Refuse, Throttle};
+use Classification::{Ambiguous, Decline, InProgress, Misconfigured, NotTaken, PayloadConflict, Refuse, Throttle};
 use ProviderCode as Code;
 
 /// The table.
@@ -125,7 +125,7 @@ pub(crate) static RULES: &[Rule] = &[
     named(400, "invalid_idempotency_key", Refuse(Code::InvalidIdempotencyKey)),
     named(400, "validation_error", NotTaken(Code::ValidationError)),
     readable(400, 400, NotTaken(Code::BadRequest)),
-    any(400, Ambiguous(Code::AnswerUnreadable)),
+    any(400, Ambiguous(Code::ResponseUnreadable)),
     // 401: the key.
     named(401, "missing_api_key", Misconfigured(Code::MissingApiKey)),
     named(401, "restricted_api_key", Misconfigured(Code::RestrictedApiKey)),
@@ -182,7 +182,7 @@ pub(crate) static RULES: &[Rule] = &[
     any(499, Ambiguous(Code::RequestInterrupted)),
     // Any other 4xx.
     readable(400, 499, NotTaken(Code::RequestRefused)),
-    range(400, 499, Ambiguous(Code::AnswerUnreadable)),
+    range(400, 499, Ambiguous(Code::ResponseUnreadable)),
     // 5xx: the provider may have taken the mail before it failed.
     named(500, "application_error", Ambiguous(Code::ApplicationError)),
     named(500, "internal_server_error", Ambiguous(Code::InternalServerError)),

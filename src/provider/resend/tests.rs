@@ -5,8 +5,8 @@ use serde_json::{Value as Json, json};
 
 use super::*;
 use crate::mail::message::attachment::FileContent;
-use crate::mail::message::content::PART_BYTES_MAX;
-use crate::mail::message::letter::Letter;
+use crate::mail::message::content::MailContent;
+use crate::mail::message::ready_content::PART_BYTES_MAX;
 use crate::mail::message::tags;
 use crate::provider::build_request;
 use crate::render::template;
@@ -23,7 +23,7 @@ fn sender() -> Sender {
 }
 
 /// A letter with these stored members, which are not checked. It has ready content unless they have data.
-fn letter(mut members: Json) -> Letter {
+fn content(mut members: Json) -> MailContent {
     let has_data = members.get("data").is_some();
     let object = members.as_object_mut().unwrap();
     object.insert("v".to_owned(), 1.into());
@@ -33,13 +33,13 @@ fn letter(mut members: Json) -> Letter {
             .entry("content")
             .or_insert(json!({ "subject": "Hi", "text": "x" }));
     }
-    Letter::from_json(&members.to_string()).unwrap()
+    MailContent::from_json(&members.to_string()).unwrap()
 }
 
-fn draft(letter: &Letter) -> Draft<'_> {
+fn draft(content: &MailContent) -> Draft<'_> {
     Draft {
         date: crate::mail::time::Millis::new(0),
-        letter,
+        content,
         family: None,
         template: Some("demo_request_visitor"),
         outbox_id: "ntc_01",
@@ -49,7 +49,7 @@ fn draft(letter: &Letter) -> Draft<'_> {
 }
 
 fn build(members: Json) -> Result<String, RenderError> {
-    build_request(&Resend, &sender(), &draft(&letter(members)))
+    build_request(&Resend, &sender(), &draft(&content(members)))
 }
 
 #[test]
@@ -73,30 +73,30 @@ fn a_template_fills_subject_html_and_text() {
     });
     let body = build(members.clone()).unwrap();
     let json: Json = serde_json::from_str(&body).unwrap();
-    let letter = template::render("demo_request_visitor", &data).unwrap();
+    let content = template::render("demo_request_visitor", &data).unwrap();
     assert_eq!(json["from"], "\"Sales\" <sales@example.com>");
     assert_eq!(json["to"], "\"Lovelace, Ada\" <ada@example.com>");
     assert_eq!(json["reply_to"], "help@example.com");
-    assert_eq!(json["subject"], letter.subject);
-    assert_eq!(json["html"], letter.html);
-    assert_eq!(json["text"], letter.text);
+    assert_eq!(json["subject"], content.subject);
+    assert_eq!(json["html"], content.html);
+    assert_eq!(json["text"], content.text);
     assert_eq!(json["headers"], json!({ "Message-ID": "<ntc_01.staging@example.com>" }));
     assert_eq!(build(members).unwrap(), body);
 }
 
 #[test]
 fn our_own_headers_stand_between_the_callers_by_name() {
-    let none = letter(
+    let none = content(
         json!({ "content": { "subject": "Hi", "text": "x", "from": { "name": "a@b <c>", "email": "news@news.example.net" } } }),
     );
     let mut own = none.clone();
     own.head.headers = [("A", "1"), ("X", "2")]
         .map(|(name, value)| (name.to_owned(), value.to_owned()))
         .into();
-    let draft = |letter, unsubscribe| Draft {
+    let draft = |content, unsubscribe| Draft {
         outbox_id: "ann_01",
         unsubscribe,
-        ..draft(letter)
+        ..draft(content)
     };
     let headers = |body: String| {
         let (_, rest) = body.split_once("\"headers\":").unwrap();
@@ -132,16 +132,16 @@ fn the_senders_reply_address_is_the_default() {
         reply_to: Some("desk@example.com".to_owned()),
         ..sender()
     };
-    let letter = letter(json!({ "content": { "subject": "Hi", "html": "<p>Hi</p>" } }));
+    let content = content(json!({ "content": { "subject": "Hi", "html": "<p>Hi</p>" } }));
     assert!(
-        build_request(&Resend, &sender, &draft(&letter))
+        build_request(&Resend, &sender, &draft(&content))
             .unwrap()
             .contains(r#""reply_to":"desk@example.com","subject":"Hi","html":"<p>Hi</p>","headers""#)
     );
 }
 
 #[test]
-fn ready_content_obeys_the_rules_of_a_letter() {
+fn ready_content_obeys_the_rules_of_a_content() {
     let long = "a".repeat(PART_BYTES_MAX + 1);
     // Within the letter's limit, but JSON spells each of these bytes with six.
     let escaped = "\u{1}".repeat(PART_BYTES_MAX / 2);
@@ -150,13 +150,16 @@ fn ready_content_obeys_the_rules_of_a_letter() {
             json!({ "subject": "a\r\nBcc: z@example.com", "text": "x" }),
             RenderError::SubjectInvalid,
         ),
-        (json!({ "subject": "Hi" }), RenderError::LetterEmpty),
+        (json!({ "subject": "Hi" }), RenderError::ContentEmpty),
         (
             json!({ "subject": "Hi", "html": "", "text": "" }),
-            RenderError::LetterEmpty,
+            RenderError::ContentEmpty,
         ),
-        (json!({ "subject": "Hi", "html": long }), RenderError::LetterTooLarge),
-        (json!({ "subject": "Hi", "text": escaped }), RenderError::LetterTooLarge),
+        (json!({ "subject": "Hi", "html": long }), RenderError::ContentTooLarge),
+        (
+            json!({ "subject": "Hi", "text": escaped }),
+            RenderError::ContentTooLarge,
+        ),
     ] {
         assert_eq!(build(json!({ "content": content })), Err(error));
     }
@@ -195,7 +198,7 @@ fn a_bad_tag_is_an_error_and_not_a_changed_tag() {
 
 #[test]
 fn attachments_come_last() {
-    let letter = letter(json!({}));
+    let content = content(json!({}));
     let file = |file_name: &str, content_type: Option<&str>, content: &[u8]| Attachment {
         file_name: file_name.to_owned(),
         content_type: content_type.map(str::to_owned),
@@ -208,7 +211,7 @@ fn attachments_come_last() {
             &sender(),
             &Draft {
                 attachments,
-                ..draft(&letter)
+                ..draft(&content)
             },
         )
     };
@@ -237,9 +240,9 @@ proptest! {
         tags in prop::collection::btree_map("[a-z.-]{1,9}", "\\PC{1,20}", 0..6),
         headers in prop::collection::btree_map("X-[A-Za-z]{1,9}", "[ -~]{0,20}", 0..6),
     ) {
-        let mut letter = letter(json!({ "content": { "subject": subject, "text": text } }));
-        (letter.head.headers, letter.tags) = (headers, tags.clone());
-        let body = build_request(&Resend, &sender(), &draft(&letter)).unwrap();
+        let mut content = content(json!({ "content": { "subject": subject, "text": text } }));
+        (content.head.headers, content.tags) = (headers, tags.clone());
+        let body = build_request(&Resend, &sender(), &draft(&content)).unwrap();
         let json: Json = serde_json::from_str(&body).unwrap();
         prop_assert_eq!(json["subject"].as_str(), Some(subject.as_str()));
         prop_assert_eq!(json["text"].as_str(), Some(text.as_str()));

@@ -3,8 +3,8 @@
 //! It has no idempotency keys, so a mail that may have been accepted is never repeated, and it has no look-ups. Its events come from
 //! SNS and carry our tags.
 
-mod answers;
 mod events;
+mod responses;
 mod signing;
 mod sns;
 
@@ -13,9 +13,9 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 use sha2::{Digest as _, Sha256};
 
-use super::answer::Answer;
 use super::mime::{self, Mime};
 use super::outline::Outline;
+use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
 use super::summary::MailSummary;
 use super::webhook::{EventWays, Trust, Verified, Webhook, WebhookRefusal};
@@ -25,7 +25,7 @@ use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::problem::FieldError;
 use crate::mail::rates::Tolerance;
 use crate::mail::time::Millis;
-use crate::ports::{MailAnswer, MailRequest};
+use crate::ports::{CallResult, MailRequest};
 use crate::render::Message;
 
 const REGION: &str = "SES_REGION";
@@ -102,7 +102,7 @@ impl Provider for Ses {
         })
     }
 
-    fn pace_setting(&self) -> &'static str {
+    fn rate_limit_setting(&self) -> &'static str {
         "SES_PACE_PER_SECOND"
     }
 
@@ -176,8 +176,14 @@ impl Provider for Ses {
         })
     }
 
-    fn answers(&self, answer: &MailAnswer, body: &str, _batch_size: Option<usize>, _now: Millis) -> Vec<Answer> {
-        vec![mime::sender_or_sandbox(answers::classify(answer), answer, body)]
+    fn classify(
+        &self,
+        response: &CallResult,
+        body: &str,
+        _batch_size: Option<usize>,
+        _now: Millis,
+    ) -> Vec<ProviderResponse> {
+        vec![mime::sender_or_sandbox(responses::classify(response), response, body)]
     }
 
     fn certificate_url(&self, access: Option<&Access>, webhook: Webhook<'_>) -> Result<Option<String>, WebhookRefusal> {

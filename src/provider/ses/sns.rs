@@ -20,7 +20,7 @@ use crate::provider::Access;
 use crate::provider::webhook::{Trust, Verified, WebhookRefusal};
 
 const CLOSED: WebhookRefusal = WebhookRefusal {
-    code: RefusalCode::ReceiptDoorClosed,
+    code: RefusalCode::ProviderEventEndpointClosed,
     detail: "SES_TOPIC_ARN is not set, or SES is not configured.",
 };
 const MALFORMED: WebhookRefusal = WebhookRefusal {

@@ -5,11 +5,11 @@ use serde_json::{Value as Json, json};
 use super::*;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::delivery::{BounceKind, Named};
-use crate::provider::answer::ThrottleKind;
+use crate::provider::response::ThrottleKind;
 use crate::provider::tests::{access, frozen};
 
-fn error(status: u16, name: &str, message: &str) -> MailAnswer {
-    MailAnswer::Response {
+fn error(status: u16, name: &str, message: &str) -> CallResult {
+    CallResult::Response {
         status,
         headers: vec![(
             "x-amzn-errortype".to_owned(),
@@ -33,15 +33,15 @@ fn denied_access_is_about_the_sender_only_if_it_names_their_identity() {
             "AccessDeniedException",
             &format!("not authorized on resource `arn:identity/{identity}'"),
         );
-        let answers = Ses.answers(&denied, r#"{"from":"no.reply@mail.example.org"}"#, None, Millis::new(0));
-        assert_eq!(answers, [Answer::Misconfigured { code }], "{identity}");
+        let responses = Ses.classify(&denied, r#"{"from":"no.reply@mail.example.org"}"#, None, Millis::new(0));
+        assert_eq!(responses, [ProviderResponse::Misconfigured { code }], "{identity}");
     }
 }
 
 #[test]
 fn what_each_error_means() {
-    let meaning = |status, name, message| {
-        Ses.answers(&error(status, name, message), "", None, Millis::new(0))
+    let classification = |status, name, message| {
+        Ses.classify(&error(status, name, message), "", None, Millis::new(0))
             .remove(0)
     };
     for (status, name, message, code) in [
@@ -56,19 +56,23 @@ fn what_each_error_means() {
         (403, "InvalidSignatureException", "", Code::Unauthorized),
         (404, "NotFoundException", "", Code::EndpointWrong),
     ] {
-        assert_eq!(meaning(status, name, message), Answer::Misconfigured { code }, "{name}");
+        assert_eq!(
+            classification(status, name, message),
+            ProviderResponse::Misconfigured { code },
+            "{name}"
+        );
     }
     for (message, wanted) in [
         ("Maximum sending rate exceeded.", ThrottleKind::Rate),
         ("Daily message quota exceeded.", ThrottleKind::Day),
     ] {
         assert!(
-            matches!(meaning(400, "ThrottlingException", message), Answer::Throttled { kind, .. } if kind == wanted)
+            matches!(classification(400, "ThrottlingException", message), ProviderResponse::Throttled { kind, .. } if kind == wanted)
         );
     }
     let (refused, kept) = (
-        |code| Answer::Refused { code },
-        || Answer::Unexplained {
+        |code| ProviderResponse::Refused { code },
+        || ProviderResponse::Unexplained {
             code: Code::RefusalUnexplained,
         },
     );
@@ -82,9 +86,12 @@ fn what_each_error_means() {
         ("NewException", "", kept()),
     ];
     for (name, message, wanted) in table {
-        assert_eq!(meaning(400, name, message), wanted, "{message}");
+        assert_eq!(classification(400, name, message), wanted, "{message}");
     }
-    assert!(matches!(meaning(400, "", ""), Answer::Ambiguous { .. }));
+    assert!(matches!(
+        classification(400, "", ""),
+        ProviderResponse::Ambiguous { .. }
+    ));
 }
 
 #[test]
@@ -94,12 +101,12 @@ fn one_error_stands_for_the_sender_and_for_the_sandbox() {
             "Email address is not verified. The following identities failed the check in region EU-WEST-1: {identities}"
         );
         let code = Code::DomainNotVerified;
-        Ses.answers(
+        Ses.classify(
             &error(400, "MessageRejected", &message),
             &frozen(&Ses),
             None,
             Millis::new(0),
-        ) == [Answer::Misconfigured { code }]
+        ) == [ProviderResponse::Misconfigured { code }]
     };
     assert!(blames_sender("ada@example.net, Northwind <post@example.com>"));
     assert!(!blames_sender("ada@example.net, outpost@example.com"));

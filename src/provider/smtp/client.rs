@@ -7,13 +7,13 @@ use core::time::Duration;
 use futures_util::future::{Either, select};
 
 use super::Server;
-use super::answers::{Report, Step};
 use super::connection::{Connection, Stop};
 use super::pool::{Pool, Slot};
 use super::refusal::limits_connections;
+use super::responses::{Report, Step};
 use crate::ports::handover::{Handover, Waited};
 use crate::ports::socket::Sockets;
-use crate::ports::{Clock, MailAnswer};
+use crate::ports::{CallResult, Clock};
 use crate::provider::mime::Mime;
 
 /// How long a new connection may take while another one gets mails done.
@@ -55,7 +55,7 @@ impl<S: Sockets> Client<S> {
     }
 
     /// A dialogue without a consumer to ask, such as a health check.
-    pub async fn send(&self, server: &Server, mail: &Mime<'_>, clock: &impl Clock, timeout: Duration) -> MailAnswer {
+    pub async fn send(&self, server: &Server, mail: &Mime<'_>, clock: &impl Clock, timeout: Duration) -> CallResult {
         self.send_in_dialogue(server, mail, clock, timeout, &Unrecorded(timeout))
             .await
     }
@@ -68,7 +68,7 @@ impl<S: Sockets> Client<S> {
         clock: &impl Clock,
         timeout: Duration,
         handover: &impl Handover,
-    ) -> MailAnswer {
+    ) -> CallResult {
         let mut report = Report {
             id: mail.frozen.id.clone(),
             ..Report::default()
@@ -104,7 +104,7 @@ impl<S: Sockets> Client<S> {
             Some((slot, connection)) if report.is_in_step() => slot.keep(connection),
             _ => {}
         }
-        report.into_answer()
+        report.into_response()
     }
 
     /// Returns a connection on which the mail's sender is accepted. A new connection that fails says nothing about the server while

@@ -3,8 +3,8 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
-use super::answers::{Report, Step};
 use super::reply::{self, REPLY_BYTES_MAX, Read, Reply};
+use super::responses::{Report, Step};
 use super::{Server, recipients};
 use crate::ports::handover::Waited;
 use crate::ports::socket::{Broken, Security, Socket, Sockets};

@@ -3,28 +3,28 @@
 //! A server has taken a mail with its 250 after the final dot, and at no earlier point. It has no idempotency keys, so a mail whose
 //! last reply is lost is never repeated. It has no events and no look-ups either.
 
-mod answers;
 mod client;
 mod connection;
 mod pool;
 mod recipients;
 mod refusal;
 mod reply;
+mod responses;
 mod server;
 
 pub use client::Client;
 pub use server::Server;
 
-use super::answer::{Answer, RefusedRecipient};
 use super::mime::{self, Mime};
 use super::outline::Outline;
+use super::response::{ProviderResponse, RefusedRecipient};
 use super::settings::{BadSetting, Settings};
 use super::summary::MailSummary;
 use super::webhook::EventWays;
 use super::{Access, Call, Provider};
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
-use crate::ports::{MailAnswer, MailRequest};
+use crate::ports::{CallResult, MailRequest};
 use crate::render::Message;
 
 const URL: &str = "SMTP_URL";
@@ -47,7 +47,7 @@ impl Provider for Smtp {
         })
     }
 
-    fn pace_setting(&self) -> &'static str {
+    fn rate_limit_setting(&self) -> &'static str {
         "SMTP_PACE_PER_SECOND"
     }
 
@@ -111,16 +111,22 @@ impl Provider for Smtp {
         ))
     }
 
-    fn answers(&self, answer: &MailAnswer, body: &str, _batch_size: Option<usize>, _now: Millis) -> Vec<Answer> {
-        vec![mime::sender_or_sandbox(answers::classify(answer), answer, body)]
+    fn classify(
+        &self,
+        response: &CallResult,
+        body: &str,
+        _batch_size: Option<usize>,
+        _now: Millis,
+    ) -> Vec<ProviderResponse> {
+        vec![mime::sender_or_sandbox(responses::classify(response), response, body)]
     }
 
-    fn reply(&self, answer: &MailAnswer) -> Option<String> {
-        answers::refusing_replies(answer)
+    fn reply(&self, response: &CallResult) -> Option<String> {
+        responses::refusing_replies(response)
     }
 
-    fn refused_recipients(&self, answer: &MailAnswer) -> Vec<RefusedRecipient> {
-        answers::refused_recipients(answer)
+    fn refused_recipients(&self, response: &CallResult) -> Vec<RefusedRecipient> {
+        responses::refused_recipients(response)
     }
 }
 

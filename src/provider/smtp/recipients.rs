@@ -1,9 +1,9 @@
 //! Whether a mail goes on when a server has refused some of its recipients. Whoever is left out never gets it: another try would
 //! bring the others a second mail.
 
-use super::answers::Step;
 use super::refusal::{about_us, is_final_for_the_recipient, may_be_ours};
 use super::reply::Reply;
+use super::responses::Step;
 use crate::ports::handover::Waited;
 use crate::provider::mime::Frozen;
 

@@ -2,14 +2,14 @@
 
 use core::time::Duration;
 
-use super::answers::Step;
 use super::reply::Reply;
+use super::responses::Step;
 use crate::mail::codes::provider::ProviderCode as Code;
-use crate::provider::answer::{Answer, QUOTA_WAIT, ThrottleKind};
+use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
 use crate::provider::words::{LIMIT, Words};
 
 /// The answer for a mail that has found the server busy with our other mails.
-pub(super) const BUSY: Answer = Answer::Throttled {
+pub(super) const BUSY: ProviderResponse = ProviderResponse::Throttled {
     kind: ThrottleKind::Rate,
     wait: Duration::from_secs(1),
 };
@@ -24,15 +24,15 @@ const SENDER: &str =
     "sender address|sender identity|sender verif|sendasdenied|send as this|sending domain|from address";
 
 /// What a refusal means for the mail, if it is the one that ends the dialogue.
-pub(super) fn meaning(step: Step, reply: &Reply) -> Answer {
-    if let Some(answer) = about_us(step, reply) {
-        return answer;
+pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
+    if let Some(response) = about_us(step, reply) {
+        return response;
     }
-    let (words, refused) = (reply.words(), |code| Answer::Refused { code });
+    let (words, refused) = (reply.words(), |code| ProviderResponse::Refused { code });
     let is_personal = step == Step::Recipient && is_about_the_recipient(reply);
     if !reply.is_permanent() {
         return if is_personal || words.say(GREYLISTING) {
-            Answer::Declined {
+            ProviderResponse::Declined {
                 code: Code::DeferredByServer,
             }
         } else if reply.status().is_some_and(|status| status.starts_with("4.3.")) && !words.say(LIMIT) {
@@ -56,10 +56,10 @@ pub(super) fn meaning(step: Step, reply: &Reply) -> Answer {
 }
 
 /// What a refusal means if it is about the server or our set-up. Where one mail could have caused it, it is only a guess.
-pub(super) fn about_us(step: Step, reply: &Reply) -> Option<Answer> {
+pub(super) fn about_us(step: Step, reply: &Reply) -> Option<ProviderResponse> {
     let (words, status) = (reply.words(), reply.status().unwrap_or_default());
-    let misconfigured = |code| Answer::Misconfigured { code };
-    let unavailable = Answer::Unavailable {
+    let misconfigured = |code| ProviderResponse::Misconfigured { code };
+    let unavailable = ProviderResponse::Unavailable {
         code: Code::ServiceUnavailable,
     };
     let is_days_quota = status == "5.4.5" || words.say("submissionquota|daily message quota|daily sending");
@@ -70,7 +70,7 @@ pub(super) fn about_us(step: Step, reply: &Reply) -> Option<Answer> {
         (Step::Greeting, 500..) => misconfigured(Code::Forbidden),
         (Step::Login, 500..) | (_, 530 | 535) => misconfigured(Code::Unauthorized),
         (Step::Greeting | Step::Login, _) => unavailable,
-        _ if is_days_quota => Answer::Throttled {
+        _ if is_days_quota => ProviderResponse::Throttled {
             kind: ThrottleKind::Day,
             wait: QUOTA_WAIT,
         },
@@ -163,6 +163,6 @@ pub(super) fn denies_the_recipient(reply: &Reply) -> bool {
         }
 }
 
-fn unexplained(code: Code) -> Answer {
-    Answer::Unexplained { code }
+fn unexplained(code: Code) -> ProviderResponse {
+    ProviderResponse::Unexplained { code }
 }

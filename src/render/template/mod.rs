@@ -11,12 +11,12 @@ use serde::Deserialize;
 use serde_json::Value as Json;
 
 use crate::mail::message::locale;
-use crate::mail::order::{Gather, Order};
+use crate::mail::sorting::{Gather, StableSort};
 use crate::ports::intl::Intl;
 use crate::render::blame::blame;
 use crate::render::data::{Trail, value_of};
 use crate::render::engine::{self, Part, SETTING, Setting};
-pub use crate::render::error::{InvalidData, LETTER_BYTES_MAX, RenderError, SUBJECT_BYTES_MAX, check_subject};
+pub use crate::render::error::{CONTENT_BYTES_MAX, InvalidData, RenderError, SUBJECT_BYTES_MAX, check_subject};
 use crate::render::{Context, Parts};
 use crate::render::{marks, plain_text};
 
@@ -164,17 +164,17 @@ impl Templates {
                 members.map(|(name, json)| (name.clone(), value_of(json, trail, core::slice::from_ref(name))));
             Value::from_object(root.clone().into_iter().chain(members).gather::<BTreeMap<_, _>>())
         };
-        let (values, mut room) = (with_data(None), LETTER_BYTES_MAX);
+        let (values, mut capacity) = (with_data(None), CONTENT_BYTES_MAX);
         let mut parts = [String::new(), String::new(), String::new()];
         for (((part, engine), file), text) in PARTS.into_iter().zip(engines).zip(files).zip(&mut parts) {
             let Some(file) = file else { continue };
-            *text = engine::render(engine, part, file, values.clone(), room).map_err(|error| {
+            *text = engine::render(engine, part, file, values.clone(), capacity).map_err(|error| {
                 let trail = Trail::default();
-                let (engine, data) = (trail.watch_checks(engine), trail.watch(with_data(Some(&trail)), &[]));
-                let again = engine::render(&engine, part, file, data, room);
+                let (engine, data) = (trail.alarm_checks(engine), trail.watch(with_data(Some(&trail)), &[]));
+                let again = engine::render(&engine, part, file, data, capacity);
                 blame(&trail.take(), &error, again.err().as_ref())
             })?;
-            room = room.saturating_sub(text.len());
+            capacity = capacity.saturating_sub(text.len());
             if part == Part::Subject {
                 check_subject(text)?;
                 if context.parts == Parts::Subject {
@@ -194,11 +194,11 @@ impl Templates {
         if let [_, _, None] = files {
             text = plain_text::of_html(&html);
         }
-        if subject.len() + html.len() + text.len() > LETTER_BYTES_MAX {
-            return Err(RenderError::LetterTooLarge.into());
+        if subject.len() + html.len() + text.len() > CONTENT_BYTES_MAX {
+            return Err(RenderError::ContentTooLarge.into());
         }
         if html.is_empty() && text.is_empty() {
-            return Err(RenderError::LetterEmpty.into());
+            return Err(RenderError::ContentEmpty.into());
         }
         Ok(Rendered {
             subject,

@@ -149,7 +149,7 @@ fn a_runaway_template_is_stopped() {
     ] {
         assert_eq!(
             text(source, data.clone()).unwrap_err().error,
-            RenderError::LetterTooLarge,
+            RenderError::ContentTooLarge,
             "{source}"
         );
     }

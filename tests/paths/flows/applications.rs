@@ -10,8 +10,8 @@ const ROUTE: &str = "/v1/flows/applications";
 async fn applied() -> TestWorld {
     let world = super::world().await;
     let form = json!({ "id": "app-0001", "name": "Ada", "email": "ada@example.com", "programme": "Mentoring" });
-    let answer = world.post(ROUTE, PRODUCER, &form).await;
-    assert_eq!(answer.status, 202, "{}", answer.body);
+    let response = world.post(ROUTE, PRODUCER, &form).await;
+    assert_eq!(response.status, 202, "{}", response.body);
     world
 }
 
@@ -25,10 +25,10 @@ async fn decide(world: &TestWorld, decision: &str, replaces: &Json) -> Response 
 }
 
 /// The id of the decision's mail, and whether it was known before.
-fn mail(answer: &Response) -> (Json, bool) {
-    let mail = &answer.body["mail"];
+fn mail(response: &Response) -> (Json, bool) {
+    let mail = &response.body["mail"];
     let known = mail["duplicate"].as_bool();
-    (mail["id"].clone(), known.unwrap_or_else(|| panic!("{}", answer.body)))
+    (mail["id"].clone(), known.unwrap_or_else(|| panic!("{}", response.body)))
 }
 
 #[tokio::test]
@@ -64,7 +64,7 @@ async fn a_decision_that_is_taken_back_is_not_mailed_later() {
 #[tokio::test]
 async fn a_decision_is_made_once_whoever_decides_at_once_or_again() {
     let world = applied().await;
-    world.transport.next_with("UPDATE applications", Wire::LoseAnswer);
+    world.transport.next_with("UPDATE applications", Wire::LoseResponse);
     let lost = decide(&world, "accepted", &Json::Null).await;
     assert_eq!(refusal(&lost), (503, "database_ambiguous"));
     assert!(mail(&decide(&world, "accepted", &Json::Null).await).1);

@@ -5,7 +5,7 @@ use serde_json::json;
 use sealpost_testkit::{HOUR, MINUTE, PRODUCER, Wire};
 
 #[tokio::test]
-async fn what_is_sent_twice_is_recorded_and_mailed_once_even_where_the_answer_was_lost() {
+async fn what_is_sent_twice_is_recorded_and_mailed_once_even_where_the_response_was_lost() {
     let notice = json!({
         "subscriptionId": "sub_8812", "periodStart": "2026-01-03", "email": "ada@example.com", "name": "Ada",
         "chargeAt": "2026-01-03T12:00:00Z", "plan": "Box of the month", "amount": "EUR 20.00",
@@ -31,10 +31,10 @@ async fn what_is_sent_twice_is_recorded_and_mailed_once_even_where_the_answer_wa
         ("renewal-notices", json!({ "notices": [notice] }), 1),
     ] {
         let world = super::world().await;
-        world.transport.next(Wire::LoseAnswer);
+        world.transport.next(Wire::LoseResponse);
         for _ in 0..2 {
-            let answer = world.post(&format!("/v1/flows/{path}"), PRODUCER, &body).await;
-            assert_eq!(answer.status, 202, "{path}: {}", answer.body);
+            let response = world.post(&format!("/v1/flows/{path}"), PRODUCER, &body).await;
+            assert_eq!(response.status, 202, "{path}: {}", response.body);
             world.clock.advance(MINUTE);
         }
         world.run_for(10 * MINUTE, 5 * MINUTE).await;
@@ -63,8 +63,8 @@ async fn a_renewal_notice_leaves_in_its_window_and_says_the_day_by_its_readers_c
         notice
     });
     let body = json!({ "notices": notices.collect::<Vec<_>>() });
-    let answer = world.post("/v1/flows/renewal-notices", PRODUCER, &body).await;
-    assert_eq!(answer.status, 202, "{}", answer.body);
+    let response = world.post("/v1/flows/renewal-notices", PRODUCER, &body).await;
+    assert_eq!(response.status, 202, "{}", response.body);
     world.run_for(6 * 24 * HOUR, 24 * HOUR).await;
     assert_eq!(world.mailer.accepted(), 0, "not sooner than 72 hours before the charge");
     world.run_for(2 * 24 * HOUR, 6 * HOUR).await;
@@ -86,8 +86,8 @@ async fn a_receipt_has_the_name_as_typed_and_the_digits_of_its_currency() {
         "id": "form-0001", "name": "K.Ramesh", "email": "ramesh@example.com", "amount": "49.9", "currency": "EUR",
         "beneficiary": "\u{5d3}\u{5df} C++\u{200e}",
     });
-    let answer = world.post("/v1/flows/pledges", PRODUCER, &pledge).await;
-    assert_eq!(answer.status, 202, "{}", answer.body);
+    let response = world.post("/v1/flows/pledges", PRODUCER, &pledge).await;
+    assert_eq!(response.status, 202, "{}", response.body);
     world.run_for(10 * MINUTE, 5 * MINUTE).await;
     let mails = world.mailer.mails();
     for words in [

@@ -7,14 +7,14 @@ use serde_json::json;
 use sealpost_testkit::{MINUTE, TestWorld, look, notice_to, notice_with_key, order, without};
 
 #[tokio::test]
-async fn letters_that_nobody_can_read_are_parked_and_keep_no_other_waiting() {
+async fn letters_that_nobody_can_read_are_quarantined_and_keep_no_other_waiting() {
     let world = TestWorld::new().await;
     let noise = "\u{1}".repeat(1_500_000);
-    world.put_letter("letter-noise", &noise).await;
+    world.put_in_letterbox("letter-noise", &noise).await;
     world.transport.take_largest();
     world.tick().await;
     assert!(world.transport.take_largest() < 100_000, "it does not travel");
-    world.put_letter("letter-text", "no json").await;
+    world.put_in_letterbox("letter-text", "no json").await;
     for raw in [
         "SELECT 'not-utf-8', CAST(x'7b2261223a22ff227d' AS TEXT), 0",
         "SELECT 'nul-padded', CAST(CAST('{}' AS BLOB) || zeroblob(3900000) AS TEXT), 0",
@@ -23,14 +23,14 @@ async fn letters_that_nobody_can_read_are_parked_and_keep_no_other_waiting() {
         world.sql(put.leak(), vec![]).await;
     }
     world
-        .put_letter("letter-good", &notice_with_key("good").to_string())
+        .put_in_letterbox("letter-good", &notice_with_key("good").to_string())
         .await;
     world.run_for(3 * MINUTE, MINUTE).await;
     assert_eq!(world.mailer.accepted(), 1);
-    let parked = look(&world, "/v1/parking").await.body["items"].clone();
-    let parked = parked.as_array().expect("a list");
-    assert_eq!(parked.len(), 4, "{parked:?}");
-    for entry in parked {
+    let quarantined = look(&world, "/v1/parking").await.body["items"].clone();
+    let quarantined = quarantined.as_array().expect("a list");
+    assert_eq!(quarantined.len(), 4, "{quarantined:?}");
+    for entry in quarantined {
         let path = format!("/v1/parking/{}", entry["hash"].as_str().expect("a hash"));
         assert_eq!(
             (&entry["reason"], look(&world, &path).await.status),
@@ -51,15 +51,15 @@ async fn letters_that_nobody_can_read_are_parked_and_keep_no_other_waiting() {
 async fn a_letter_with_a_wrong_address_is_mended_as_the_documents_say() {
     let world = TestWorld::new().await;
     let intent = notice_to("k", "nobody");
-    world.put_letter("letter-bad", &intent.to_string()).await;
+    world.put_in_letterbox("letter-bad", &intent.to_string()).await;
     world.tick().await;
     let document = include_str!("../../../docs/runbook.md");
     let (_, rest) = document
         .split_once("UPDATE letterbox ")
         .expect("the statement is there");
     let (shown, _) = rest.split_once(';').expect("it ends");
-    let mend = format!("UPDATE letterbox {}", shown.replace('…', "letter-bad"));
-    world.sql(mend.leak(), vec![]).await;
+    let fix = format!("UPDATE letterbox {}", shown.replace('…', "letter-bad"));
+    world.sql(fix.leak(), vec![]).await;
     let replayed = order(&world, "/v1/parking/box-letter-bad/replay", &json!({})).await;
     assert_eq!(replayed.body["state"], "replayed", "{}", replayed.body);
     world.run_for(2 * MINUTE, MINUTE).await;
@@ -71,7 +71,9 @@ async fn a_letter_of_a_family_that_only_a_newer_version_knows_is_adopted_by_that
     let mut world = TestWorld::new().await;
     let newer = world.config.clone();
     world.config = without("notice", &newer);
-    world.put_letter("letter-new", &notice_with_key("k").to_string()).await;
+    world
+        .put_in_letterbox("letter-new", &notice_with_key("k").to_string())
+        .await;
     world.tick().await;
     assert_eq!(
         look(&world, "/v1/parking").await.body["items"][0]["reason"],
@@ -92,7 +94,9 @@ async fn a_letter_of_a_family_that_only_a_newer_version_knows_is_adopted_by_that
 async fn a_letter_that_its_app_changes_while_it_is_read_is_one_mail() {
     for requests in 1..=4 {
         let world = TestWorld::new().await;
-        world.put_letter("letter-1", &notice_with_key("old").to_string()).await;
+        world
+            .put_in_letterbox("letter-1", &notice_with_key("old").to_string())
+            .await;
         let before = world.transport.executed();
         let ticked = Cell::new(false);
         let tick = async {

@@ -15,9 +15,9 @@ pub fn notice(revision: u32, day: u32) -> Json {
 
 pub async fn owe(world: &TestWorld, notices: &[Json]) -> Json {
     let body = json!({ "notices": notices });
-    let answer = world.post("/v1/flows/renewal-notices", PRODUCER, &body).await;
-    assert_eq!(answer.status, 202, "{}", answer.body);
-    answer.body["notices"][0].clone()
+    let response = world.post("/v1/flows/renewal-notices", PRODUCER, &body).await;
+    assert_eq!(response.status, 202, "{}", response.body);
+    response.body["notices"][0].clone()
 }
 
 /// Lets every window pass, and returns the subjects of the mails that went out.
@@ -50,7 +50,7 @@ async fn only_the_highest_revision_goes_out_in_whatever_order_they_come() {
         let world = super::world().await;
         for request in requests {
             let notices: Vec<Json> = request.iter().map(|(revision, day)| notice(*revision, *day)).collect();
-            world.transport.next(Wire::LoseAnswer);
+            world.transport.next(Wire::LoseResponse);
             owe(&world, &notices).await;
         }
         let wanted = format!("Box renews on {day} January 2026");

@@ -11,7 +11,7 @@ use sealpost_testkit::{Request, TestWorld};
 const RENEW: &str = "If the new answers are right, write the answers anew with `SEALPOST_RENEW=1 cargo test --test paths vectors::`, then run the client's tests.";
 
 #[tokio::test]
-async fn the_routes_answer_the_client_as_recorded() {
+async fn the_routes_response_the_client_as_recorded() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors");
     let mut stories = 0;
     for entry in std::fs::read_dir(folder).unwrap() {
@@ -33,22 +33,22 @@ async fn play(steps: &mut [Json], file: &str) {
     let world = world().await;
     // Ids are random: each recorded one with the one that stands for it now.
     let mut ids: Vec<(String, String)> = Vec::new();
-    let mut letters = 0;
+    let mut letterbox_rows = 0;
     for step in steps {
         let request = step["request"].clone();
         if let Some(texts) = request["letters"].as_array() {
             for text in texts {
-                letters += 1;
+                letterbox_rows += 1;
                 world
-                    .put_letter(&format!("letter-{letters}"), text.as_str().unwrap())
+                    .put_in_letterbox(&format!("letter-{letterbox_rows}"), text.as_str().unwrap())
                     .await;
             }
             continue;
         }
-        let answered = ask(&world, &request, &ids).await.to_string();
+        let responded = ask(&world, &request, &ids).await.to_string();
         let recorded = step["answer"].to_string();
-        let (old, new) = (names(&recorded), names(&answered));
-        let mut text = answered.clone();
+        let (old, new) = (names(&recorded), names(&responded));
+        let mut text = responded.clone();
         if old.len() == new.len() {
             for (old, new) in old.into_iter().zip(new) {
                 text = text.replace(&new, &old);
@@ -85,9 +85,9 @@ async fn ask(world: &TestWorld, request: &Json, ids: &[(String, String)]) -> Jso
         body: Some(body.as_bytes()),
         ..Request::default()
     };
-    let answer = world.ask(&request).await;
-    let mut shown = json!({ "status": answer.status, "body": answer.body });
-    if let Some((_, seconds)) = answer.headers.iter().find(|(name, _)| *name == "retry-after") {
+    let response = world.ask(&request).await;
+    let mut shown = json!({ "status": response.status, "body": response.body });
+    if let Some((_, seconds)) = response.headers.iter().find(|(name, _)| *name == "retry-after") {
         shown["retryAfter"] = json!(seconds);
     }
     shown

@@ -15,7 +15,7 @@ use sealpost::pipeline::after_intake::publish_and_send;
 use sealpost::pipeline::relay::sweep;
 use sealpost::ports::{Clock as _, World as _};
 use sealpost::render::template;
-use sealpost_in_memory::answer_whole;
+use sealpost_in_memory::respond_whole;
 
 use world::{Host, MemoryWorld};
 
@@ -61,7 +61,7 @@ impl Memory {
     }
 
     /// Answers a request. `headers` alternates names, in lower case, and values. Returns JSON: `status`, `headers` and `body`.
-    pub async fn answer(
+    pub async fn respond(
         &self,
         method: String,
         path: String,
@@ -85,11 +85,13 @@ impl Memory {
             body: Some(&body),
             ..Request::default()
         };
-        let mut answer = answer_whole(&self.world, &self.config, &request).await;
-        publish_and_send(&self.world, &self.world, &self.sending, &answer.to_publish).await;
-        answer.headers.push(("content-type", answer.content_type.to_owned()));
-        let body = answer.bytes();
-        json!({ "status": answer.status, "headers": answer.headers, "body": String::from_utf8_lossy(&body) })
+        let mut response = respond_whole(&self.world, &self.config, &request).await;
+        publish_and_send(&self.world, &self.world, &self.sending, &response.to_publish).await;
+        response
+            .headers
+            .push(("content-type", response.content_type.to_owned()));
+        let body = response.bytes();
+        json!({ "status": response.status, "headers": response.headers, "body": String::from_utf8_lossy(&body) })
             .to_string()
     }
 

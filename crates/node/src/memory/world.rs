@@ -11,7 +11,7 @@ use sealpost::mail::codes::LogCode;
 use sealpost::mail::time::Millis;
 use sealpost::ports::file_store::{FileStore, StoreError};
 use sealpost::ports::{
-    Broker, BrokerError, Clock, Field, Gate, Level, Log, LookUp, MailAnswer, MailRequest, Mailer, Proof, QueueMessage,
+    Broker, BrokerError, CallResult, Clock, Field, Gate, Level, Log, LookUp, MailRequest, Mailer, Proof, QueueMessage,
     Random, World, Zones,
 };
 use sealpost_in_memory::files::{Bucket, Files, Objects, Operation};
@@ -65,17 +65,21 @@ impl Zones for Host {
 
 impl Transport for Host {
     async fn post(&self, _base_url: Option<&str>, _path: &str, body: String) -> Result<Reply, TransportError> {
-        let answer = self.pipeline(&body).await.ok().and_then(|answer| answer.as_string());
+        let response = self
+            .pipeline(&body)
+            .await
+            .ok()
+            .and_then(|response| response.as_string());
         Ok(Reply {
             status: 200,
-            body: answer.ok_or(TransportError::Disconnected)?.into_bytes(),
+            body: response.ok_or(TransportError::Disconnected)?.into_bytes(),
         })
     }
 }
 
 impl Mailer for Host {
-    async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
-        MailAnswer::Response {
+    async fn send(&self, request: MailRequest<'_>) -> CallResult {
+        CallResult::Response {
             status: 200,
             headers: Vec::new(),
             body: Some(self.accept(&request.body.whole()).into_bytes()),
@@ -83,8 +87,8 @@ impl Mailer for Host {
     }
 
     /// No answer is ever lost, so no mail is looked up.
-    async fn look_up(&self, _provider: &'static str, _query: LookUp<'_>) -> MailAnswer {
-        MailAnswer::Disconnected
+    async fn look_up(&self, _provider: &'static str, _query: LookUp<'_>) -> CallResult {
+        CallResult::Disconnected
     }
 }
 

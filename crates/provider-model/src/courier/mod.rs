@@ -56,7 +56,7 @@ pub fn events_for(recipient: &str) -> &'static [&'static str] {
 /// What became of the events so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct NewsCounts {
+pub struct EventCounts {
     /// Events that the receiver answered with 2xx.
     pub sent: u64,
     /// Tries that had another answer, or none.
@@ -92,7 +92,7 @@ enum State {
 /// An event to post now.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Errand {
-    /// For [`Model::news_answered`].
+    /// For [`Model::event_responded`].
     pub number: u64,
     /// The same at every try.
     pub svix_id: String,
@@ -107,7 +107,7 @@ pub struct Errand {
 pub(super) struct Courier {
     waiting: BTreeMap<u64, Event>,
     numbers: u64,
-    counts: NewsCounts,
+    counts: EventCounts,
 }
 
 impl Courier {
@@ -119,8 +119,8 @@ impl Courier {
         }
     }
 
-    fn counts(&self) -> NewsCounts {
-        NewsCounts {
+    fn counts(&self) -> EventCounts {
+        EventCounts {
             waiting: u64::try_from(self.waiting.len()).unwrap_or(u64::MAX),
             ..self.counts
         }
@@ -196,8 +196,8 @@ impl Model {
         }
     }
 
-    /// An event to post now, if one is due. It is on its way until [`Model::news_answered`].
-    pub fn next_news(&mut self, now: Millis) -> Option<Errand> {
+    /// An event to post now, if one is due. It is on its way until [`Model::event_responded`].
+    pub fn next_event(&mut self, now: Millis) -> Option<Errand> {
         loop {
             let number = self.courier.next(now)?;
             let event = self.courier.waiting.get(&number)?;
@@ -228,7 +228,7 @@ impl Model {
     }
 
     /// What the receiver answered to an event; `None` where it gave no answer.
-    pub fn news_answered(&mut self, now: Millis, number: u64, status: Option<u16>) {
+    pub fn event_responded(&mut self, now: Millis, number: u64, status: Option<u16>) {
         let Some(event) = self.courier.waiting.get_mut(&number) else {
             return;
         };
@@ -248,7 +248,7 @@ impl Model {
     }
 
     /// When the next event is due that waits, if one does.
-    pub fn next_news_at(&self) -> Option<Millis> {
+    pub fn next_event_at(&self) -> Option<Millis> {
         let due = self.courier.waiting.values().filter_map(|event| match event.state {
             State::Due(at) => Some(at),
             State::OnItsWay => None,
@@ -257,7 +257,7 @@ impl Model {
     }
 
     /// What became of the events so far.
-    pub fn news_counts(&self) -> NewsCounts {
+    pub fn event_counts(&self) -> EventCounts {
         self.courier.counts()
     }
 }

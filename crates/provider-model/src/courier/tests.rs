@@ -56,9 +56,9 @@ fn about(errand: &Errand) -> (String, String) {
 /// Takes what is due and has each answered at once; the types in their order.
 fn post_all(model: &mut Model, now: i64, status: Option<u16>) -> Vec<String> {
     let mut types = Vec::new();
-    while let Some(errand) = model.next_news(Millis::new(now)) {
+    while let Some(errand) = model.next_event(Millis::new(now)) {
         types.push(about(&errand).0);
-        model.news_answered(Millis::new(now), errand.number, status);
+        model.event_responded(Millis::new(now), errand.number, status);
     }
     types
 }
@@ -90,34 +90,34 @@ fn a_test_address_asks_for_its_events_and_every_other_address_is_delivered_to() 
 fn the_news_of_a_mail_go_out_in_their_order_and_each_shows_as_its_last_event() {
     let mut model = model(&["complained@resend.dev"]);
     let mut last = Vec::new();
-    while let Some(errand) = model.next_news(Millis::new(5)) {
-        assert_eq!(model.next_news(Millis::new(5)), None, "one at a time");
+    while let Some(errand) = model.next_event(Millis::new(5)) {
+        assert_eq!(model.next_event(Millis::new(5)), None, "one at a time");
         last.push(model.ledger().find("id-0").unwrap().last_event.clone());
-        model.news_answered(Millis::new(5), errand.number, Some(204));
+        model.event_responded(Millis::new(5), errand.number, Some(204));
     }
     assert_eq!(last, ["sent", "delivered", "complained"]);
-    let counts = NewsCounts {
+    let counts = EventCounts {
         sent: 3,
-        ..NewsCounts::default()
+        ..EventCounts::default()
     };
-    assert_eq!(model.news_counts(), counts);
+    assert_eq!(model.event_counts(), counts);
 }
 
 #[test]
-fn the_first_event_leaves_time_for_the_answer() {
+fn the_first_event_leaves_time_for_the_response() {
     let mut model = model(&[]);
     accept(&mut model, "a@acme.test", "id-1");
-    assert_eq!(model.next_news_at(), Some(Millis::new(0)));
-    assert_eq!(model.next_news(Millis::new(-1)), None);
-    assert!(model.next_news(Millis::new(0)).is_some());
+    assert_eq!(model.next_event_at(), Some(Millis::new(0)));
+    assert_eq!(model.next_event(Millis::new(-1)), None);
+    assert!(model.next_event(Millis::new(0)).is_some());
 }
 
 #[test]
 fn a_bounce_says_that_it_is_permanent() {
     let mut model = model(&["bounced@resend.dev"]);
-    let first = model.next_news(Millis::new(0)).unwrap();
-    model.news_answered(Millis::new(0), first.number, Some(200));
-    let second = model.next_news(Millis::new(0)).unwrap();
+    let first = model.next_event(Millis::new(0)).unwrap();
+    model.event_responded(Millis::new(0), first.number, Some(200));
+    let second = model.next_event(Millis::new(0)).unwrap();
     let event: Value = serde_json::from_str(&second.body).unwrap();
     assert_eq!(event["data"]["bounce"]["type"], "Permanent");
 }
@@ -125,7 +125,7 @@ fn a_bounce_says_that_it_is_permanent() {
 #[test]
 fn the_news_of_one_mail_do_not_wait_for_those_of_another() {
     let mut model = model(&["a@acme.test", "b@acme.test"]);
-    let taken: Vec<_> = std::iter::from_fn(|| model.next_news(Millis::new(0))).collect();
+    let taken: Vec<_> = std::iter::from_fn(|| model.next_event(Millis::new(0))).collect();
     let about: Vec<_> = taken.iter().map(about).collect();
     let sent = |id: &str| ("email.sent".to_owned(), id.to_owned());
     assert_eq!(about, [sent("id-0"), sent("id-1")]);
@@ -134,8 +134,8 @@ fn the_news_of_one_mail_do_not_wait_for_those_of_another() {
 #[test]
 fn a_refused_event_comes_again_with_its_id_and_its_bytes_and_is_given_up_in_the_end() {
     let mut model = model(&["a@acme.test"]);
-    let first = model.next_news(Millis::new(0)).unwrap();
-    model.news_answered(Millis::new(0), first.number, Some(500));
+    let first = model.next_event(Millis::new(0)).unwrap();
+    model.event_responded(Millis::new(0), first.number, Some(500));
     // The other event of the mail is not held back by it.
     assert_eq!(post_all(&mut model, 0, Some(200)), ["email.delivered"]);
     let mut now = 0;
@@ -143,39 +143,39 @@ fn a_refused_event_comes_again_with_its_id_and_its_bytes_and_is_given_up_in_the_
         .into_iter()
         .zip([None, Some(302), Some(404), Some(503), None])
     {
-        assert_eq!(model.next_news_at(), Some(Millis::new(now + wait_ms)));
-        assert_eq!(model.next_news(Millis::new(now + wait_ms - 1)), None);
+        assert_eq!(model.next_event_at(), Some(Millis::new(now + wait_ms)));
+        assert_eq!(model.next_event(Millis::new(now + wait_ms - 1)), None);
         now += wait_ms;
-        let again = model.next_news(Millis::new(now)).unwrap();
+        let again = model.next_event(Millis::new(now)).unwrap();
         assert_eq!((&again.svix_id, &again.body), (&first.svix_id, &first.body));
-        model.news_answered(Millis::new(now), again.number, status);
+        model.event_responded(Millis::new(now), again.number, status);
     }
     assert_eq!(now, 31_000);
     assert_eq!(
-        (model.next_news(Millis::new(i64::MAX)), model.next_news_at()),
+        (model.next_event(Millis::new(i64::MAX)), model.next_event_at()),
         (None, None)
     );
-    let counts = NewsCounts {
+    let counts = EventCounts {
         sent: 1,
         refused: 6,
         given_up: 1,
         waiting: 0,
     };
-    assert_eq!(model.news_counts(), counts);
+    assert_eq!(model.event_counts(), counts);
 }
 
 #[test]
 fn a_mail_that_was_refused_or_forgotten_has_no_news() {
     let mut model = model(&[]);
     model.follow(Millis::new(0), "id-9", || Some("msg_1".to_owned()));
-    assert_eq!(model.news_counts(), NewsCounts::default());
+    assert_eq!(model.event_counts(), EventCounts::default());
     accept(&mut model, "a@acme.test", "id-1");
-    let before = model.next_news(Millis::new(0)).unwrap();
+    let before = model.next_event(Millis::new(0)).unwrap();
     model.reset();
     accept(&mut model, "b@acme.test", "id-2");
     // The answer of before the reset belongs to nothing that is there now.
-    model.news_answered(Millis::new(0), before.number, Some(200));
-    assert_eq!(model.news_counts().waiting, 2);
+    model.event_responded(Millis::new(0), before.number, Some(200));
+    assert_eq!(model.event_counts().waiting, 2);
     assert_eq!(post_all(&mut model, 0, Some(200)).len(), 2);
 }
 
@@ -185,7 +185,7 @@ fn what_waits_is_limited_and_the_rest_is_counted() {
     for _ in 0..WAITING_MAX / 2 {
         model.follow(Millis::new(0), "id-0", || Some("msg_1".to_owned()));
     }
-    let counts = model.news_counts();
+    let counts = model.event_counts();
     assert_eq!((counts.waiting, counts.given_up), (20_000, 2));
 }
 
@@ -200,12 +200,12 @@ fn with_several(is_binding: bool) -> Model {
 /// The type of each event that follows by itself, and what it has at this JSON pointer.
 fn told(mut model: Model, pointer: &str) -> Value {
     let mut told = Vec::new();
-    while let Some(errand) = model.next_news(Millis::new(0)) {
+    while let Some(errand) = model.next_event(Millis::new(0)) {
         let event: Value = serde_json::from_str(&errand.body).unwrap();
         told.push(json!([event["type"], event.pointer(pointer)]));
-        model.news_answered(Millis::new(0), errand.number, Some(200));
+        model.event_responded(Millis::new(0), errand.number, Some(200));
     }
-    assert_eq!(model.news_counts().given_up, 0);
+    assert_eq!(model.event_counts().given_up, 0);
     told.into()
 }
 

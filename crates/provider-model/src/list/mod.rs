@@ -3,8 +3,8 @@
 use serde::Serialize;
 use serde_json::Value;
 
-use super::answer::{ErrorName, Refusal};
 use super::mail::{self, Mail};
+use super::response::{ErrorName, Refusal};
 
 /// Resend's limit on the mails of one call.
 pub const MAILS_MAX: usize = 100;
@@ -51,7 +51,7 @@ pub struct MailList {
 
 impl MailList {
     /// The answer's body, once the mails have ids.
-    pub fn answer(&self, ids: &[String]) -> String {
+    pub fn respond(&self, ids: &[String]) -> String {
         let data: Vec<_> = ids.iter().map(|id| serde_json::json!({ "id": id })).collect();
         match &self.errors {
             Some(errors) => serde_json::json!({ "data": data, "errors": errors }),

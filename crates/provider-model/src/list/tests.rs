@@ -1,7 +1,7 @@
 use serde_json::{Value, json};
 
-use super::super::answer::ErrorName;
 use super::super::model::{Call, Model, Next, Settings};
+use super::super::response::ErrorName;
 use super::*;
 use sealpost::mail::time::Millis;
 
@@ -30,7 +30,7 @@ fn send(model: &mut Model, key: &str, body: &str, validation: Validation) -> (u1
     let first = format!("{key:0>8}-0000-4000-8000-000000000000");
     let outcome = match model.arrive(Millis::new(0), &call).next {
         Next::Running { ticket, .. } => model.finish(Millis::new(0), ticket, &first),
-        Next::Answered(outcome) => outcome,
+        Next::Responded(outcome) => outcome,
     };
     let body = serde_json::from_str(&outcome.reply.body).unwrap();
     (outcome.reply.status, body, model.ledger().sent().len())
@@ -44,10 +44,10 @@ fn list(mails: &[Value]) -> String {
 fn each_mail_gets_an_id_of_its_own_in_the_order_of_the_list() {
     let mut model = Model::new(settings());
     let body = list(&[mail("a@example.com"), mail("b@example.com")]);
-    let (status, answer, sent) = send(&mut model, "k", &body, Validation::Strict);
+    let (status, response, sent) = send(&mut model, "k", &body, Validation::Strict);
     assert_eq!((status, sent), (200, 2));
     let ids: Vec<&str> = model.ledger().sent().iter().map(|sent| sent.id.as_str()).collect();
-    assert_eq!(answer, json!({ "data": [{ "id": ids[0] }, { "id": ids[1] }] }));
+    assert_eq!(response, json!({ "data": [{ "id": ids[0] }, { "id": ids[1] }] }));
     assert_ne!(ids[0], ids[1]);
     assert_eq!(model.ledger().sent()[1].mail.to, ["b@example.com"]);
     assert_eq!(model.ledger().requests()[0].to, ["a@example.com", "b@example.com"]);
@@ -60,9 +60,9 @@ fn one_key_covers_the_whole_list() {
     let first = send(&mut model, "k", &body, Validation::Strict);
     assert_eq!(send(&mut model, "k", &body, Validation::Strict), first);
     let other = list(&[mail("a@example.com")]);
-    let (status, answer, sent) = send(&mut model, "k", &other, Validation::Strict);
+    let (status, response, sent) = send(&mut model, "k", &other, Validation::Strict);
     assert_eq!((status, sent), (409, 2));
-    assert_eq!(answer["name"], ErrorName::InvalidIdempotentRequest.as_str());
+    assert_eq!(response["name"], ErrorName::InvalidIdempotentRequest.as_str());
 }
 
 #[test]
@@ -71,12 +71,12 @@ fn strict_takes_all_or_nothing_and_permissive_names_the_wrong_ones() {
     let body = list(&[mail("a@example.com"), mail("nobody"), mail("c@example.com")]);
     let (status, _, sent) = send(&mut model, "k", &body, Validation::Strict);
     assert_eq!((status, sent), (422, 0));
-    let (status, answer, sent) = send(&mut model, "k", &body, Validation::Permissive);
+    let (status, response, sent) = send(&mut model, "k", &body, Validation::Permissive);
     assert_eq!((status, sent), (200, 2));
-    assert_eq!(answer["data"].as_array().map(Vec::len), Some(2));
-    assert_eq!(answer["errors"][0]["index"], 1);
+    assert_eq!(response["data"].as_array().map(Vec::len), Some(2));
+    assert_eq!(response["errors"][0]["index"], 1);
     let again = send(&mut model, "k", &body, Validation::Permissive);
-    assert_eq!((again.1, again.2), (answer, 2));
+    assert_eq!((again.1, again.2), (response, 2));
 }
 
 #[test]
@@ -92,8 +92,8 @@ fn a_list_has_its_limits_and_no_attachments() {
         (list(&[mail("b@example.com"), attached]), 422),
     ] {
         let mut model = Model::new(settings());
-        let (seen, answer, _) = send(&mut model, "k", &body, Validation::Strict);
-        assert_eq!(seen, status, "{answer}");
+        let (seen, response, _) = send(&mut model, "k", &body, Validation::Strict);
+        assert_eq!(seen, status, "{response}");
     }
 }
 

@@ -6,9 +6,9 @@ use email_address::{EmailAddress, Options};
 use serde::Serialize;
 use serde_json::{Map, Value};
 
-use super::answer::{ErrorName, Refusal};
 use super::attachment;
 pub use super::attachment::Attached;
+use super::response::{ErrorName, Refusal};
 
 /// The limit on `to`, `cc` and `bcc` together, and on `reply_to`.
 pub const RECIPIENTS_MAX: usize = 50;

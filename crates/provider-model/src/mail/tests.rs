@@ -16,7 +16,7 @@ fn good() -> Value {
 }
 
 /// The good body with one field replaced (`null` takes it out), and what the provider says to it.
-fn answer_to(field: &str, value: Value) -> (u16, &'static str) {
+fn response_to(field: &str, value: Value) -> (u16, &'static str) {
     let mut body = good();
     body[field] = value;
     match check(Some(&body), true) {
@@ -123,7 +123,7 @@ fn every_field_is_judged_as_the_provider_does() {
         ("template", json!({ "id": "t" }), WRONG),
     ];
     for (field, value, expected) in cases {
-        assert_eq!(answer_to(field, value.clone()), expected, "{field}: {value}");
+        assert_eq!(response_to(field, value.clone()), expected, "{field}: {value}");
     }
 }
 

@@ -10,7 +10,6 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use super::access::{Purpose, admit};
-use super::answer::{ErrorName, Refusal, Reply};
 pub use super::call::{Arrival, Call, Next, Outcome, Settings, Ticket};
 use super::courier::Courier;
 use super::effect::{self, Wire};
@@ -20,6 +19,7 @@ use super::ledger::{Fate, Ledger, Seen, Sent};
 use super::list::{self, MailList};
 use super::mail;
 use super::rate::{Pass, Rate};
+use super::response::{ErrorName, Refusal, Reply};
 use sealpost::mail::time::Millis;
 
 /// A send between its two steps.
@@ -44,7 +44,7 @@ enum Work {
     /// The key has been used with these bytes: the id of then, or the whole answer to a list.
     Replay(String),
     /// All is done, and the answer waits for a release.
-    Answer(Waiting),
+    ModelResponse(Waiting),
 }
 
 /// An answer that waits for a release.
@@ -94,7 +94,7 @@ impl Model {
     }
 
     /// Changes the pace, in requests a second (0 for none); the window starts anew.
-    pub fn set_pace(&mut self, per_second: u32) {
+    pub fn set_rate_limit(&mut self, per_second: u32) {
         self.settings.per_second = per_second;
         self.rate = Rate::new(per_second);
     }
@@ -125,13 +125,13 @@ impl Model {
                 (FaultKind::Refuse, Some(Known::Running | Known::Same(_))) => {
                     (Refusal::field("The content cannot be processed.").reply(), Wire::Whole)
                 }
-                _ => effect::answer(fault, None, &to, self.settings.per_second),
+                _ => effect::respond(fault, None, &to, self.settings.per_second),
             };
             let n = self.write_down(now, call, &body, to, Some(fault.kind));
             self.ledger.close(n, Fate::Faulted, status_seen(&reply, wire), None);
             return Arrival {
                 wait_ms: fault.ms,
-                next: Next::Answered(Outcome { reply, wire }),
+                next: Next::Responded(Outcome { reply, wire }),
             };
         }
         let (pass, judged) = self.judge(now, call, parsed.as_ref(), &body);
@@ -142,13 +142,13 @@ impl Model {
                     let (reply, wire) = if matches!(fault.kind, FaultKind::Hold | FaultKind::HoldAccepted) {
                         (reply, Wire::Stall)
                     } else {
-                        effect::answer(fault, Some(reply), &to, self.settings.per_second)
+                        effect::respond(fault, Some(reply), &to, self.settings.per_second)
                     };
                     let n = self.write_down(now, call, &body, to, Some(fault.kind));
                     self.ledger.close(n, Fate::Faulted, status_seen(&reply, wire), None);
                     return Arrival {
                         wait_ms: fault.ms,
-                        next: Next::Answered(Outcome { reply, wire }),
+                        next: Next::Responded(Outcome { reply, wire }),
                     };
                 }
                 // A fault that lets mail through has nothing to do where none goes through: it waits for the next one.
@@ -160,7 +160,7 @@ impl Model {
                 let wire = Wire::Whole;
                 Arrival {
                     wait_ms: 0,
-                    next: Next::Answered(Outcome { reply, wire }),
+                    next: Next::Responded(Outcome { reply, wire }),
                 }
             }
             Ok(work) => {
@@ -236,11 +236,11 @@ impl Model {
         let (id, fate, accepted) = match &run.work {
             Work::Accept(list) if run.is_list => {
                 let ids: Vec<String> = (0..list.mails.len()).map(|place| list::id_at(id, place)).collect();
-                (list.answer(&ids), Fate::Accepted, Some(now))
+                (list.respond(&ids), Fate::Accepted, Some(now))
             }
             Work::Accept(_) => (id.to_owned(), Fate::Accepted, Some(now)),
             Work::Replay(first) => (first.clone(), Fate::Replayed, None),
-            Work::Answer(waiting) => (waiting.id.clone(), Fate::Replayed, None),
+            Work::ModelResponse(waiting) => (waiting.id.clone(), Fate::Replayed, None),
         };
         let honest = run.pass.mark(if run.is_list {
             Reply::json(200, id.clone())
@@ -248,7 +248,7 @@ impl Model {
             Reply::accepted(&id)
         });
         let (reply, wire) = match &run.fault {
-            Some(fault) => effect::answer(fault, Some(honest), &[], self.settings.per_second),
+            Some(fault) => effect::respond(fault, Some(honest), &[], self.settings.per_second),
             None => (honest, Wire::Whole),
         };
         self.ledger.close(run.n, fate, status_seen(&reply, wire), Some(&id));
@@ -272,7 +272,7 @@ impl Model {
         }
         if wire == Wire::AfterRelease {
             // A key that was locked stays locked: to everybody else the first request still runs.
-            let work = Work::Answer(Waiting {
+            let work = Work::ModelResponse(Waiting {
                 id,
                 status: reply.status,
                 accepted,
@@ -303,7 +303,7 @@ impl Model {
                 n,
                 key,
                 body,
-                work: Work::Answer(waiting),
+                work: Work::ModelResponse(waiting),
                 ..
             }) => {
                 if let (Some(key), Some(at)) = (&key, waiting.accepted) {

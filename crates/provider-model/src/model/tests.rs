@@ -28,7 +28,7 @@ fn call<'a>(key: &'a str, body: &'a str) -> Call<'a> {
 fn send_at(model: &mut Model, now_ms: i64, key: &str, body: &str, id: &str) -> Outcome {
     let now = Millis::new(now_ms);
     match model.arrive(now, &call(key, body)).next {
-        Next::Answered(outcome) => outcome,
+        Next::Responded(outcome) => outcome,
         Next::Running { ticket, .. } => model.finish(now, ticket, id),
     }
 }
@@ -40,7 +40,7 @@ fn send(model: &mut Model, key: &str, body: &str, id: &str) -> Outcome {
 fn running(model: &mut Model, key: &str, body: &str) -> (Ticket, bool) {
     match model.arrive(Millis::new(0), &call(key, body)).next {
         Next::Running { ticket, held } => (ticket, held),
-        Next::Answered(outcome) => panic!("answered at once: {outcome:?}"),
+        Next::Responded(outcome) => panic!("answered at once: {outcome:?}"),
     }
 }
 
@@ -167,7 +167,7 @@ fn a_refused_body_leaves_its_key_free() {
 }
 
 #[test]
-fn the_pace_is_kept_and_shown_on_every_answer() {
+fn the_rate_limit_is_kept_and_shown_on_every_response() {
     let mut model = Model::new(Settings {
         per_second: 1,
         ..Settings::default()
@@ -184,7 +184,7 @@ fn the_pace_is_kept_and_shown_on_every_answer() {
 }
 
 #[test]
-fn a_lost_answer_is_a_mail_that_went_out_and_its_replay_says_so() {
+fn a_lost_response_is_a_mail_that_went_out_and_its_replay_says_so() {
     for (kind, wire) in [
         (FaultKind::AcceptThenDrop, Wire::Cut),
         (FaultKind::AcceptThenStall, Wire::Stall),
@@ -207,7 +207,7 @@ fn a_lost_answer_is_a_mail_that_went_out_and_its_replay_says_so() {
 }
 
 #[test]
-fn a_fault_that_loses_the_answer_of_a_replay_sends_no_second_mail() {
+fn a_fault_that_loses_the_response_of_a_replay_sends_no_second_mail() {
     let mut model = model();
     send(&mut model, "k", BODY, "id-1");
     order(&mut model, FaultKind::AcceptThenDrop);
@@ -267,7 +267,7 @@ fn a_held_request_keeps_its_key_locked_and_accepts_nothing_before_the_release() 
 }
 
 #[test]
-fn a_mail_accepted_with_a_held_answer_counts_as_running_until_the_release() {
+fn a_mail_accepted_with_a_held_response_counts_as_running_until_the_release() {
     let mut model = model();
     order(&mut model, FaultKind::HoldAccepted);
     let (ticket, held) = running(&mut model, "k", BODY);
@@ -283,7 +283,7 @@ fn a_mail_accepted_with_a_held_answer_counts_as_running_until_the_release() {
 }
 
 #[test]
-fn a_held_answer_of_a_replay_does_not_lengthen_the_life_of_its_key() {
+fn a_held_response_of_a_replay_does_not_lengthen_the_life_of_its_key() {
     let mut model = model();
     send(&mut model, "k", BODY, "id-1");
     order(&mut model, FaultKind::HoldAccepted);
@@ -317,7 +317,7 @@ fn a_reset_forgets_what_runs() {
 }
 
 #[test]
-fn the_wait_of_a_rule_comes_before_its_answer() {
+fn the_wait_of_a_rule_comes_before_its_response() {
     let mut model = model();
     model
         .faults()
@@ -335,7 +335,7 @@ fn the_wait_of_a_rule_comes_before_its_answer() {
     assert_eq!(model.arrive(Millis::new(0), &call("a", BODY)).wait_ms, 250);
     let refused = model.arrive(Millis::new(0), &call("b", BODY));
     assert_eq!(refused.wait_ms, 9);
-    assert!(matches!(refused.next, Next::Answered(_)));
+    assert!(matches!(refused.next, Next::Responded(_)));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::time::Duration;
 const WEBHOOK_MS_MAX: u64 = 15_000;
 
 /// One signed event on its way.
-pub(super) struct News {
+pub(super) struct SignedEvent {
     pub(super) url: String,
     pub(super) svix_id: String,
     pub(super) timestamp_s: i64,
@@ -14,7 +14,7 @@ pub(super) struct News {
     pub(super) body: String,
 }
 
-impl News {
+impl SignedEvent {
     fn headers(&self) -> [(&'static str, String); 5] {
         [
             ("content-type", "application/json".to_owned()),

@@ -1,6 +1,6 @@
 //! On this machine.
 
-use super::{Duration, News, WEBHOOK_MS_MAX};
+use super::{Duration, SignedEvent, WEBHOOK_MS_MAX};
 
 /// The machine's time in Unix milliseconds.
 pub(in super::super) fn wall_ms() -> i64 {
@@ -17,7 +17,7 @@ pub(in super::super) async fn apart<T: Send + 'static>(task: impl Future<Output 
 }
 
 /// Posts an event once and gives the receiver's status.
-pub(in super::super) async fn post(news: News) -> Result<u16, String> {
+pub(in super::super) async fn post(provider_event: SignedEvent) -> Result<u16, String> {
     let posted = tokio::task::spawn_blocking(move || {
         let agent: ureq::Agent = ureq::Agent::config_builder()
             .timeout_global(Some(Duration::from_millis(WEBHOOK_MS_MAX)))
@@ -26,11 +26,13 @@ pub(in super::super) async fn post(news: News) -> Result<u16, String> {
             .proxy(None)
             .build()
             .into();
-        let mut request = agent.post(&news.url);
-        for (name, value) in news.headers() {
+        let mut request = agent.post(&provider_event.url);
+        for (name, value) in provider_event.headers() {
             request = request.header(name, value);
         }
-        request.send(&news.body).map(|response| response.status().as_u16())
+        request
+            .send(&provider_event.body)
+            .map(|response| response.status().as_u16())
     });
     let posted = posted.await.map_err(|error| error.to_string())?;
     posted.map_err(|error| format!("the receiver did not answer: {error}"))

@@ -5,7 +5,7 @@ use tokio::sync::oneshot;
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
-use super::{Duration, News, WEBHOOK_MS_MAX};
+use super::{Duration, SignedEvent, WEBHOOK_MS_MAX};
 
 /// The machine's time in Unix milliseconds.
 #[allow(
@@ -40,11 +40,11 @@ pub(in super::super) async fn apart<T: Send + 'static>(task: impl Future<Output 
 }
 
 /// Posts an event once and gives the receiver's status.
-pub(in super::super) async fn post(news: News) -> Result<u16, String> {
+pub(in super::super) async fn post(provider_event: SignedEvent) -> Result<u16, String> {
     apart(async move {
         let (done, status) = oneshot::channel();
         spawn_local(async move {
-            let _ = done.send(fetch(&news).await.ok_or("the receiver did not answer"));
+            let _ = done.send(fetch(&provider_event).await.ok_or("the receiver did not answer"));
         });
         status.await.unwrap_or(Err("the receiver did not answer"))
     })
@@ -53,9 +53,9 @@ pub(in super::super) async fn post(news: News) -> Result<u16, String> {
     .map_err(str::to_owned)
 }
 
-async fn fetch(news: &News) -> Option<u16> {
+async fn fetch(provider_event: &SignedEvent) -> Option<u16> {
     let headers = Object::new();
-    for (name, value) in news.headers() {
+    for (name, value) in provider_event.headers() {
         Reflect::set(&headers, &name.into(), &value.into()).ok()?;
     }
     let limit = Reflect::get(&js_sys::global(), &"AbortSignal".into()).ok()?;
@@ -67,16 +67,16 @@ async fn fetch(news: &News) -> Option<u16> {
     for (name, value) in [
         ("method", "POST".into()),
         ("redirect", "manual".into()),
-        ("body", news.body.as_str().into()),
+        ("body", provider_event.body.as_str().into()),
         ("headers", headers.into()),
         ("signal", signal),
     ] {
         Reflect::set(&init, &name.into(), &value).ok()?;
     }
-    let answer = global("fetch")
-        .call2(&JsValue::NULL, &news.url.as_str().into(), &init)
+    let promise = global("fetch")
+        .call2(&JsValue::NULL, &provider_event.url.as_str().into(), &init)
         .ok()?;
-    let response = JsFuture::from(answer.dyn_into::<Promise>().ok()?).await.ok()?;
+    let response = JsFuture::from(promise.dyn_into::<Promise>().ok()?).await.ok()?;
     let status = Reflect::get(&response, &"status".into()).ok()?.as_f64()?;
     u16::try_from(status.to_string().parse::<u32>().ok()?).ok()
 }

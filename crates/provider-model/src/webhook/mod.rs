@@ -16,7 +16,7 @@ const SECRET_PREFIX: &str = "whsec_";
 /// What an event's type begins with; the rest is the news.
 const TYPE_PREFIX: &str = "email.";
 /// The news there are about a mail that was sent, as Resend names them.
-const NEWS: [&str; 10] = [
+const EVENT: [&str; 10] = [
     "sent",
     "delivered",
     "delivery_delayed",
@@ -81,14 +81,14 @@ impl Model {
         kind: &str,
         extra: Map<String, Value>,
     ) -> Result<String, WebhookError> {
-        let news = kind
+        let provider_event = kind
             .strip_prefix(TYPE_PREFIX)
-            .filter(|news| NEWS.contains(news))
+            .filter(|provider_event| EVENT.contains(provider_event))
             .ok_or(WebhookError::UnknownType)?;
         let sent = self.ledger.find_mut(id).ok_or(WebhookError::UnknownMail)?;
-        news.clone_into(&mut sent.last_event);
+        provider_event.clone_into(&mut sent.last_event);
         let mut data = data(sent);
-        if let Some((name, value)) = usual_detail(news) {
+        if let Some((name, value)) = usual_detail(provider_event) {
             data.insert(name.to_owned(), value);
         }
         for (name, value) in extra {
@@ -158,8 +158,8 @@ fn data(sent: &Sent) -> Map<String, Value> {
 }
 
 /// The part that only this kind of news has, in the form that means it plainly.
-fn usual_detail(news: &str) -> Option<(&'static str, Value)> {
-    match news {
+fn usual_detail(provider_event: &str) -> Option<(&'static str, Value)> {
+    match provider_event {
         "bounced" => Some((
             "bounce",
             json!({

@@ -22,7 +22,7 @@ pub(super) struct Provider {
 
 /// What came back.
 #[derive(Debug, PartialEq)]
-pub(super) struct Answer {
+pub(super) struct ModelResponse {
     pub(super) status: u16,
     pub(super) head: String,
     pub(super) body: String,
@@ -30,7 +30,7 @@ pub(super) struct Answer {
     pub(super) whole: bool,
 }
 
-impl Answer {
+impl ModelResponse {
     pub(super) fn json(&self) -> Value {
         serde_json::from_str(&self.body).unwrap()
     }
@@ -76,8 +76,8 @@ impl Provider {
         stream
     }
 
-    pub(super) fn ask(&self, method: &str, path: &str, headers: &str, body: &str) -> Option<Answer> {
-        answer(self.open(method, path, headers, body))
+    pub(super) fn ask(&self, method: &str, path: &str, headers: &str, body: &str) -> Option<ModelResponse> {
+        response_of(self.open(method, path, headers, body))
     }
 
     pub(super) fn control(&self, method: &str, path: &str, body: &Value) -> Value {
@@ -86,9 +86,9 @@ impl Provider {
         } else {
             body.to_string()
         };
-        let answer = self.ask(method, path, "", &text).unwrap();
-        assert_eq!(answer.status, 200, "{path}: {}", answer.body);
-        answer.json()
+        let response = self.ask(method, path, "", &text).unwrap();
+        assert_eq!(response.status, 200, "{path}: {}", response.body);
+        response.json()
     }
 
     pub(super) fn fault(&self, rule: Value) {
@@ -107,8 +107,8 @@ impl Provider {
     }
 
     /// Sends the usual mail; `None` when the connection closed without an answer.
-    pub(super) fn send(&self, key: &str) -> Option<Answer> {
-        answer(self.open_send(key))
+    pub(super) fn send(&self, key: &str) -> Option<ModelResponse> {
+        response_of(self.open_send(key))
     }
 
     /// Waits until a marker of the server says so.
@@ -127,7 +127,7 @@ pub(super) fn mail() -> Value {
 }
 
 /// Reads until the connection closes; `None` when nothing arrived.
-pub(super) fn answer(mut stream: TcpStream) -> Option<Answer> {
+pub(super) fn response_of(mut stream: TcpStream) -> Option<ModelResponse> {
     let mut bytes = Vec::new();
     stream.set_read_timeout(Some(PATIENCE)).unwrap();
     if let Err(error) = stream.read_to_end(&mut bytes) {
@@ -141,16 +141,16 @@ pub(super) fn answer(mut stream: TcpStream) -> Option<Answer> {
     }
     let (head, body) = text.split_once("\r\n\r\n").unwrap();
     let status = head.split(' ').nth(1).unwrap().parse().unwrap();
-    let mut answer = Answer {
+    let mut response = ModelResponse {
         status,
         head: head.to_owned(),
         body: body.to_owned(),
         whole: true,
     };
-    answer.whole = answer
+    response.whole = response
         .header("content-length")
         .is_none_or(|length| length == body.len().to_string());
-    Some(answer)
+    Some(response)
 }
 
 /// Whether nothing has arrived on this connection so far, and it is still open.

@@ -7,7 +7,7 @@ use std::thread;
 use sealpost_provider_model::Options;
 use serde_json::{Value, json};
 
-use crate::client::{Provider, answer, mail, sending};
+use crate::client::{Provider, mail, response_of, sending};
 
 #[test]
 fn a_moved_clock_lets_a_key_run_out_and_a_reset_brings_the_time_back() {
@@ -32,7 +32,7 @@ fn a_moved_clock_lets_a_key_run_out_and_a_reset_brings_the_time_back() {
 }
 
 #[test]
-fn doors_and_headers_are_the_providers() {
+fn endpoints_and_headers_are_the_providers() {
     let provider = Provider::with(Options::default());
     let body = mail().to_string();
     let anonymous = provider
@@ -69,7 +69,7 @@ fn a_body_beyond_the_limit_is_refused_and_listed() {
         sending("k")
     );
     stream.write_all(head.as_bytes()).unwrap();
-    let refused = answer(stream).unwrap();
+    let refused = response_of(stream).unwrap();
     assert_eq!(
         (refused.status, &refused.json()["name"]),
         (413, &json!("payload_too_large"))

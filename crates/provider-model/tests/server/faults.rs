@@ -4,10 +4,10 @@ use std::thread;
 
 use serde_json::{Value, json};
 
-use crate::client::{Provider, answer, is_silent};
+use crate::client::{Provider, is_silent, response_of};
 
 #[test]
-fn an_answer_that_is_lost_after_acceptance_is_a_closed_connection_and_one_mail() {
+fn a_response_that_is_lost_after_acceptance_is_a_closed_connection_and_one_mail() {
     let provider = Provider::start();
     provider.fault(json!({ "kind": "accept_then_drop" }));
     assert_eq!(provider.send("k"), None);
@@ -45,7 +45,7 @@ fn a_stall_is_silence_until_a_reset_cuts_it() {
         assert!(is_silent(&stream), "{kind}");
         assert_eq!(provider.accepted(), accepted, "{kind}");
         provider.control("POST", "/_/reset", &Value::Null);
-        assert_eq!(answer(stream), None, "{kind}");
+        assert_eq!(response_of(stream), None, "{kind}");
         provider.until("/_/faults", |now| now["stalled"] == 0);
     }
 }
@@ -68,7 +68,7 @@ fn a_body_that_stalls_has_its_headers_and_not_its_end() {
         let stream = provider.open_send("k");
         provider.until("/_/faults", |now| now["stalled"] == 1);
         assert_eq!(provider.accepted(), accepted, "{kind}");
-        let reader = thread::spawn(move || answer(stream));
+        let reader = thread::spawn(move || response_of(stream));
         provider.control("POST", "/_/reset", &Value::Null);
         let cut = reader.join().unwrap().unwrap();
         assert_eq!((cut.status, cut.whole), (200, false), "{kind}");
@@ -89,13 +89,13 @@ fn answers_without_a_usable_id_arrive_as_they_were_ordered() {
     ];
     for (kind, status, body) in cases {
         provider.fault(json!({ "kind": kind }));
-        let answer = provider.send(kind).unwrap();
-        assert_eq!(answer.status, status, "{kind}");
+        let response = provider.send(kind).unwrap();
+        assert_eq!(response.status, status, "{kind}");
         match body {
-            Some(body) => assert_eq!(answer.body, body, "{kind}"),
+            Some(body) => assert_eq!(response.body, body, "{kind}"),
             None => {
-                assert!(answer.body.starts_with("<!doctype html>"), "{kind}");
-                assert_eq!(answer.header("content-type"), Some("text/html; charset=utf-8"));
+                assert!(response.body.starts_with("<!doctype html>"), "{kind}");
+                assert_eq!(response.header("content-type"), Some("text/html; charset=utf-8"));
             }
         }
     }
@@ -122,7 +122,7 @@ fn a_held_request_is_accepted_at_the_release_and_meanwhile_its_key_is_taken() {
         provider.control("POST", "/_/release", &Value::Null),
         json!({ "released": 1 })
     );
-    let first = answer(stream).unwrap();
+    let first = response_of(stream).unwrap();
     assert_eq!(first.status, 200);
     assert_eq!(provider.send("k").unwrap().json(), first.json());
     assert_eq!(provider.accepted(), 1);
@@ -142,7 +142,7 @@ fn a_held_request_is_accepted_even_when_its_client_is_gone() {
 }
 
 #[test]
-fn a_mail_can_be_out_while_its_answer_is_held() {
+fn a_mail_can_be_out_while_its_response_is_held() {
     let provider = Provider::start();
     provider.fault(json!({ "kind": "hold_accepted", "match": { "key": "k" } }));
     let stream = provider.open_send("k");
@@ -151,7 +151,7 @@ fn a_mail_can_be_out_while_its_answer_is_held() {
     assert_eq!(provider.send("k").unwrap().status, 409);
     assert_eq!(provider.send("other").unwrap().status, 200);
     provider.control("POST", "/_/release", &Value::Null);
-    let first = answer(stream).unwrap();
+    let first = response_of(stream).unwrap();
     assert_eq!(provider.send("k").unwrap().json(), first.json());
 }
 
@@ -162,7 +162,7 @@ fn a_reset_cuts_what_is_held_and_nothing_of_it_goes_out() {
     let stream = provider.open_send("k");
     provider.until("/_/faults", |now| now["held"] == 1);
     provider.control("POST", "/_/reset", &Value::Null);
-    assert_eq!(answer(stream), None);
+    assert_eq!(response_of(stream), None);
     assert_eq!(provider.accepted(), 0);
     assert_eq!(provider.control("GET", "/_/requests", &Value::Null), json!([]));
     assert_eq!(provider.send("k").unwrap().status, 200);

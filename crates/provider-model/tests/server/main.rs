@@ -14,4 +14,4 @@ mod client;
 mod endpoints;
 mod faults;
 mod message;
-mod news;
+mod provider_events;

@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use crate::client::{Answer, Provider, mail};
+use crate::client::{ModelResponse, Provider, mail};
 
 /// The usual mail with these fields laid over it.
-fn post(provider: &Provider, path: &str, fields: &Value) -> Answer {
+fn post(provider: &Provider, path: &str, fields: &Value) -> ModelResponse {
     let mut body = mail();
     body.as_object_mut()
         .unwrap()

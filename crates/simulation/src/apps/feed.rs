@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use sealpost::api::answer;
+use sealpost::api::respond;
 use sealpost::http::Request;
 
 use super::{ABOUT, any_instance};
@@ -105,18 +105,18 @@ async fn page(sim: &Rc<Sim>, reader: &Reader) -> bool {
         }),
         ..Request::default()
     };
-    let answer = answer(&worker, &worker.config(), &request).await;
+    let response = respond(&worker, &worker.config(), &request).await;
     sim.note(|| {
         format!(
             "#{} answers {} to the feed's {query}",
-            worker.who.invocation, answer.status
+            worker.who.invocation, response.status
         )
     });
     if has_faults && sim.choices.chance(ABOUT, 100) {
         // The answer is lost.
         return true;
     }
-    match answer.status {
+    match response.status {
         200 => {}
         410 if reader.caught_up_at.get() + KEPT_MS < sim.now() && !cursor.is_empty() => {
             sim.oracle.report().event("app: a cursor expired");
@@ -135,15 +135,15 @@ async fn page(sim: &Rc<Sim>, reader: &Reader) -> bool {
             .since
             .set(sim.oracle.feed_begins(sim.setting.start_ms, sim.now()));
     }
-    for event in answer.body["items"].as_array().expect("a page has items") {
+    for event in response.body["items"].as_array().expect("a page has items") {
         let id = sim.oracle.read(reader.is_shop, event, sim.now());
         if !reader.seen.borrow_mut().insert(id.to_owned()) {
             sim.oracle.violation(E3, format!("the feed has {id} twice"));
         }
     }
-    let next = answer.body["next"].as_str().expect("a page has a cursor");
+    let next = response.body["next"].as_str().expect("a page has a cursor");
     reader.cursor.replace(next.to_owned());
-    let has_more = answer.body["hasMore"] == true;
+    let has_more = response.body["hasMore"] == true;
     if !has_more {
         reader.caught_up_at.set(asked_at);
         let times = reader.since.get()..asked_at;

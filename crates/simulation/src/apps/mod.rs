@@ -10,7 +10,7 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 
 use sealpost::config::Config;
-use sealpost::pipeline::app_events::webhook::{Handover, deliver_events};
+use sealpost::pipeline::app_events::webhook::{RunState, deliver_events};
 use sealpost_testkit::config_with;
 use serde_json::json;
 use sha2::{Digest, Sha256};
@@ -195,7 +195,7 @@ pub fn wake(sim: &Rc<Sim>) {
     if !sim.apps.has_webhook() {
         return;
     }
-    run(sim, Handover::default());
+    run(sim, RunState::default());
     // The events of a crowd take several runs.
     if sim.apps.is_calm && sim.setting.crowd == 0 {
         let (world, started) = (Rc::clone(sim), sim.now());
@@ -219,7 +219,7 @@ fn any_instance(sim: &Sim) -> Instance {
     sim.choices.one(ABOUT, &sim.instances.borrow())
 }
 
-fn run(sim: &Rc<Sim>, before: Handover) {
+fn run(sim: &Rc<Sim>, before: RunState) {
     let instance = any_instance(sim);
     let worker = Worker::new(sim, Role::Webhook, instance);
     let invocation = worker.who.invocation;

@@ -18,7 +18,7 @@ use super::choices::{Choices, Subject};
 use super::fallback::{Fallback, PROVIDERS};
 use super::faults::Mix;
 use super::limits::Stage;
-use super::paced::Pace;
+use super::rate_limited::Buckets;
 use super::schedule::TICK_MS;
 use super::setting::{Profile, Program, START_MS, Setting};
 use super::urgent::Urgency;
@@ -85,7 +85,7 @@ pub fn setting(choices: &Choices) -> Option<Setting> {
         instances: 2,
         skews: vec![0, choices.one(ABOUT, &[0, 0, -900, 900])],
         mix: Mix::draw(choices),
-        pace: choices.one(ABOUT, &[Pace::AsTheProfile, Pace::Defaults]),
+        rate_limit: choices.one(ABOUT, &[Buckets::AsTheProfile, Buckets::Defaults]),
         urgency: Urgency::NoticesAndReports,
         fallback: fallback.map(Fallback::steady).unwrap_or_default(),
         stages: vec![stage],

@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 use serde_json::json;
 
 use super::ABOUT;
@@ -91,7 +91,7 @@ impl Refusal {
     }
 
     /// As an API gives it.
-    pub fn answer(&self) -> MailAnswer {
+    pub fn respond(&self) -> CallResult {
         let (provider, status, name, words) = self.way;
         let message = words.replace("TO", self.junk.as_deref().unwrap_or_default());
         let body = match provider {
@@ -99,7 +99,7 @@ impl Refusal {
             "cloudflare" => json!({ "code": name, "message": message }),
             _ => json!({ "statusCode": status, "name": name, "message": message }),
         };
-        MailAnswer::Response {
+        CallResult::Response {
             status,
             headers: Vec::new(),
             body: Some(body.to_string().into_bytes()),

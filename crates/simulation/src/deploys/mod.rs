@@ -2,14 +2,14 @@
 //!
 //! Each mail is a fact of the oracle, which sees a second mail (I2), an id in the wrong place (I2) and a new secret (I5).
 
-mod answers;
 mod requests;
+mod responses;
 mod settings;
 
 use std::rc::Rc;
 
-pub use answers::{Seen, end};
 pub use requests::{WAYS, has_two_reply_addresses};
+pub use responses::{Seen, end};
 pub use settings::{CHANGED_FAMILIES, CHANGES, Deployment};
 
 use super::choices::{Choices, Subject};
@@ -91,7 +91,7 @@ pub fn start(sim: &Rc<Sim>) {
             let world = Rc::clone(sim);
             sim.kernel.spawn(0, async move {
                 world.kernel.sleep(at).await;
-                answers::call(&world, &world.setting.deploys.requests[request]).await;
+                responses::call(&world, &world.setting.deploys.requests[request]).await;
             });
         }
     }

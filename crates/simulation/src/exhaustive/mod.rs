@@ -14,7 +14,7 @@ use super::planted::{NOTHING, Planted};
 use super::runner::side_by_side;
 use super::script::{Injection, Io, Step, Taken};
 use super::setting::{Fact, Profile};
-use super::stage::{LOST_ANSWER, REFUSED, Stage, UNAVAILABLE, of_the_database, of_the_provider};
+use super::stage::{LOST_RESPONSE, REFUSED, Stage, UNAVAILABLE, of_the_database, of_the_provider};
 use super::store::Store;
 
 /// How many steps after the first fault a second one may come, in the paths that have pairs: the rest of the
@@ -113,14 +113,14 @@ fn essentials(io: Io) -> Vec<Injection> {
         Io::Database => vec![
             Injection::DieBefore,
             Injection::DieAfter,
-            Injection::Database(DatabaseFault::AnswerLost),
+            Injection::Database(DatabaseFault::ResponseLost),
             Injection::DatabaseLate(20_000),
             Injection::DatabaseOutage,
         ],
         Io::Provider => vec![
             Injection::DieBefore,
             Injection::DieAfter,
-            LOST_ANSWER,
+            LOST_RESPONSE,
             UNAVAILABLE,
             REFUSED,
         ],
@@ -136,7 +136,7 @@ fn essentials(io: Io) -> Vec<Injection> {
 
 /// What came of all runs of a path.
 #[derive(Default)]
-pub struct Tally {
+pub struct Totals {
     pub steps: usize,
     pub kinds: BTreeMap<Io, usize>,
     pub singles: usize,
@@ -148,32 +148,32 @@ pub struct Tally {
 }
 
 /// Every crash point of a path.
-pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_pairs: bool) -> Tally {
-    let mut tally = Tally::default();
+pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_pairs: bool) -> Totals {
+    let mut totals = Totals::default();
     let calm = run(path, store, planted, &[], false);
-    tally.note(&[], &calm);
+    totals.note(&[], &calm);
     let steps = own_steps(path, &calm.taken);
-    tally.steps = steps.len();
+    totals.steps = steps.len();
     for step in &steps {
-        *tally.kinds.entry(calm.taken[*step].io).or_default() += 1;
+        *totals.kinds.entry(calm.taken[*step].io).or_default() += 1;
     }
     for (io, least) in path.at_least {
-        let found = tally.kinds.get(io).copied().unwrap_or(0);
+        let found = totals.kinds.get(io).copied().unwrap_or(0);
         if found < *least {
             let what = format!(
                 "{} has {found} steps of kind {}, and {least} are documented",
                 path.name,
                 io.name()
             );
-            tally.faults.push(what);
+            totals.faults.push(what);
         }
     }
     for step in &steps {
         for injection in everything(calm.taken[*step].io) {
             let plan = [(*step, injection)];
             let single = run(path, store, planted, &plan, false);
-            tally.singles += 1;
-            tally.note(&plan, &single);
+            totals.singles += 1;
+            totals.note(&plan, &single);
         }
         if !(path.pairs && with_pairs) {
             continue;
@@ -184,16 +184,16 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
                 for second in essentials(taken.io) {
                     let plan = [(*step, first), (second_step, second)];
                     let pair = run(path, store, planted, &plan, false);
-                    tally.pairs += 1;
-                    tally.note(&plan, &pair);
+                    totals.pairs += 1;
+                    totals.note(&plan, &pair);
                 }
             }
         }
     }
-    tally
+    totals
 }
 
-impl Tally {
+impl Totals {
     fn note(&mut self, plan: &[(usize, Injection)], run: &Run) {
         if run.done < plan.len() {
             self.faults.push(format!(
@@ -236,23 +236,23 @@ pub fn main(only: Option<&str>) -> i32 {
     let (mut runs, mut violations, mut faults) = (0, 0, 0);
     let wanted = |path: &&Path| only.is_none_or(|text| path.name.contains(text));
     let paths: Vec<&Path> = paths::all().filter(wanted).collect();
-    let tallies = side_by_side(
+    let counters = side_by_side(
         paths.len(),
         || Rc::new(Store::open(&[], &[])),
         |store, at| exhaust(paths[at], store, &NOTHING, true),
     );
-    for (path, tally) in paths.into_iter().zip(tallies) {
-        println!("{}", tally.line(path.name));
-        for (plan, violation) in tally.broken.iter().take(SHOWN_MAX) {
+    for (path, totals) in paths.into_iter().zip(counters) {
+        println!("{}", totals.line(path.name));
+        for (plan, violation) in totals.broken.iter().take(SHOWN_MAX) {
             println!("  {:?}: {}", violation.invariant, violation.what);
             println!("  after {}; again: {}", told(plan), again(path, plan));
         }
-        for fault in tally.faults.iter().take(SHOWN_MAX) {
+        for fault in totals.faults.iter().take(SHOWN_MAX) {
             println!("  the harness: {fault}");
         }
-        runs += 1 + tally.singles + tally.pairs;
-        violations += tally.broken.len();
-        faults += tally.faults.len();
+        runs += 1 + totals.singles + totals.pairs;
+        violations += totals.broken.len();
+        faults += totals.faults.len();
     }
     eprintln!(
         "{:?}, {:.0} runs a second",

@@ -33,7 +33,7 @@ static TRUSTS_KEYS: Planted = Planted {
     config: |config| {
         config.providers = crate::setting::version(
             crate::setting::Profile::Usual,
-            crate::paced::Pace::AsTheProfile,
+            crate::rate_limited::Buckets::AsTheProfile,
             crate::urgent::Urgency::None,
             crate::setting::Program::First,
             false,
@@ -89,9 +89,9 @@ fn is_found(expected: &Expected) -> bool {
         .find(|path| path.name == expected.path)
         .expect("a path of this name");
     let store = Rc::new(Store::open(planted.schema, planted.sql));
-    let tally = exhaust(path, &store, planted, false);
-    let calm = tally.broken.iter().any(|(plan, _)| plan.is_empty());
-    let found = tally
+    let totals = exhaust(path, &store, planted, false);
+    let calm = totals.broken.iter().any(|(plan, _)| plan.is_empty());
+    let found = totals
         .broken
         .iter()
         .find(|(_, violation)| violation.invariant == planted.breaks);
@@ -99,15 +99,15 @@ fn is_found(expected: &Expected) -> bool {
         println!(
             "planted, \"{}\": not found (calm run broken: {calm}): {:?}",
             planted.name,
-            tally.broken.first()
+            totals.broken.first()
         );
         return false;
     };
     println!(
         "planted, \"{}\": found by {} of {} single faults, first by {} ({:?})",
         planted.name,
-        tally.broken.len(),
-        tally.singles,
+        totals.broken.len(),
+        totals.singles,
         told(plan),
         violation.invariant
     );

@@ -20,7 +20,7 @@ use super::runner::side_by_side;
 use super::script::{Injection, Io, Step};
 use super::setting::{Fact, Profile, Program};
 use super::sim::Sim;
-use super::stage::{LOST_ANSWER, REFUSED, Stage, UNAVAILABLE};
+use super::stage::{LOST_RESPONSE, REFUSED, Stage, UNAVAILABLE};
 use super::store::Store;
 
 /// How often one may give way to another, where only the order of effects is looked at: with two consumers of one row
@@ -57,7 +57,7 @@ pub enum Grain {
     /// One step for each effect.
     Effects,
     /// Two steps for each effect, and the machine may stand still when the one gives way to the other.
-    Answers,
+    Responses,
 }
 
 /// One order of a pair's steps.
@@ -65,7 +65,7 @@ fn run(
     pair: &Pair,
     store: &Rc<Store>,
     planted: &'static Planted,
-    (grain, answer, prefix): (Grain, Option<Injection>, Vec<usize>),
+    (grain, response, prefix): (Grain, Option<Injection>, Vec<usize>),
     trace: bool,
 ) -> (Decider, Vec<Violation>, Vec<String>) {
     let stage = Stage::new(pair.profile, (pair.facts)(), store, planted, trace);
@@ -73,8 +73,8 @@ fn run(
     let sim = Rc::clone(&stage.sim);
     sim.script.coarse.set(grain == Grain::Effects);
     stage.begin(
-        answer
-            .map(|answer| (Step::NthOf(Io::Provider, 0), answer))
+        response
+            .map(|response| (Step::NthOf(Io::Provider, 0), response))
             .into_iter()
             .collect(),
     );
@@ -135,20 +135,20 @@ fn standstill_ms(sim: &Sim) -> i64 {
 }
 
 /// What the provider does to the pair's first call.
-const ANSWERS: [(&str, Option<Injection>); 4] = [
+const RESPONSES: [(&str, Option<Injection>); 4] = [
     ("accepted", None),
-    ("accepted, answer lost", Some(LOST_ANSWER)),
+    ("accepted, answer lost", Some(LOST_RESPONSE)),
     ("503", Some(UNAVAILABLE)),
     ("422", Some(REFUSED)),
 ];
 
 /// How many of them are tried where the machine may stand still.
-const ANSWERS_FINE: usize = 2;
+const RESPONDS_FINE: usize = 2;
 
 /// A run that broke a promise.
 struct Broken {
     grain: Grain,
-    answer: usize,
+    response: usize,
     prefix: Vec<usize>,
     violation: Violation,
 }
@@ -157,7 +157,7 @@ impl Broken {
     fn told(&self, pair: &str) -> String {
         let grain = match self.grain {
             Grain::Effects => "effects",
-            Grain::Answers => "answers",
+            Grain::Responses => "answers",
         };
         let last = self
             .prefix
@@ -167,8 +167,8 @@ impl Broken {
         let decisions: Vec<String> = self.prefix[..last].iter().map(usize::to_string).collect();
         format!(
             "{}; again: interleavings {pair:?} {grain} {} {},",
-            ANSWERS[self.answer].0,
-            self.answer,
+            RESPONSES[self.response].0,
+            self.response,
             decisions.join(",")
         )
     }
@@ -176,51 +176,51 @@ impl Broken {
 
 /// What came of all orders of a pair.
 #[derive(Default)]
-struct Tally {
+struct Totals {
     effects: usize,
-    answers: usize,
+    responses: usize,
     broken: Vec<Broken>,
 }
 
 /// All orders of a pair; the first violation alone where that is enough.
-fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_broken: bool) -> Tally {
-    let mut tally = Tally::default();
-    for grain in [Grain::Effects, Grain::Answers] {
+fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_broken: bool) -> Totals {
+    let mut totals = Totals::default();
+    for grain in [Grain::Effects, Grain::Responses] {
         let variants = match grain {
             _ if !pair.calls => 1,
-            Grain::Effects => ANSWERS.len(),
-            Grain::Answers => ANSWERS_FINE,
+            Grain::Effects => RESPONSES.len(),
+            Grain::Responses => RESPONDS_FINE,
         };
-        for (number, (_, answer)) in ANSWERS.iter().enumerate().take(variants) {
+        for (number, (_, response)) in RESPONSES.iter().enumerate().take(variants) {
             let mut prefix = Some(Vec::new());
             while let Some(decisions) = prefix {
-                let (decider, violations, _) = run(pair, store, planted, (grain, *answer, decisions), false);
+                let (decider, violations, _) = run(pair, store, planted, (grain, *response, decisions), false);
                 match grain {
-                    Grain::Effects => tally.effects += 1,
-                    Grain::Answers => tally.answers += 1,
+                    Grain::Effects => totals.effects += 1,
+                    Grain::Responses => totals.responses += 1,
                 }
                 if let Some(violation) = violations.into_iter().next() {
                     let prefix = decider.taken.iter().map(|(chosen, _)| *chosen).collect();
-                    tally.broken.push(Broken {
+                    totals.broken.push(Broken {
                         grain,
-                        answer: number,
+                        response: number,
                         prefix,
                         violation,
                     });
                     if until_broken {
-                        return tally;
+                        return totals;
                     }
                 }
                 prefix = decider.next();
             }
         }
     }
-    tally
+    totals
 }
 
 /// One order again, with its trace: `effects` or `answers`, the number of the provider's answer, and the decisions with
 /// commas between them.
-pub fn repeat(name: &str, grain: &str, answer: &str, decisions: &str) -> i32 {
+pub fn repeat(name: &str, grain: &str, response: &str, decisions: &str) -> i32 {
     let store = Rc::new(Store::open(&[], &[]));
     let Some(pair) = pairs::ALL.iter().find(|pair| pair.name == name) else {
         return crate::exhaustive::unknown("pair", name, pairs::ALL.iter().map(|pair| pair.name));
@@ -228,18 +228,18 @@ pub fn repeat(name: &str, grain: &str, answer: &str, decisions: &str) -> i32 {
     let grain = if grain == "effects" {
         Grain::Effects
     } else {
-        Grain::Answers
+        Grain::Responses
     };
-    let Some((_, answer)) = answer
+    let Some((_, response)) = response
         .parse()
         .ok()
-        .and_then(|number: usize| ANSWERS.get(number))
+        .and_then(|number: usize| RESPONSES.get(number))
         .copied()
     else {
-        return crate::exhaustive::unknown("answer", answer, 0..ANSWERS.len());
+        return crate::exhaustive::unknown("answer", response, 0..RESPONSES.len());
     };
     let decisions = decisions.split(',').filter_map(|one| one.parse().ok()).collect();
-    let (_, violations, trace) = run(pair, &store, &NOTHING, (grain, answer, decisions), true);
+    let (_, violations, trace) = run(pair, &store, &NOTHING, (grain, response, decisions), true);
     for line in trace {
         println!("{line}");
     }
@@ -262,32 +262,32 @@ pub fn main(only: Option<&str>) -> i32 {
     );
     let wanted = |pair: &&Pair| only.is_none_or(|text| pair.name.contains(text));
     let pairs: Vec<&Pair> = pairs::ALL.iter().filter(wanted).collect();
-    let tallies = side_by_side(
+    let counters = side_by_side(
         pairs.len(),
         || Rc::new(Store::open(&[], &[])),
         |store, at| interleave(pairs[at], store, &NOTHING, false),
     );
-    for (pair, tally) in pairs.into_iter().zip(tallies) {
+    for (pair, totals) in pairs.into_iter().zip(counters) {
         println!(
             "{:<56} {:>5} orders of effects, {:>5} of answers, {} violations",
             pair.name,
-            tally.effects,
-            tally.answers,
-            tally.broken.len()
+            totals.effects,
+            totals.responses,
+            totals.broken.len()
         );
-        for broken in tally.broken.iter().take(SHOWN_MAX) {
+        for broken in totals.broken.iter().take(SHOWN_MAX) {
             println!("  {:?}: {}", broken.violation.invariant, broken.violation.what);
             println!("  {}", broken.told(pair.name));
         }
-        if tally.effects < pair.at_least {
+        if totals.effects < pair.at_least {
             println!(
                 "  the harness: at least {} orders of effects are documented",
                 pair.at_least
             );
             faults += 1;
         }
-        runs += tally.effects + tally.answers;
-        violations += tally.broken.len();
+        runs += totals.effects + totals.responses;
+        violations += totals.broken.len();
     }
     eprintln!(
         "{:?}, {:.0} runs a second",

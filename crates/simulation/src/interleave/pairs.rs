@@ -2,7 +2,7 @@
 
 use super::Pair;
 use crate::setting::{Fact, Profile, START_MS, fact_of};
-use crate::stage::{LOST_ANSWER, Stage};
+use crate::stage::{LOST_RESPONSE, Stage};
 
 fn one() -> Vec<Fact> {
     vec![fact_of(0, "invitation", (None, None), true)]
@@ -56,7 +56,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "two consumers, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         ..USUAL
     },
     Pair {
@@ -99,7 +99,7 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "consumer and relay, a retry in doubt",
         prepare: |stage| {
-            stage.called(&[0], LOST_ANSWER);
+            stage.called(&[0], LOST_RESPONSE);
             stage.until_relay(&[0]);
         },
         go: consumer_and_tick,
@@ -135,7 +135,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "consumer and dead-letter consumer, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         go: consumer_and_dead_letters,
         at_least: 40,
         ..USUAL
@@ -175,7 +175,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "consumer and an event, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         go: |stage| {
             stage.consumer(&[0], &[]);
             stage.tell(0, "complained", true);
@@ -185,7 +185,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "consumer and an event without our id, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         go: |stage| {
             stage.consumer(&[0], &[]);
             stage.tell(0, "bounced", false);
@@ -212,7 +212,7 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "relay and an event, a retry in doubt",
         prepare: |stage| {
-            stage.called(&[0], LOST_ANSWER);
+            stage.called(&[0], LOST_RESPONSE);
             stage.until_relay(&[0]);
         },
         go: |stage| {
@@ -225,7 +225,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "two events of one mail, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         go: |stage| {
             stage.tell(0, "bounced", true);
             stage.tell(0, "delivered", true);
@@ -300,7 +300,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "a click and a consumer, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         go: |stage| {
             stage.consumer(&[0], &[]);
             stage.click(0);

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{ANSWERS, Pair, interleave, pairs};
+use super::{Pair, RESPONSES, interleave, pairs};
 use crate::planted::{NOTHING, Planted};
 use crate::report::Invariant;
 use crate::store::Store;
@@ -100,14 +100,14 @@ fn is_found(expected: &Expected) -> bool {
         .find(|pair| pair.name == expected.pair)
         .expect("a pair of this name");
     let store = Rc::new(Store::open(planted.schema, planted.sql));
-    let tally = interleave(pair, &store, planted, true);
-    let runs = tally.effects + tally.answers;
+    let totals = interleave(pair, &store, planted, true);
+    let runs = totals.effects + totals.responses;
     let rewritten = store.hits.borrow().iter().all(|hit| *hit);
-    match tally.broken.first() {
+    match totals.broken.first() {
         Some(broken) if broken.violation.invariant == planted.breaks && rewritten && runs > 1 => {
             println!(
                 "planted, \"{}\": found by order {runs} ({:?}, {})",
-                planted.name, broken.violation.invariant, ANSWERS[broken.answer].0
+                planted.name, broken.violation.invariant, RESPONSES[broken.response].0
             );
             true
         }

@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use super::ABOUT;
-use crate::paced::Pace;
+use crate::rate_limited::Buckets;
 use crate::report::Invariant::L5;
 use crate::run::settle;
 use crate::schedule::{self, TICK_MS};
@@ -24,13 +24,13 @@ pub fn play(sim: &Rc<Sim>) {
     let (setting, choices) = (&sim.setting, &sim.choices);
     let is_possible = !setting.stages.is_empty()
         && ["resend", "cloudflare"].contains(&setting.profile.provider())
-        && ![Pace::Domain, Pace::Family, Pace::Each].contains(&setting.pace);
+        && ![Buckets::Domain, Buckets::Family, Buckets::Each].contains(&setting.rate_limit);
     if !is_possible || recovery::is_hindered(sim) || !choices.chance(ABOUT, RUNS_PERMILLE) {
         return;
     }
     sim.note(|| "mails that bounce".to_owned());
     sim.webhooks.fall_silent();
-    let (news, events_min) = choices.one(ABOUT, &EVENTS_MIN);
+    let (event_type, events_min) = choices.one(ABOUT, &EVENTS_MIN);
     let (own, others) = (
         state(sim, 5_001..5_000 + MAILS_MIN),
         urgent::facts(5_100..5_102, PLAIN_FAMILY),
@@ -46,18 +46,18 @@ pub fn play(sim: &Rc<Sim>) {
         return;
     }
     let (first, rest) = own.split_at(events_min - usize::from(!lacks_a_mail));
-    report(sim, &[first, &first[..1], &others].concat(), news, false);
+    report(sim, &[first, &first[..1], &others].concat(), event_type, false);
     state(sim, 5_000..5_001);
     settle(sim);
-    report(sim, &rest[..1], news, true);
+    report(sim, &rest[..1], event_type, true);
     sim.oracle.report().event("bounces: a family was paused");
     // P3 sees to it that these wait, and I1 that they leave in the end.
     state(sim, 5_200..5_202);
-    report(sim, &[], news, true);
+    report(sim, &[], event_type, true);
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move { pausing::lift(&world, FAMILY).await });
     scenes::wait(sim, TICK_MS);
-    report(sim, &rest[1..=events_min], news, false);
+    report(sim, &rest[1..=events_min], event_type, false);
     settle(sim);
 }
 
@@ -71,9 +71,9 @@ fn state(sim: &Rc<Sim>, numbers: Range<u32>) -> Vec<Fact> {
 }
 
 /// The provider reports on these mails while a tick runs. After the next one, the family must be paused, or must not.
-fn report(sim: &Rc<Sim>, facts: &[Fact], news: &'static str, must_pause: bool) {
+fn report(sim: &Rc<Sim>, facts: &[Fact], event_type: &'static str, must_pause: bool) {
     for fact in facts {
-        rush::tell_of(sim, fact, || [news]);
+        rush::tell_of(sim, fact, || [event_type]);
     }
     for _ in 0..2 {
         schedule::fire(sim);
@@ -87,6 +87,7 @@ fn report(sim: &Rc<Sim>, facts: &[Fact], news: &'static str, must_pause: bool) {
         } else {
             "is paused without need"
         };
-        sim.oracle.violation(L5, format!("{FAMILY} {what} after mails {news}"));
+        sim.oracle
+            .violation(L5, format!("{FAMILY} {what} after mails {event_type}"));
     }
 }

@@ -113,10 +113,10 @@ pub async fn call(sim: &Rc<Sim>, what: &Ask, facts: &[Fact]) {
     for attempt in 0..TRIES_MAX {
         let asked_at = sim.now();
         match ask(sim, Role::Intake, what).await {
-            Some((200 | 202, answer)) => {
+            Some((200 | 202, response)) => {
                 for (at, fact) in facts.iter().enumerate() {
-                    let intent = answer["intents"].get(at);
-                    let id = intent.or(answer["data"].get(at)).unwrap_or(&answer)["id"].as_str();
+                    let intent = response["intents"].get(at);
+                    let id = intent.or(response["data"].get(at)).unwrap_or(&response)["id"].as_str();
                     sim.oracle.told(&fact.name, id.unwrap_or_default(), asked_at, sim.now());
                     let is_stopped = sim
                         .oracle
@@ -129,8 +129,8 @@ pub async fn call(sim: &Rc<Sim>, what: &Ask, facts: &[Fact]) {
                 }
                 return;
             }
-            Some((status @ ..500, answer)) => {
-                let what = format!("a right request was refused with {status} {}", answer["code"]);
+            Some((status @ ..500, response)) => {
+                let what = format!("a right request was refused with {status} {}", response["code"]);
                 return sim.oracle.violation(I1, what);
             }
             _ => sim.kernel.sleep(1_000 << attempt).await,

@@ -20,7 +20,7 @@ impl State {
         of_batches
             .map(|(key, _)| key.clone())
             .chain([row.key.clone()])
-            .chain(self.answers.first_copies.get(&row.id).cloned())
+            .chain(self.responses.first_copies.get(&row.id).cloned())
             .collect()
     }
 

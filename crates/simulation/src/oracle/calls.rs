@@ -9,7 +9,7 @@ use crate::times::is_quiet;
 use crate::whole::REQUESTED_FAMILY;
 use sealpost::config::policy::Policy;
 use sealpost::mail::family::Mode;
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 
 /// Names a call.
 pub type CallId = usize;
@@ -22,7 +22,7 @@ impl Oracle {
         state.bytes(key, body, through.0);
         state.link_called(key, body);
         state.permitted(who, now, key, body, through);
-        state.paced(who, now, key, through.0);
+        state.rate_limited(who, now, key, through.0);
         state.in_order(who, key, through.0);
         state.probes_once(who, key);
         state.charged(who, now, key);
@@ -89,7 +89,7 @@ impl Oracle {
         }
         let has_two = row_id
             .as_ref()
-            .is_some_and(|id| state.answers.first_copies.contains_key(id));
+            .is_some_and(|id| state.responses.first_copies.contains_key(id));
         let owed = row.map_or_else(|| fact.clone(), |row| state.obligation(&row));
         let ids = state.accepted.entry(owed.clone()).or_default();
         ids.push(id.to_owned());
@@ -130,13 +130,13 @@ impl Oracle {
     }
 
     /// The worker read the answer.
-    pub fn call_ends(&self, call: CallId, answer: &MailAnswer) {
+    pub fn call_ends(&self, call: CallId, response: &CallResult) {
         let call = &mut self.inner.borrow_mut().calls[call];
         call.has_ended = true;
         call.learned = Some(match call.provider {
             // The server has said what its dialogue shows.
             "smtp" => call.learned.unwrap_or(Learned::Doubt),
-            _ => learned(answer),
+            _ => learned(response),
         });
     }
 }
@@ -200,7 +200,14 @@ impl State {
         if row.scope.as_deref() != Some(scope) {
             wrong.push("through another account than the seal's");
         }
-        if self.answers.sealed_for.get(&row.id).unwrap_or(&row.provider).as_deref() != Some(provider) {
+        if self
+            .responses
+            .sealed_for
+            .get(&row.id)
+            .unwrap_or(&row.provider)
+            .as_deref()
+            != Some(provider)
+        {
             wrong.push("through another provider than the seal's");
         }
         let sha256: String = hex::encode(Sha256::digest(body.as_bytes()));
@@ -312,10 +319,10 @@ impl State {
 }
 
 /// The oracle's own reading of an answer, on purpose a coarse one.
-fn learned(answer: &MailAnswer) -> Learned {
-    match answer {
-        MailAnswer::TimedOut | MailAnswer::Disconnected => Learned::Doubt,
-        MailAnswer::Response { status, body, .. } => {
+fn learned(response: &CallResult) -> Learned {
+    match response {
+        CallResult::TimedOut | CallResult::Disconnected => Learned::Doubt,
+        CallResult::Response { status, body, .. } => {
             let json = body
                 .as_ref()
                 .and_then(|body| serde_json::from_slice::<serde_json::Value>(body).ok());

@@ -140,7 +140,7 @@ impl State {
             };
             new.push((change.outbox_id.clone(), kind, change.at, change.at));
         }
-        for (name, id, word, at, stamp) in store.news() {
+        for (name, id, word, at, stamp) in store.provider_events() {
             let kind = match word.as_str() {
                 "scheduled" | "sent" => continue,
                 "delayed" => "email.delivery_delayed".to_owned(),
@@ -251,7 +251,7 @@ impl Oracle {
         });
         let wait = ((WAITS_MS.0 << posts.count.min(16)) / 2).min(WAITS_MS.1) - state.skew_ms;
         // After a day an operator may have sent it again.
-        let is_hasty = posts.is_taken || (now - posts.last_at < wait && now - owed.records[0].at < DAY_MS);
+        let sends_inline = posts.is_taken || (now - posts.last_at < wait && now - owed.records[0].at < DAY_MS);
         if is_calm && posts.count == 0 {
             let is_soon = owed.records.iter().any(|one| now - one.at <= SOON_MS);
             state.report.event(if is_soon {
@@ -262,7 +262,7 @@ impl Oracle {
         }
         (posts.count, posts.last_at) = (posts.count + 1, now);
         let number = posts.number;
-        if is_calm && is_hasty {
+        if is_calm && sends_inline {
             state.broken(
                 E4,
                 format!("{id} is posted again without need, or before its wait is over"),

@@ -124,7 +124,7 @@ impl State {
         if row.cause == "fallback_refused" {
             self.report.event("fallback: it refused a mail");
         }
-        let is_unknown = row.cause == "recipient_unknown" && self.answers.unknown_users.contains(&row.recipient_hash);
+        let is_unknown = row.cause == "recipient_unknown" && self.responses.unknown_users.contains(&row.recipient_hash);
         if ["failed", "dead_letter"].contains(&row.status.as_str()) && !is_unknown {
             let what = format!("{} is {} ({}) by the fallback's answer", row.id, row.status, row.cause);
             self.broken(F1, what);

@@ -55,7 +55,7 @@ impl Oracle {
 
 impl State {
     /// The fact of a row without a letter: another system sent it, and only its recipient is known.
-    pub(super) fn fact_without_letter(&self, row: &OutboxRow) -> Option<String> {
+    pub(super) fn fact_without_content(&self, row: &OutboxRow) -> Option<String> {
         if row.status != "external" {
             return None;
         }
@@ -92,8 +92,8 @@ impl State {
 
     /// A letter says the link that its recipient may have in hand: of the first letter of the fact that is still there, that
     /// went to the same person, and whose mail went out, may have, or still may. Where there is none, it says its own.
-    fn link_recorded(&mut self, row: &OutboxRow, letter: &str, store: &Store) {
-        let Some(link) = link_of(letter) else { return };
+    fn link_recorded(&mut self, row: &OutboxRow, content: &str, store: &Store) {
+        let Some(link) = link_of(content) else { return };
         let before = self.links.iter().position(|(id, _)| *id == row.id);
         if before.is_some_and(|at| self.links[at].1 == link) {
             return;
@@ -112,7 +112,7 @@ impl State {
             fact(id) == of_this
                 && other.recipient_hash == row.recipient_hash
                 && (other.resend_of.is_some() || !ENDED.contains(&other.status.as_str()))
-                && store.one_number(LETTERS, id) > 0
+                && store.one_number(CONTENTS, id) > 0
         };
         let alive = match row.resend_of.as_ref().or(row.copy_of.as_ref()) {
             Some(of) => self.links.iter().find(|(id, _)| id == of),
@@ -151,8 +151,8 @@ impl State {
         let mut rows: Vec<&OutboxRow> = after.values().filter(is_due).collect();
         rows.sort_by_key(|row| row.seq);
         for row in rows {
-            let letter = store.one_text(LETTER, &row.id).unwrap_or_default();
-            self.link_recorded(row, &letter, store);
+            let content = store.one_text(CONTENT, &row.id).unwrap_or_default();
+            self.link_recorded(row, &content, store);
         }
     }
 
@@ -173,11 +173,11 @@ impl State {
 /// States of mails that did not go out and never will; I3 holds them to it.
 const ENDED: [&str; 5] = ["suppressed", "expired", "canceled", "failed", "shadowed"];
 
-const LETTER: &str = "SELECT body FROM letters WHERE outbox_id = ?1";
-const LETTERS: &str = "SELECT count(*) FROM letters WHERE outbox_id = ?1";
+const CONTENT: &str = "SELECT body FROM letters WHERE outbox_id = ?1";
+const CONTENTS: &str = "SELECT count(*) FROM letters WHERE outbox_id = ?1";
 
-fn link_of(letter: &str) -> Option<String> {
-    let from = letter.find(LINK)?;
-    let link = letter[from..].split('"').next()?;
+fn link_of(content: &str) -> Option<String> {
+    let from = content.find(LINK)?;
+    let link = content[from..].split('"').next()?;
     Some(link.to_owned())
 }

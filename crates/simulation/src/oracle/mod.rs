@@ -3,7 +3,6 @@
 //! Its truth is what the provider accepted and which bytes it saw, what callers were told, which messages were given
 //! up, and the rows as they stand after each transaction. It asks the code under test nothing.
 
-mod answers;
 pub mod arrows;
 mod batches;
 mod calls;
@@ -13,10 +12,11 @@ mod ids;
 mod ledger;
 mod limits;
 mod messages;
-mod news;
 mod order;
-mod pace;
 mod pauses;
+mod provider_events;
+mod rate_limit;
+mod responses;
 mod rows;
 mod verdicts;
 mod whole;
@@ -25,10 +25,10 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-pub use answers::Call;
 pub use calls::CallId;
 pub use events::{DAY_MS, KEPT_MS, Routes, SOON_MS};
-pub use news::Told;
+pub use provider_events::Told;
+pub use responses::Call;
 pub use whole::Recipient;
 
 use super::report::{Invariant, Report};
@@ -180,8 +180,8 @@ struct State {
     call_ms: i64,
     is_restricted: bool,
     removed: &'static [&'static str],
-    answers: answers::Account,
-    pace: pace::Account,
+    responses: responses::Account,
+    rate_limit: rate_limit::Account,
     limits: limits::Account,
     order: order::Account,
     pauses: pauses::Account,
@@ -215,7 +215,7 @@ impl Oracle {
             state.call_ms = limits.call_ms;
             state.is_restricted = limits.is_restricted;
             state.removed = limits.removed;
-            state.answers.twice = limits.twice;
+            state.responses.twice = limits.twice;
         }
         oracle
     }
@@ -367,7 +367,7 @@ impl Oracle {
         for what in lost {
             state.broken(Invariant::I1, what);
         }
-        state.news_arrived();
+        state.event_arrived();
     }
 }
 

@@ -101,17 +101,18 @@ impl State {
         };
         let intervals = self.intervals().clone();
         let all: i64 = fresh.values().sum();
-        fresh.retain(|name, _| !self.pace.lacks.contains(&(who.invocation, (*name).to_owned())));
+        fresh.retain(|name, _| !self.rate_limit.lacks.contains(&(who.invocation, (*name).to_owned())));
         let limits = fresh
             .iter()
             .map(|(name, count)| (*name, *count, intervals.families.get(*name).copied().unwrap_or(0)))
             .chain([("*", all, intervals.provider)]);
         for (name, count, every) in limits.filter(|(_, _, every)| *every > 0).collect::<Vec<_>>() {
             self.report.checked(Invariant::P2);
-            let room = (intervals.drain / every - standing(name)).max(0);
-            if count > room {
-                let what =
-                    format!("{count} bulk mails of {name} are admitted, and {room} drain before the next two ticks");
+            let capacity = (intervals.drain / every - standing(name)).max(0);
+            if count > capacity {
+                let what = format!(
+                    "{count} bulk mails of {name} are admitted, and {capacity} drain before the next two ticks"
+                );
                 self.broken(Invariant::P2, what);
             }
         }
@@ -137,11 +138,11 @@ impl State {
         };
         let (id, asked) = (row.id.clone(), self.asked(who));
         // Each provider's pace gives slots of its own.
-        let is_paced = intervals.provider > 0;
+        let is_rate_limited = intervals.provider > 0;
         let Some((_, before)) = self
             .order
             .last
-            .insert((who.invocation, is_paced.then_some(provider)), (asked, priority))
+            .insert((who.invocation, is_rate_limited.then_some(provider)), (asked, priority))
             .filter(|(before, _)| *before == asked)
         else {
             return;

@@ -129,15 +129,15 @@ impl State {
     }
 
     fn recorded(&mut self, row: &OutboxRow, before: &BTreeMap<String, OutboxRow>, store: &Store) {
-        let letter = store
+        let content = store
             .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id)
             .unwrap_or_default();
         let fact = self
             .facts
             .iter()
-            .find(|(_, truth)| truth.is_in(&letter))
+            .find(|(_, truth)| truth.is_in(&content))
             .map(|(name, _)| name.clone())
-            .or_else(|| self.fact_without_letter(row));
+            .or_else(|| self.fact_without_content(row));
         self.report.checked(Invariant::I2);
         let Some(fact) = fact else {
             self.broken(
@@ -160,7 +160,7 @@ impl State {
     fn moved(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
         self.claims(who, now, old, row);
         self.survives_the_fallback(old, row);
-        self.follows_from_its_answers(who, old, row);
+        self.follows_from_its_responses(who, old, row);
         self.report.checked(Invariant::I4);
         if row.status == "sent" && old.status != "sent" {
             self.sent_at.insert(row.id.clone(), self.transactions);
@@ -197,7 +197,7 @@ impl State {
         {
             self.broken(Invariant::I5, format!("{} has another key now", row.id));
         }
-        if self.doubts(row) > 0 && self.answers.twice.contains(&row.family.as_str()) {
+        if self.doubts(row) > 0 && self.responses.twice.contains(&row.family.as_str()) {
             self.pauses.fallback.second_copies.insert(row.id.clone());
         }
         self.keys_given_up.insert(old.key.clone());
@@ -233,7 +233,7 @@ impl State {
     /// Claims: who took one, and whether anybody touched a row that another holds.
     fn claims(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
         if row.token.is_some() {
-            self.answers.sealed_for.insert(row.id.clone(), row.provider.clone());
+            self.responses.sealed_for.insert(row.id.clone(), row.provider.clone());
         }
         if let Some(token) = row.token.clone().filter(|token| Some(token) != old.token.as_ref()) {
             let taken = (who.invocation, self.transactions);

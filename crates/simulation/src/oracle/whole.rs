@@ -129,7 +129,7 @@ impl State {
     /// Whether an event that suppresses stops the requested family, too.
     pub(super) fn spares_nothing(&self, told: &super::Told) -> bool {
         let row = self.mail_of.get(&told.message_id).and_then(|id| self.rows.get(id));
-        told.news == "bounced" || row.is_some_and(|row| row.family == REQUESTED_FAMILY)
+        told.event_type == "bounced" || row.is_some_and(|row| row.family == REQUESTED_FAMILY)
     }
 
     /// A row was frozen. Where its body refers to stored files, this is what a call must send for it.

@@ -1,6 +1,6 @@
 //! Bugs of batch calls.
 
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 
 use super::{BASE, Planted};
 use crate::report::Invariant;
@@ -57,14 +57,14 @@ pub static GIVEN_UP_IN_DOUBT: Planted = Planted {
     ..BASE
 };
 
-fn turned_around(answer: MailAnswer) -> MailAnswer {
-    let MailAnswer::Response {
+fn turned_around(response: CallResult) -> CallResult {
+    let CallResult::Response {
         status,
         headers,
         body: Some(body),
-    } = answer
+    } = response
     else {
-        return answer;
+        return response;
     };
     let turned = serde_json::from_slice::<serde_json::Value>(&body)
         .ok()
@@ -72,7 +72,7 @@ fn turned_around(answer: MailAnswer) -> MailAnswer {
             json.get_mut("data")?.as_array_mut()?.reverse();
             Some(json.to_string().into_bytes())
         });
-    MailAnswer::Response {
+    CallResult::Response {
         status,
         headers,
         body: Some(turned.unwrap_or(body)),
@@ -83,7 +83,7 @@ fn turned_around(answer: MailAnswer) -> MailAnswer {
 static IDS_IN_ANOTHER_ORDER: Planted = Planted {
     name: "the ids of a batch are given in another order",
     breaks: Invariant::I4,
-    answer: turned_around,
+    response: turned_around,
     ..BASE
 };
 
@@ -98,14 +98,14 @@ static REPEATED_FOR_THE_SUPPRESSED: Planted = Planted {
     ..BASE
 };
 
-fn as_a_bad_address(answer: MailAnswer) -> MailAnswer {
-    match answer {
-        MailAnswer::Response { status: 422, .. } => MailAnswer::Response {
+fn as_a_bad_address(response: CallResult) -> CallResult {
+    match response {
+        CallResult::Response { status: 422, .. } => CallResult::Response {
             status: 422,
             headers: Vec::new(),
             body: Some(br#"{"name":"validation_error","message":"Invalid `to` field."}"#.to_vec()),
         },
-        other @ (MailAnswer::Response { .. } | MailAnswer::TimedOut | MailAnswer::Disconnected) => other,
+        other @ (CallResult::Response { .. } | CallResult::TimedOut | CallResult::Disconnected) => other,
     }
 }
 
@@ -113,7 +113,7 @@ fn as_a_bad_address(answer: MailAnswer) -> MailAnswer {
 static ANY_REFUSAL_IS_TRUSTED: Planted = Planted {
     name: "refusals: each rules out the earlier calls",
     breaks: Invariant::I3,
-    answer: as_a_bad_address,
+    response: as_a_bad_address,
     ..BASE
 };
 

@@ -1,6 +1,6 @@
 //! Guards that hold too much, or too little.
 
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 
 use super::whole::in_sql;
 use super::{BASE, Planted};
@@ -21,10 +21,10 @@ pub static ALL: [Planted; 11] = [
     Planted {
         name: "bystander: a failed delivery counts as an outage",
         breaks: B1,
-        answer: |answer| {
-            let has_failed = matches!(&answer, MailAnswer::Response { body: Some(body), .. }
+        response: |response| {
+            let has_failed = matches!(&response, CallResult::Response { body: Some(body), .. }
                 if String::from_utf8_lossy(body).contains("E_DELIVERY_FAILED"));
-            if has_failed { MailAnswer::Disconnected } else { answer }
+            if has_failed { CallResult::Disconnected } else { response }
         },
         ..BASE
     },

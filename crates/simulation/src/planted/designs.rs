@@ -5,7 +5,7 @@ use std::pin::Pin;
 
 use libsql::Value;
 use sealpost::config::Config;
-use sealpost::db::publish::Haste;
+use sealpost::db::publish::InlineSend;
 use sealpost::db::publish::Reservation;
 use sealpost::mail::envelope::Envelope;
 use sealpost::mail::status::Status;
@@ -54,7 +54,7 @@ fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8])
     Box::pin(async move {
         let mut accepted = record_intents(worker, config, body, &[]).await?;
         // All that was new and that the program would have left to the relay.
-        for receipt in &accepted.receipts {
+        for receipt in &accepted.provider_events {
             let known = accepted.to_publish.iter().any(|row| row.id == receipt.id);
             if !receipt.duplicate && receipt.status == Status::Pending && !known {
                 accepted.to_publish.push(Reservation {
@@ -63,7 +63,7 @@ fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8])
                     claim_count: 0,
                     due_at: 0,
                     admitted: false,
-                    haste: Haste::None,
+                    inline_send: InlineSend::None,
                 });
             }
         }

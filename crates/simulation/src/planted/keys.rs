@@ -114,8 +114,8 @@ static WITHOUT_A_FILE: Planted = Planted {
             "CROSS JOIN attachments a ON a.outbox_id = o.id AND a.position = 0\nWHERE o.claim_token",
         ),
         (
-            "iif(o.request_sha256 IS NULL, l.body, NULL) AS letter",
-            "iif(o.request_sha256 IS NULL, replace(l.body, '\"attachments\":2', '\"attachments\":1'), NULL) AS letter",
+            "iif(o.request_sha256 IS NULL, l.body, NULL) AS content",
+            "iif(o.request_sha256 IS NULL, replace(l.body, '\"attachments\":2', '\"attachments\":1'), NULL) AS content",
         ),
     ],
     ..BASE

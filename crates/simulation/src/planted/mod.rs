@@ -15,12 +15,12 @@ mod groups;
 mod hunt;
 mod keys;
 mod ledger;
-mod letters;
+mod letterbox;
 mod limits;
-mod news;
-mod pace;
 mod ports;
+mod provider_events;
 mod publish;
+mod rate_limit;
 mod records;
 mod times;
 mod urgent;
@@ -32,7 +32,7 @@ use sealpost::pipeline::consume::AckOrRetry;
 use sealpost::pipeline::intake::{Accepted, IntakeError};
 use sealpost::ports::database::{DatabaseError, Rows, Transaction};
 use sealpost::ports::groups::Call;
-use sealpost::ports::{Broker as _, BrokerError, MailAnswer, QueueMessage};
+use sealpost::ports::{Broker as _, BrokerError, CallResult, QueueMessage};
 
 pub use hunt::{SEEN_FILE, check_pieces, run_all};
 
@@ -69,7 +69,7 @@ pub struct Planted {
     /// Key and body of a call, and the invocation that makes it.
     pub request: fn(&str, &str, u64) -> (String, String),
     /// What the program reads of the provider's answer.
-    pub answer: fn(MailAnswer) -> MailAnswer,
+    pub response: fn(CallResult) -> CallResult,
     /// The client makes a call again by itself where no answer came.
     pub calls_again: bool,
     /// What goes into the queue.
@@ -106,10 +106,10 @@ const BASE: Planted = Planted {
     schema: &[],
     config: |_| {},
     request: |key, body, _| (key.to_owned(), body.to_owned()),
-    answer: |answer| answer,
+    response: |response| response,
     calls_again: false,
     publish: |_, messages| messages,
-    broker: |answer| answer,
+    broker: |response| response,
     decisions: |decisions| decisions,
     acknowledges_first: false,
     database: |result, _| result,
@@ -138,11 +138,11 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(doubt::ALL);
     all.extend(ports::ALL);
     all.extend(records::ALL);
-    all.extend(news::ALL);
+    all.extend(provider_events::ALL);
     all.extend(times::ALL);
     all.extend(ledger::ALL);
-    all.extend(letters::ALL);
-    all.extend(pace::ALL);
+    all.extend(letterbox::ALL);
+    all.extend(rate_limit::ALL);
     all.extend(&whole::ALL);
     all.extend(&deploys::ALL);
     all.extend(&events::ALL);

@@ -1,7 +1,7 @@
 //! Bugs where the program meets provider, queue and database: answers that are misread, messages that are forgotten.
 
 use sealpost::pipeline::consume::AckOrRetry;
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 use sealpost::ports::database::{DatabaseError, Rows};
 
 use super::{BASE, Planted};
@@ -16,14 +16,14 @@ pub const ALL: [&Planted; 11] = [
     &BATCH_ACKNOWLEDGED,
     &DECISIONS_MISSING,
     &NOT_CLAIMED_IS_DONE,
-    &NOT_PARKED,
-    &LOST_ANSWER_IS_SUCCESS,
-    &LETTER_IN_THE_MESSAGE,
+    &NOT_QUARANTINED,
+    &LOST_RESPONSE_IS_SUCCESS,
+    &CONTENT_IN_THE_MESSAGE,
 ];
 
 /// The answer of an acceptance, as a program makes it up.
-fn made_up(id: &str) -> MailAnswer {
-    MailAnswer::Response {
+fn made_up(id: &str) -> CallResult {
+    CallResult::Response {
         status: 200,
         headers: Vec::new(),
         body: Some(serde_json::json!({ "id": id }).to_string().into_bytes()),
@@ -34,9 +34,9 @@ fn made_up(id: &str) -> MailAnswer {
 static CONFLICT_IS_SENT: Planted = Planted {
     name: "each 409 is taken for sent",
     breaks: Invariant::I4,
-    answer: |answer| match answer {
-        MailAnswer::Response { status: 409, .. } => made_up("sent-before"),
-        MailAnswer::Response { .. } | MailAnswer::TimedOut | MailAnswer::Disconnected => answer,
+    response: |response| match response {
+        CallResult::Response { status: 409, .. } => made_up("sent-before"),
+        CallResult::Response { .. } | CallResult::TimedOut | CallResult::Disconnected => response,
     },
     ..BASE
 };
@@ -45,8 +45,8 @@ static CONFLICT_IS_SENT: Planted = Planted {
 static SUCCESS_WITHOUT_ID: Planted = Planted {
     name: "a 2xx without an id is booked as sent",
     breaks: Invariant::I4,
-    answer: |answer| match &answer {
-        MailAnswer::Response {
+    response: |response| match &response {
+        CallResult::Response {
             status: 200..=299,
             body,
             ..
@@ -54,12 +54,12 @@ static SUCCESS_WITHOUT_ID: Planted = Planted {
             let json = body.as_deref().and_then(|body| serde_json::from_slice(body).ok());
             let id = json.as_ref().and_then(|json: &serde_json::Value| json["id"].as_str());
             if id.is_some_and(|id| !id.is_empty()) {
-                answer
+                response
             } else {
                 made_up("no-id")
             }
         }
-        MailAnswer::Response { .. } | MailAnswer::TimedOut | MailAnswer::Disconnected => answer,
+        CallResult::Response { .. } | CallResult::TimedOut | CallResult::Disconnected => response,
     },
     ..BASE
 };
@@ -68,13 +68,13 @@ static SUCCESS_WITHOUT_ID: Planted = Planted {
 static TIMEOUT_IS_REFUSAL: Planted = Planted {
     name: "a timeout is taken for a refusal",
     breaks: Invariant::I3,
-    answer: |answer| match answer {
-        MailAnswer::TimedOut | MailAnswer::Disconnected => MailAnswer::Response {
+    response: |response| match response {
+        CallResult::TimedOut | CallResult::Disconnected => CallResult::Response {
             status: 422,
             headers: Vec::new(),
             body: Some(br#"{"statusCode":422,"name":"validation_error","message":"no answer"}"#.to_vec()),
         },
-        MailAnswer::Response { .. } => answer,
+        CallResult::Response { .. } => response,
     },
     ..BASE
 };
@@ -135,18 +135,18 @@ static NOT_CLAIMED_IS_DONE: Planted = Planted {
 };
 
 /// Input that nobody understands is logged and forgotten.
-static NOT_PARKED: Planted = Planted {
+static NOT_QUARANTINED: Planted = Planted {
     name: "unknown messages are acknowledged and kept nowhere",
     breaks: Invariant::I11,
     sql: &[(
-        "FROM json_each(:parked) j\nWHERE true",
-        "FROM json_each(:parked) j\nWHERE false",
+        "FROM json_each(:quarantined) j\nWHERE true",
+        "FROM json_each(:quarantined) j\nWHERE false",
     )],
     ..BASE
 };
 
 /// A lost answer of the database is taken for an empty one.
-static LOST_ANSWER_IS_SUCCESS: Planted = Planted {
+static LOST_RESPONSE_IS_SUCCESS: Planted = Planted {
     name: "a lost answer of the database is taken for success",
     breaks: Invariant::I11,
     database: |result, statements| match result {
@@ -157,11 +157,11 @@ static LOST_ANSWER_IS_SUCCESS: Planted = Planted {
 };
 
 /// The message carries the letter, to spare a question to the database.
-static LETTER_IN_THE_MESSAGE: Planted = Planted {
+static CONTENT_IN_THE_MESSAGE: Planted = Planted {
     name: "the message carries the letter",
     breaks: Invariant::I8,
     publish: |sim, messages| {
-        let with_letter = |mut message: sealpost::ports::QueueMessage| {
+        let with_content = |mut message: sealpost::ports::QueueMessage| {
             let mut body: serde_json::Value = serde_json::from_str(&message.body).expect("an envelope");
             let id = body["outboxId"].as_str().unwrap_or_default().to_owned();
             body["letter"] = sim
@@ -171,7 +171,7 @@ static LETTER_IN_THE_MESSAGE: Planted = Planted {
             message.body = body.to_string();
             message
         };
-        messages.into_iter().map(with_letter).collect()
+        messages.into_iter().map(with_content).collect()
     },
     ..BASE
 };

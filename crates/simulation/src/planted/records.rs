@@ -3,7 +3,7 @@
 use super::{BASE, Planted};
 use crate::report::Invariant;
 
-pub const ALL: [&Planted; 3] = [&NO_EVENT, &OLD_CAUSE, &LETTER_IN_THE_ERROR];
+pub const ALL: [&Planted; 3] = [&NO_EVENT, &OLD_CAUSE, &CONTENT_IN_THE_ERROR];
 
 /// One change of state writes no event.
 static NO_EVENT: Planted = Planted {
@@ -25,7 +25,7 @@ static OLD_CAUSE: Planted = Planted {
 };
 
 /// The error quotes what it failed for.
-static LETTER_IN_THE_ERROR: Planted = Planted {
+static CONTENT_IN_THE_ERROR: Planted = Planted {
     name: "the last error quotes the letter",
     breaks: Invariant::I8,
     sql: &[(

@@ -4,7 +4,7 @@ use super::whole::in_sql;
 use super::{BASE, Planted};
 use crate::report::Invariant::{P1, P5, P6};
 
-const ROOM: &str = "(:room_by IS NULL OR ";
+const ROOM: &str = "(:slot_by IS NULL OR ";
 
 pub static ALL: [Planted; 7] = [
     in_sql(
@@ -25,7 +25,7 @@ pub static ALL: [Planted; 7] = [
     in_sql(
         "urgent: they leave at once only if few mails are claimed",
         P5,
-        &[(ROOM, "(:room_by IS NULL AND :expires_at - :now > 25000 OR ")],
+        &[(ROOM, "(:slot_by IS NULL AND :expires_at - :now > 25000 OR ")],
     ),
     in_sql(
         "urgent: a flood takes every call of a claim",

@@ -158,7 +158,7 @@ impl Exchange for SimDatabase {
         }
         self.sim.oracle.asks(self.who, self.sim.now());
         let result = self.exchange(transaction).await;
-        self.sim.oracle.is_answered(self.who, result.is_ok());
+        self.sim.oracle.has_response(self.who, result.is_ok());
         result
     }
 }
@@ -194,7 +194,7 @@ impl SimDatabase {
         let result = match fault {
             None => self.execute(transaction),
             Some(DatabaseFault::Refused) => Err(AMBIGUOUS),
-            Some(DatabaseFault::AnswerLost) => {
+            Some(DatabaseFault::ResponseLost) => {
                 let _ = self.execute(transaction);
                 Err(AMBIGUOUS)
             }

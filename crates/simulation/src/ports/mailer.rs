@@ -5,11 +5,11 @@ use std::rc::Rc;
 use sealpost::config::policy::Policy;
 use sealpost::mail::time::Millis;
 use sealpost::ports::handover::Handover;
-use sealpost::ports::{HEALTH_CHECK_PREFIX, LookUp, MailAnswer, MailRequest, Mailer};
-use sealpost_provider_model::answer::Reply;
+use sealpost::ports::{CallResult, HEALTH_CHECK_PREFIX, LookUp, MailRequest, Mailer};
 use sealpost_provider_model::effect::Wire;
 use sealpost_provider_model::fault::{Fault, FaultKind, RetryAfter};
 use sealpost_provider_model::model::{Next, Ticket};
+use sealpost_provider_model::response::Reply;
 use sealpost_testkit::provider;
 
 use super::ses;
@@ -150,7 +150,7 @@ impl SimMailer {
     }
 
     /// A request without a recipient. It meets the faults that a mail would, unless the provider refuses it before they show.
-    async fn check_health(&self, request: &MailRequest<'_>) -> MailAnswer {
+    async fn check_health(&self, request: &MailRequest<'_>) -> CallResult {
         let (sim, body) = (&self.sim, request.body.whole());
         sim.note(|| format!("#{} checks the health of {}", self.who.invocation, request.provider));
         sim.oracle.public_text("a health check", &body);
@@ -170,17 +170,17 @@ impl SimMailer {
             "ses" => return ses::exchange(self, (None, &body), met).await,
             _ => scripted.before(sim).await,
         }
-        let Next::Answered(outcome) = self.arrives(fault, request.idempotency_key, &body, request) else {
+        let Next::Responded(outcome) = self.arrives(fault, request.idempotency_key, &body, request) else {
             sim.oracle
                 .violation(Invariant::I2, "a health check is taken for a mail".to_owned());
-            return MailAnswer::Disconnected;
+            return CallResult::Disconnected;
         };
         scripted.after(sim).await;
-        let (answer, stalls) = provider::answer(request, outcome.reply, outcome.wire);
+        let (response, stalls) = provider::respond(request, outcome.reply, outcome.wire);
         sim.kernel
             .sleep(if stalls { self.timeout } else { sim.latency() })
             .await;
-        answer
+        response
     }
 
     async fn call(
@@ -189,7 +189,7 @@ impl SimMailer {
         body: &str,
         request: &MailRequest<'_>,
         handover: Option<&impl Handover>,
-    ) -> MailAnswer {
+    ) -> CallResult {
         let sim = &self.sim;
         sim.oracle.sends_its_families(self.policy, key);
         if self.is_restricted {
@@ -218,23 +218,23 @@ impl SimMailer {
         if kind == Some(FaultKind::Refuse) || has_a_bad_sender {
             sim.oracle.is_bad(call);
         }
-        let answer = match (request.provider, self.refusal(request.provider, body)) {
+        let response = match (request.provider, self.refusal(request.provider, body)) {
             ("smtp", _) => smtp::converse(self, (Some(call), request), (kind, scripted), handover).await,
             (_, Some(refusal)) => {
                 self.refuses(call, &refusal);
                 sim.kernel.sleep(sim.latency()).await;
-                refusal.answer()
+                refusal.respond()
             }
             ("ses", _) => ses::exchange(self, (Some(call), body), (kind, scripted)).await,
             _ => self.exchange(call, key, body, request, (fault, scripted)).await,
         };
-        sim.note(|| match &answer {
-            MailAnswer::Response { status, .. } => format!("#{} is answered {status}", self.who.invocation),
-            MailAnswer::TimedOut => format!("#{} waits in vain", self.who.invocation),
-            MailAnswer::Disconnected => format!("#{} is cut off", self.who.invocation),
+        sim.note(|| match &response {
+            CallResult::Response { status, .. } => format!("#{} is answered {status}", self.who.invocation),
+            CallResult::TimedOut => format!("#{} waits in vain", self.who.invocation),
+            CallResult::Disconnected => format!("#{} is cut off", self.who.invocation),
         });
-        sim.oracle.call_ends(call, &answer);
-        answer
+        sim.oracle.call_ends(call, &response);
+        response
     }
 
     fn arrives(&self, fault: Option<Fault>, key: &str, body: &str, request: &MailRequest<'_>) -> Next {
@@ -259,7 +259,7 @@ impl SimMailer {
         body: &str,
         request: &MailRequest<'_>,
         (fault, scripted): (Option<(Fault, &'static str)>, Scripted),
-    ) -> MailAnswer {
+    ) -> CallResult {
         let sim = &self.sim;
         let began = sim.now();
 
@@ -280,7 +280,7 @@ impl SimMailer {
         }
         let arrival = self.arrives(fault.map(|(fault, _)| fault), key, body, request);
         let (reply, wire) = match arrival {
-            Next::Answered(outcome) => {
+            Next::Responded(outcome) => {
                 if !provider::is_binding(request) && outcome.reply.body.contains("Invalid `to` field") {
                     sim.oracle.found_malformed(call);
                 }
@@ -304,27 +304,27 @@ impl SimMailer {
                         drop(working);
                     });
                     sim.kernel.sleep_until(began + self.timeout).await;
-                    return MailAnswer::TimedOut;
+                    return CallResult::TimedOut;
                 }
                 sim.kernel.sleep(sim.latency()).await;
                 match working.finish() {
                     Some((reply, wire)) => (reply, wire),
-                    None => return MailAnswer::Disconnected,
+                    None => return CallResult::Disconnected,
                 }
             }
         };
         scripted.after(sim).await;
-        let (answer, stalls) = provider::answer(request, reply, wire);
+        let (response, stalls) = provider::respond(request, reply, wire);
         if stalls {
             sim.kernel.sleep_until(began + self.timeout).await;
         } else {
             // The answer is on its way; who dies here never reads it.
             sim.way_back(back).await;
         }
-        answer
+        response
     }
 
-    async fn offer(&self, request: MailRequest<'_>, handover: Option<&impl Handover>) -> MailAnswer {
+    async fn offer(&self, request: MailRequest<'_>, handover: Option<&impl Handover>) -> CallResult {
         let sim = &self.sim;
         let (key, body) = (sim.planted.request)(request.idempotency_key, &request.body.whole(), self.who.invocation);
         let poison = sim.setting.poison.as_ref();
@@ -334,27 +334,27 @@ impl SimMailer {
         if sim.recovery.kills(sim, &body) {
             sim.die_of_it(self.who).await;
         }
-        let mut answer = self.call(&key, &body, &request, handover).await;
-        if sim.planted.calls_again && matches!(answer, MailAnswer::Disconnected | MailAnswer::TimedOut) {
-            answer = self.call(&key, &body, &request, handover).await;
+        let mut response = self.call(&key, &body, &request, handover).await;
+        if sim.planted.calls_again && matches!(response, CallResult::Disconnected | CallResult::TimedOut) {
+            response = self.call(&key, &body, &request, handover).await;
         }
-        (sim.planted.answer)(answer)
+        (sim.planted.response)(response)
     }
 }
 
 impl Mailer for SimMailer {
-    async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
+    async fn send(&self, request: MailRequest<'_>) -> CallResult {
         if request.idempotency_key.starts_with(HEALTH_CHECK_PREFIX) {
             return self.check_health(&request).await;
         }
         self.offer(request, None::<&NoHandover>).await
     }
 
-    async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> MailAnswer {
+    async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {
         self.offer(request, Some(handover)).await
     }
 
-    async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> MailAnswer {
+    async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> CallResult {
         let sim = &self.sim;
         let began = sim.now();
         let (there, back) = (sim.latency(), sim.latency());

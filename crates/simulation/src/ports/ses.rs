@@ -1,6 +1,6 @@
 //! Amazon SES: it keeps no keys, and has errors of its own. It sends no events here.
 
-use sealpost::ports::MailAnswer;
+use sealpost::ports::CallResult;
 use sealpost_provider_model::fault::FaultKind as Kind;
 use serde_json::{Value as Json, json};
 
@@ -50,7 +50,7 @@ pub(super) async fn exchange(
     mailer: &SimMailer,
     (call, body): (Option<CallId>, &str),
     (fault, scripted): (Option<Kind>, Scripted),
-) -> MailAnswer {
+) -> CallResult {
     let (sim, began) = (&mailer.sim, mailer.sim.now());
     let mail: Json = serde_json::from_str(body).expect("a frozen body is JSON");
     let text = |value: &Json| value.as_str().unwrap_or_default().to_owned();
@@ -77,13 +77,13 @@ pub(super) async fn exchange(
                 .replace("TO", &to.join(", "));
             (status, json!({ "__type": name, "message": message }))
         }
-        Some(Cut { .. }) => return MailAnswer::Disconnected,
+        Some(Cut { .. }) => return CallResult::Disconnected,
         Some(Hang { .. }) => {
             sim.kernel.sleep_until(began + mailer.timeout).await;
-            return MailAnswer::TimedOut;
+            return CallResult::TimedOut;
         }
     };
-    MailAnswer::Response {
+    CallResult::Response {
         status,
         headers: Vec::new(),
         body: Some(body.to_string().into_bytes()),

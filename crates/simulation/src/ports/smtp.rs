@@ -8,7 +8,7 @@ use std::time::Duration;
 use sealpost::mail::time::Millis;
 use sealpost::ports::handover::{Handover, Waited};
 use sealpost::ports::socket::{Broken, Security, Socket, Sockets};
-use sealpost::ports::{Clock, MailAnswer, MailRequest};
+use sealpost::ports::{CallResult, Clock, MailRequest};
 use sealpost::provider::smtp::{Client, Smtp};
 use sealpost::provider::{Access, Call, Provider};
 use sealpost_provider_model::fault::FaultKind as Kind;
@@ -102,7 +102,7 @@ pub(super) async fn converse(
     (call, request): (Option<CallId>, &MailRequest<'_>),
     (fault, scripted): (Option<Kind>, Scripted),
     handover: Option<&impl Handover>,
-) -> MailAnswer {
+) -> CallResult {
     let access = Access {
         key: SMTP_URL.to_owned(),
         ..Access::default()

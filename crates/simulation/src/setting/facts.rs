@@ -67,12 +67,12 @@ pub fn fact_of(
     let name = format!("fact {number}");
     let to = format!("{MARKER}.{number}@example.org");
     let mut intent = json!({ "family": family, "to": { "email": to, "name": format!("{MARKER} Ada") } });
-    let with_times = times::letter(family, &name);
+    let with_times = times::content(family, &name);
     match family {
         _ if with_times.is_some() => {
-            let letter = with_times.expect("it is there");
+            let content = with_times.expect("it is there");
             let members = intent.as_object_mut().expect("an object");
-            members.extend(letter.as_object().expect("an object").clone());
+            members.extend(content.as_object().expect("an object").clone());
         }
         "notice" => {
             intent["idempotencyKey"] = json!(name);

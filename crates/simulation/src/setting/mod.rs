@@ -16,7 +16,7 @@ use super::fallback::Fallback;
 use super::faults::Mix;
 use super::ledger::Ledger;
 use super::limits::Stage;
-use super::paced::Pace;
+use super::rate_limited::Buckets;
 use super::times::Start;
 use super::urgent::Urgency;
 use super::whole::Whole;
@@ -71,7 +71,7 @@ pub struct Setting {
     /// Names of sends, replays, backfills, revisions.
     pub ledger: Ledger,
     /// The pace that is set beside the profile's.
-    pub pace: Pace,
+    pub rate_limit: Buckets,
     /// The file store, Resend's API and the allow list.
     pub whole: Whole,
     /// Urgent families, and those that share calls.
@@ -151,7 +151,7 @@ impl Setting {
                 0
             },
             pauses: if choices.chance(about, 200) { 1 } else { 0 },
-            pace: Pace::default(),
+            rate_limit: Buckets::default(),
             whole: Whole::default(),
             urgency: Urgency::default(),
             deploys: Deploys::default(),
@@ -160,7 +160,7 @@ impl Setting {
             fallback: Fallback::draw(choices, profile),
         }
         .perhaps_together(choices)
-        .perhaps_paced(choices)
+        .perhaps_rate_limited(choices)
         .perhaps_whole(choices)
         .perhaps_urgent(choices)
     }
@@ -168,7 +168,7 @@ impl Setting {
     pub fn version(&self, program: Program) -> &'static Version {
         version(
             self.profile,
-            self.pace,
+            self.rate_limit,
             self.urgency,
             program,
             self.fallback.is_set_in(program),

@@ -10,7 +10,7 @@ use sealpost_testkit::config_with;
 
 use super::{HELD_FAMILY, SHADOW_FAMILY, SWITCHED_FAMILY};
 use crate::fallback::Routes;
-use crate::paced::Pace;
+use crate::rate_limited::Buckets;
 use crate::times;
 use crate::urgent::Urgency;
 use crate::whole::REQUESTED_FAMILY;
@@ -33,7 +33,7 @@ pub enum Profile {
     /// A provider that keeps no keys.
     WindowZero,
     /// The provider's pace, and the free plan's budget.
-    Paced,
+    RateLimited,
     /// A window of ten minutes, half of it usable, so that it closes within an outage.
     ShortWindow,
     /// Cloudflare Email Service: no keys, and events that name nothing but its own id.
@@ -51,7 +51,7 @@ pub const PROFILES: [Profile; 6] = [
     Profile::Usual,
     Profile::Short,
     Profile::WindowZero,
-    Profile::Paced,
+    Profile::RateLimited,
     Profile::ShortWindow,
     Profile::Binding,
 ];
@@ -76,7 +76,7 @@ impl Profile {
                 ("CALLS_AT_ONCE", "2"),
                 ("SUBREQUEST_BUDGET", "20"),
             ],
-            Self::Paced => &[
+            Self::RateLimited => &[
                 ("PACE_PER_SECOND", "2"),
                 ("PACE_WAIT_MS", "3000"),
                 ("SUBREQUEST_BUDGET", "30"),
@@ -94,7 +94,7 @@ impl Profile {
             Self::Binding => "cloudflare",
             Self::Ses => "ses",
             Self::Smtp | Self::SecondCopy => "smtp",
-            Self::Usual | Self::Short | Self::WindowZero | Self::Paced | Self::ShortWindow => "resend",
+            Self::Usual | Self::Short | Self::WindowZero | Self::RateLimited | Self::ShortWindow => "resend",
         }
     }
 }
@@ -200,7 +200,7 @@ impl Program {
 /// A version's configuration; made once.
 pub fn version(
     profile: Profile,
-    pace: Pace,
+    rate_limit: Buckets,
     urgency: Urgency,
     program: Program,
     has_fallback: bool,
@@ -209,7 +209,7 @@ pub fn version(
     static MADE: Mutex<BTreeMap<([u8; 5], Routes), &Version>> = Mutex::new(BTreeMap::new());
     let key = [
         profile as u8,
-        pace as u8,
+        rate_limit as u8,
         urgency as u8,
         program as u8,
         has_fallback.into(),
@@ -234,10 +234,10 @@ pub fn version(
             settings.extend(access(routes.other));
         }
         // The first of a name counts.
-        settings.extend(pace.settings());
+        settings.extend(rate_limit.settings());
         settings.extend(profile.settings());
         let mut config = config_with(&settings);
-        let mut kinds = urgency.kinds(pace.kinds(program.kinds()));
+        let mut kinds = urgency.kinds(rate_limit.kinds(program.kinds()));
         for FamilyVersion { family, .. } in &mut kinds {
             family.at_least_once = routes.twice().contains(&family.name);
         }

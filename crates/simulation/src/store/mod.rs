@@ -6,7 +6,7 @@ use std::collections::hash_map::Entry;
 use std::collections::{BTreeSet, HashMap};
 
 use rusqlite::{Connection, ErrorCode};
-use sealpost::db::hrana::{WireError, read_answer, transaction_request};
+use sealpost::db::hrana::{WireError, read_response, transaction_request};
 use sealpost::db::migrations::MIGRATIONS;
 use sealpost::ports::database::{Mode, Rows, Statement, Transaction};
 
@@ -142,15 +142,20 @@ pub const SOON_GONE: &str = "soon gone";
 
 fn outdated(transaction: &Transaction) -> Cow<'_, Transaction> {
     let member = format!(r#",\"programme\":\"{SOON_GONE}\""#);
-    let is_letters = |statement: &Statement| statement.sql.starts_with("INSERT INTO letters ");
+    let is_contents = |statement: &Statement| statement.sql.starts_with("INSERT INTO letters ");
     let has = |arg: &libsql::Value| matches!(arg, libsql::Value::Text(text) if text.contains(&member));
     let mut transaction = Cow::Borrowed(transaction);
     if transaction
         .statements
         .iter()
-        .any(|one| is_letters(one) && one.args.iter().any(has))
+        .any(|one| is_contents(one) && one.args.iter().any(has))
     {
-        for statement in transaction.to_mut().statements.iter_mut().filter(|one| is_letters(one)) {
+        for statement in transaction
+            .to_mut()
+            .statements
+            .iter_mut()
+            .filter(|one| is_contents(one))
+        {
             for arg in &mut statement.args {
                 if let libsql::Value::Text(text) = arg {
                     *text = text.replace(&member, "");
@@ -283,8 +288,8 @@ impl Store {
             // Runs with the protocol must equal runs without it. Bypassing the cache here exposes a cache that is
             // wrong.
             self.cache.forget(|_| true);
-            let (answer, _) = engine::answer(self.connection, &transaction_request(transaction));
-            return read_answer(answer.as_bytes(), transaction.statements.len()).outcome;
+            let (response, _) = engine::respond(self.connection, &transaction_request(transaction));
+            return read_response(response.as_bytes(), transaction.statements.len()).outcome;
         }
         let (begin, end) = match transaction.mode {
             Mode::Write => ("BEGIN IMMEDIATE", "COMMIT"),

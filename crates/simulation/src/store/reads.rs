@@ -177,12 +177,15 @@ impl Store {
 
     /// The provider's events that have found their mail, and the unsubscriptions: a name, the mail, the word, when it happened and
     /// when it was recorded.
-    pub fn news(&self) -> Vec<(String, String, String, i64, i64)> {
-        const NEWS: &str = "SELECT event_id || ' ' || received_at, outbox_id, news, at, processed_at FROM receipts
+    pub fn provider_events(&self) -> Vec<(String, String, String, i64, i64)> {
+        const EVENT: &str = "SELECT event_id || ' ' || received_at, outbox_id, news, at, processed_at FROM receipts
             WHERE processed_at IS NOT NULL
           UNION ALL SELECT outbox_id || ' ' || created_at, outbox_id, reason, created_at, created_at FROM suppressions
             WHERE reason = 'unsubscribed' AND outbox_id IS NOT NULL";
-        let mut statement = self.connection.prepare_cached(NEWS).expect("the oracle's own question");
+        let mut statement = self
+            .connection
+            .prepare_cached(EVENT)
+            .expect("the oracle's own question");
         let rows = statement.query_map([], |row| row.try_into()).expect("the news");
         rows.map(|row| row.expect("a piece of news")).collect()
     }
@@ -200,7 +203,7 @@ impl Store {
     }
 
     /// An app's own transaction: nothing fails in it, or nothing of it happened.
-    pub fn put_letter(&self, id: &str, intent: &str, now: i64) {
+    pub fn put_in_letterbox(&self, id: &str, intent: &str, now: i64) {
         const PUT: &str =
             "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, ?3) ON CONFLICT (id) DO NOTHING";
         let mut put = self.connection.prepare_cached(PUT).expect("the letterbox");
@@ -208,10 +211,10 @@ impl Store {
     }
 
     /// The row that a letter became, or the code it was refused with.
-    pub fn letter(&self, id: &str) -> (Option<String>, Option<String>) {
-        const LETTER: &str = "SELECT outbox_id, refused FROM letterbox WHERE id = ?1";
-        let mut letter = self.connection.prepare_cached(LETTER).expect("the letterbox");
-        let found = letter.query_row([id], |row| Ok((row.get(0)?, row.get(1)?)));
+    pub fn letterbox_row(&self, id: &str) -> (Option<String>, Option<String>) {
+        const LETTERBOX_ROW: &str = "SELECT outbox_id, refused FROM letterbox WHERE id = ?1";
+        let mut letterbox_row = self.connection.prepare_cached(LETTERBOX_ROW).expect("the letterbox");
+        let found = letterbox_row.query_row([id], |row| Ok((row.get(0)?, row.get(1)?)));
         found.expect("the letter is there")
     }
 
@@ -253,8 +256,8 @@ impl Store {
             let (width, personal) = (rows.column_count() - 1, rows.column_index(personal).ok());
             let mut rows = rows.query([]).expect("its rows");
             while let Some(row) = rows.next().expect("a row") {
-                let has_letter: bool = row.get(width).expect("a truth value");
-                for at in (0..width).filter(|at| !has_letter || Some(*at) != personal) {
+                let has_content: bool = row.get(width).expect("a truth value");
+                for at in (0..width).filter(|at| !has_content || Some(*at) != personal) {
                     if let Ok(ValueRef::Text(bytes)) = row.get_ref(at) {
                         texts.push((table.clone(), String::from_utf8_lossy(bytes).into_owned()));
                     }

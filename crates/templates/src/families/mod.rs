@@ -34,7 +34,7 @@ const PRIORITY_MAX: u8 = 9;
 /// The farthest edge of a window from its business instant, in hours: a year and a day.
 const WINDOW_HOURS_MAX: i32 = 366 * 24;
 /// The fastest pace of a family, in mails a minute. Anything faster is in effect no limit.
-const PACE_PER_MINUTE_MAX: u32 = 60_000;
+const RATE_PER_MINUTE_MAX: u32 = 60_000;
 
 /// What a family does with a mail that is due.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -84,7 +84,8 @@ pub struct FileFamily {
     /// How long a mail without a deadline of its own may still go out once it is due.
     pub expires_after: Option<Lifetime>,
     /// Mails a minute at most; absent: the provider's pace alone.
-    pub pace_per_minute: Option<u32>,
+    #[serde(rename = "pace_per_minute")]
+    pub rate_per_minute: Option<u32>,
     /// The most mails that one person gets in some time.
     pub max_per_recipient: Option<RecipientLimit>,
     /// It is paused when too many of its mails bounce or are complained about.
@@ -286,11 +287,11 @@ fn check(name: &str, family: &FileFamily) -> Result<(), String> {
         ));
     }
     if family
-        .pace_per_minute
-        .is_some_and(|pace| !(1..=PACE_PER_MINUTE_MAX).contains(&pace))
+        .rate_per_minute
+        .is_some_and(|rate_limit| !(1..=RATE_PER_MINUTE_MAX).contains(&rate_limit))
     {
         return Err(format!(
-            "pace_per_minute must be 1 to {PACE_PER_MINUTE_MAX}; left out, the provider's pace counts alone"
+            "pace_per_minute must be 1 to {RATE_PER_MINUTE_MAX}; left out, the provider's pace counts alone"
         ));
     }
     if family.reply_to.as_slice().len() > REPLY_TO_MAX {

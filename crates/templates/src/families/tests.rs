@@ -15,7 +15,7 @@ fn fills_in_the_defaults() {
     assert_eq!(family.mode, FileMode::Live);
     assert!(!family.bulk && !family.unsubscribe && !family.batch && !family.attachments);
     assert_eq!(
-        (family.quiet_hours, family.window_hours, family.pace_per_minute),
+        (family.quiet_hours, family.window_hours, family.rate_per_minute),
         (None, None, None)
     );
 }

@@ -7,13 +7,13 @@ use minijinja::machinery::ast::{Call, CallArg, Expr, Macro};
 use serde_json::json;
 
 use super::expressions::{Use, items_of, name_of, value_of};
-use super::{Meaning, Scope, Usage};
+use super::{Referent, Scope, Usage};
 use crate::Callable;
 use crate::rewrite::Edit;
 use crate::shape::Kind;
 
 impl<'a> Usage<'a, '_> {
-    pub(super) fn call(&mut self, call: &'a Call<'a>) -> Meaning<'a> {
+    pub(super) fn call(&mut self, call: &'a Call<'a>) -> Referent<'a> {
         let span = call.expr.span();
         let callee = if let Expr::GetAttr(method) = &call.expr {
             if name_of(&method.expr) == Some("self") {
@@ -21,10 +21,10 @@ impl<'a> Usage<'a, '_> {
                     self.refuse(span, &format!("there is no block {}. Correct its name.", method.name));
                 }
                 self.print_block(method.name, 0);
-                return Meaning::Own;
+                return Referent::Own;
             }
-            match self.meaning(&method.expr, Use::Needed, Kind::Asked) {
-                Meaning::Module(module) => self.export(module, method.name, span),
+            match self.referent(&method.expr, Use::Needed, Kind::Asked) {
+                Referent::Module(module) => self.export(module, method.name, span),
                 receiver => return self.method(&receiver, method.name, call, span),
             }
         } else if let Some(name) = name_of(&call.expr).filter(|name| self.look_up(name).is_none()) {
@@ -40,23 +40,23 @@ impl<'a> Usage<'a, '_> {
                     &format!("there is no function {name}. Have the app send the result in data, or write a macro."),
                 ),
             }
-            Meaning::Own
+            Referent::Own
         } else {
-            self.meaning(&call.expr, Use::Needed, Kind::Asked)
+            self.referent(&call.expr, Use::Needed, Kind::Asked)
         };
-        if let Meaning::Macro(file, definition) = callee {
+        if let Referent::Macro(file, definition) = callee {
             self.call_macro(file, definition, &call.args);
         } else {
             for argument in &call.args {
                 self.expression(value_of(argument), Use::Passed, Kind::Passed);
             }
         }
-        Meaning::Own
+        Referent::Own
     }
 
-    fn method(&mut self, receiver: &Meaning<'a>, name: &str, call: &'a Call<'a>, span: Span) -> Meaning<'a> {
+    fn method(&mut self, receiver: &Referent<'a>, name: &str, call: &'a Call<'a>, span: Span) -> Referent<'a> {
         let changes = ["append", "extend", "insert", "pop", "update"].contains(&name);
-        let is_data = matches!(receiver, Meaning::Data(_) | Meaning::Unknown);
+        let is_data = matches!(receiver, Referent::Data(_) | Referent::Unknown);
         if changes {
             let cure = "Keep it in a namespace: {% set all.items = all.items + [item] %}";
             self.refuse(span, &format!("a list or map cannot be changed with {name}. {cure}."));
@@ -70,7 +70,11 @@ impl<'a> Usage<'a, '_> {
         for argument in &call.args {
             self.expression(value_of(argument), usage, Kind::Passed);
         }
-        if name == "get" { Meaning::Unknown } else { Meaning::Own }
+        if name == "get" {
+            Referent::Unknown
+        } else {
+            Referent::Own
+        }
     }
 
     fn call_macro(&mut self, file: &'a str, definition: &'a Macro<'a>, arguments: &'a [CallArg<'a>]) {
@@ -79,9 +83,9 @@ impl<'a> Usage<'a, '_> {
         let mut scope: Scope<'a> = names
             .iter()
             .chain(&["varargs", "kwargs"])
-            .map(|name| (*name, Meaning::Own))
+            .map(|name| (*name, Referent::Own))
             .collect();
-        scope.insert("caller", Meaning::Own);
+        scope.insert("caller", Referent::Own);
         for (position, argument) in arguments.iter().enumerate() {
             let position = match argument {
                 CallArg::Pos(_) => Some(position),
@@ -91,15 +95,15 @@ impl<'a> Usage<'a, '_> {
             // Where a value is missing, the parameter's default takes its place.
             let is_followed = position.is_some_and(|position| position < first_default);
             let kind = if is_followed { Kind::Asked } else { Kind::Passed };
-            let meaning = self.expression(value_of(argument), Use::Passed, kind);
+            let referent = self.expression(value_of(argument), Use::Passed, kind);
             if let Some(name) = position.and_then(|position| names.get(position)) {
-                let is_data = matches!(meaning, Meaning::Data(_));
+                let is_data = matches!(referent, Referent::Data(_));
                 scope.insert(
                     name,
                     if is_data && !is_followed {
-                        Meaning::Unknown
+                        Referent::Unknown
                     } else {
-                        meaning
+                        referent
                     },
                 );
             }

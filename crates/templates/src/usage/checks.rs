@@ -3,14 +3,14 @@
 use minijinja::machinery::ast::Expr;
 
 use super::expressions::name_of;
-use super::{Meaning, Usage};
+use super::{Referent, Usage};
 use crate::rewrite::Edit;
 use crate::shape::{ITEM, Kind};
 
 impl<'a> Usage<'a, '_> {
     /// Writes `|_needed("price #120 cents")` and then `after`. The argument has the value as it is written; a sign for the type that
     /// it should have, with the check's offset; and its other names in the data, one for each way that leads here.
-    pub(super) fn check(&mut self, filter: &str, value: &Expr<'_>, meaning: &Meaning<'a>, kind: Kind, after: &str) {
+    pub(super) fn check(&mut self, filter: &str, value: &Expr<'_>, referent: &Referent<'a>, kind: Kind, after: &str) {
         let sign = match kind {
             Kind::Number | Kind::Summand => '#',
             Kind::Amount => '$',
@@ -26,7 +26,7 @@ impl<'a> Usage<'a, '_> {
         let mut text = known
             .and_then(|edit| Some(edit.text.strip_suffix(&tail)?.to_owned()))
             .unwrap_or(head);
-        if let Meaning::Data(path) = meaning
+        if let Referent::Data(path) = referent
             && let Some(name) = path.last()
             && (name == ITEM || name.chars().all(|c| c.is_alphanumeric() || c == '_'))
             && !text.split(['"', '.', ' ']).any(|known| known == name)

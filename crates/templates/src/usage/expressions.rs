@@ -3,7 +3,7 @@
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{BinOp, BinOpKind, CallArg, Expr, UnaryOpKind};
 
-use super::{Meaning, Usage};
+use super::{Referent, Usage};
 use crate::Callable;
 use crate::rewrite::Edit;
 use crate::shape::{ITEM, Kind};
@@ -36,27 +36,27 @@ impl<'a> Usage<'a, '_> {
     }
 
     /// Notes the use of an expression, and has the Worker check its value if that is needed and comes from the data.
-    pub(super) fn expression(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Meaning<'a> {
-        let meaning = self.meaning(expression, usage, kind);
+    pub(super) fn expression(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
+        let referent = self.referent(expression, usage, kind);
         let is_needed = matches!(usage, Use::Needed | Use::Looped | Use::Counted);
-        self.note(&meaning, is_needed, kind);
+        self.note(&referent, is_needed, kind);
         let is_checked_within = matches!(expression, Expr::IfExpr(_) | Expr::BinOp(_));
         // Asking about a value or making a text of it cannot fail.
         let may_fail = is_needed || !matches!(kind, Kind::Asked | Kind::Word);
-        if may_fail && !is_checked_within && matches!(meaning, Meaning::Data(_) | Meaning::Unknown) {
+        if may_fail && !is_checked_within && matches!(referent, Referent::Data(_) | Referent::Unknown) {
             let check = match (usage, kind) {
                 (Use::Asked | Use::Passed, _) => "_seen",
                 (Use::Looped, _) => "_looped",
                 (Use::Counted, _) | (_, Kind::Number) => "_number",
                 _ => "_needed",
             };
-            self.check(check, expression, &meaning, kind, "");
+            self.check(check, expression, &referent, kind, "");
         }
-        meaning
+        referent
     }
 
-    pub(super) fn note(&mut self, meaning: &Meaning<'a>, is_needed: bool, kind: Kind) {
-        if let Meaning::Data(path) = meaning {
+    pub(super) fn note(&mut self, referent: &Referent<'a>, is_needed: bool, kind: Kind) {
+        if let Referent::Data(path) = referent {
             let shape = self.shape.at(path);
             shape.kind = shape.kind.max(kind);
             if is_needed && !self.may_be_skipped {
@@ -65,31 +65,31 @@ impl<'a> Usage<'a, '_> {
         }
     }
 
-    pub(super) fn meaning(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Meaning<'a> {
+    pub(super) fn referent(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
         match expression {
             Expr::Const(_) => {
-                self.wording.has_words |= usage != Use::Asked && kind <= Kind::Word && has_letters(expression)
+                self.wording.has_words |= usage != Use::Asked && kind <= Kind::Word && has_contents(expression)
             }
             Expr::Var(name) => {
                 self.wording.reads_language |= matches!(name.id, "lang" | "locale");
                 return match self.look_up(name.id) {
-                    Some(Meaning::Lacking(module, member)) => self.export(module, member, name.span()),
-                    meaning => meaning.unwrap_or(Meaning::Data(vec![name.id.to_owned()])),
+                    Some(Referent::Lacking(module, member)) => self.export(module, member, name.span()),
+                    referent => referent.unwrap_or(Referent::Data(vec![name.id.to_owned()])),
                 };
             }
             Expr::GetAttr(member) => {
-                let parent = self.meaning(&member.expr, usage, Kind::Asked);
+                let parent = self.referent(&member.expr, usage, Kind::Asked);
                 return self.member(parent, member.name, member.span());
             }
             Expr::GetItem(item) => {
-                let parent = self.meaning(&item.expr, usage, Kind::Asked);
+                let parent = self.referent(&item.expr, usage, Kind::Asked);
                 match item.subscript_expr.as_const() {
                     Some(key) => return self.member(parent, key.as_str().unwrap_or(ITEM), item.span()),
                     None => self.note(&parent, false, Kind::Map),
                 }
                 // A key that the template's own table lacks is the key's fault.
                 self.expression(&item.subscript_expr, usage.of_parts(), Kind::Word);
-                return Meaning::Unknown;
+                return Referent::Unknown;
             }
             Expr::Slice(slice) => {
                 let whole = match start_of_path(&slice.expr).filter(|_| usage != Use::Asked) {
@@ -99,7 +99,7 @@ impl<'a> Usage<'a, '_> {
                         self.edit(Edit::insert(slice.expr.span().end_offset as usize, 1, ")"));
                         self.expression(&slice.expr, Use::Needed, Kind::Passed)
                     }
-                    None => self.meaning(&slice.expr, usage, Kind::Passed),
+                    None => self.referent(&slice.expr, usage, Kind::Passed),
                 };
                 let bounds = [&slice.start, &slice.stop, &slice.step];
                 bounds.into_iter().flatten().for_each(|bound| self.ask(bound));
@@ -108,7 +108,7 @@ impl<'a> Usage<'a, '_> {
             Expr::UnaryOp(operation) => match operation.op {
                 UnaryOpKind::Not => self.ask(&operation.expr),
                 UnaryOpKind::Neg => {
-                    let number = self.meaning(&operation.expr, usage, Kind::Number);
+                    let number = self.referent(&operation.expr, usage, Kind::Number);
                     self.note(&number, true, Kind::Number);
                     // A filter binds less tightly than the sign.
                     if let Some(start) = start_of_path(&operation.expr) {
@@ -130,7 +130,7 @@ impl<'a> Usage<'a, '_> {
                 self.need(then.either(otherwise));
                 // Without `else` it is empty on purpose.
                 if choice.false_expr.is_some() {
-                    return Meaning::Unknown;
+                    return Referent::Unknown;
                 }
             }
             Expr::Filter(filter) => return self.filter(filter, filter.span(), usage, kind),
@@ -160,7 +160,7 @@ impl<'a> Usage<'a, '_> {
                 }
             }
         }
-        Meaning::Own
+        Referent::Own
     }
 
     /// Follows one of the values that an expression may have.
@@ -183,20 +183,20 @@ impl<'a> Usage<'a, '_> {
         self.expression(expression, Use::Asked, kind);
     }
 
-    pub(super) fn look_up(&self, name: &str) -> Option<Meaning<'a>> {
+    pub(super) fn look_up(&self, name: &str) -> Option<Referent<'a>> {
         self.scopes.iter().rev().find_map(|scope| scope.get(name)).cloned()
     }
 
-    pub(super) fn member(&mut self, parent: Meaning<'a>, name: &str, span: Span) -> Meaning<'a> {
+    pub(super) fn member(&mut self, parent: Referent<'a>, name: &str, span: Span) -> Referent<'a> {
         match parent {
-            Meaning::Data(path) => Meaning::Data([path, vec![name.to_owned()]].concat()),
-            Meaning::Module(module) => self.export(module, name, span),
-            Meaning::Loop | Meaning::Macro(..) | Meaning::Lacking(..) => Meaning::Own,
-            Meaning::Unknown | Meaning::Own => Meaning::Unknown,
+            Referent::Data(path) => Referent::Data([path, vec![name.to_owned()]].concat()),
+            Referent::Module(module) => self.export(module, name, span),
+            Referent::Loop | Referent::Macro(..) | Referent::Lacking(..) => Referent::Own,
+            Referent::Unknown | Referent::Own => Referent::Unknown,
         }
     }
 
-    fn operation(&mut self, operation: &'a BinOp<'a>, span: Span, usage: Use, kind: Kind) -> Meaning<'a> {
+    fn operation(&mut self, operation: &'a BinOp<'a>, span: Span, usage: Use, kind: Kind) -> Referent<'a> {
         let (left, right) = (&operation.left, &operation.right);
         let is_text = |side: &Expr<'_>| side.as_const().is_some_and(|value| value.as_str().is_some());
         let (uses, kind) = match operation.op {
@@ -204,18 +204,18 @@ impl<'a> Usage<'a, '_> {
                 let is_or = matches!(operation.op, BinOpKind::ScOr);
                 self.optional(left, usage, if is_or { kind } else { Kind::Asked });
                 self.branch(|walk| walk.alternative(right, usage, kind));
-                return if is_or { Meaning::Unknown } else { Meaning::Own };
+                return if is_or { Referent::Unknown } else { Referent::Own };
             }
             BinOpKind::Eq | BinOpKind::Ne | BinOpKind::In => {
                 for (side, other) in [(left, right), (right, left)] {
-                    if let Meaning::Data(path) = self.expression(side, Use::Asked, Kind::Asked) {
+                    if let Referent::Data(path) = self.expression(side, Use::Asked, Kind::Asked) {
                         let choices = items_of(other).unwrap_or(core::slice::from_ref(other));
                         let texts = choices.iter().filter_map(Expr::as_const);
                         let texts = texts.filter_map(|text| text.as_str().map(str::to_owned));
                         self.shape.at(&path).choices.extend(texts);
                     }
                 }
-                return Meaning::Own;
+                return Referent::Own;
             }
             // A missing value sorts before all others. Where that would make the answer true, it is refused.
             BinOpKind::Lt | BinOpKind::Lte => ([Use::Needed, Use::Asked], Kind::Word),
@@ -226,7 +226,7 @@ impl<'a> Usage<'a, '_> {
                 for item in items.unwrap_or(core::slice::from_ref(right)) {
                     self.expression(item, usage.of_parts(), Kind::Word);
                 }
-                return Meaning::Own;
+                return Referent::Own;
             }
             BinOpKind::Concat => ([usage.of_parts(); 2], Kind::Word),
             BinOpKind::Add if has_text(left) || has_text(right) => ([Use::Needed; 2], Kind::Passed),
@@ -242,7 +242,7 @@ impl<'a> Usage<'a, '_> {
         for (side, usage) in [left, right].into_iter().zip(uses) {
             self.expression(side, usage, kind);
         }
-        Meaning::Own
+        Referent::Own
     }
 
     /// Rewrites Python's `"%.2f" % price`, which the engine lacks, to the filter `format`.
@@ -295,7 +295,7 @@ fn has_text(expression: &Expr<'_>) -> bool {
     }
 }
 
-fn has_letters(constant: &Expr<'_>) -> bool {
+fn has_contents(constant: &Expr<'_>) -> bool {
     let value = constant.as_const().unwrap_or_default();
     value.as_str().is_some_and(|text| text.contains(char::is_alphabetic))
 }

@@ -4,7 +4,7 @@ use minijinja::machinery::Span;
 use minijinja::machinery::ast::{BinOpKind, CallArg, Expr, Filter};
 
 use super::expressions::{Use, value_of};
-use super::{Meaning, Usage};
+use super::{Referent, Usage};
 use crate::Callable;
 use crate::languages::{Plural, WHAT};
 use crate::shape::{ITEM, Kind};
@@ -27,7 +27,7 @@ fn kind_taken_by(filter: &str) -> Kind {
 }
 
 impl<'a> Usage<'a, '_> {
-    pub(super) fn filter(&mut self, filter: &'a Filter<'a>, span: Span, usage: Use, kind: Kind) -> Meaning<'a> {
+    pub(super) fn filter(&mut self, filter: &'a Filter<'a>, span: Span, usage: Use, kind: Kind) -> Referent<'a> {
         let name = filter.name;
         if !(self.is_known)(Callable::Filter, name) {
             let cure = "Correct its name, or have the app send the value ready";
@@ -37,7 +37,7 @@ impl<'a> Usage<'a, '_> {
             filter.expr.iter().for_each(|value| self.optional(value, usage, kind));
             let substitutes = filter.args.iter().map(value_of);
             self.branch(|walk| substitutes.for_each(|value| walk.alternative(value, usage, kind)));
-            return Meaning::Own;
+            return Referent::Own;
         }
         let taken = kind_taken_by(name);
         // `tojson` writes null, `bool` asks, and `refuse` takes nothing anyway.
@@ -51,7 +51,7 @@ impl<'a> Usage<'a, '_> {
                 self.expression(value, Use::Counted, taken)
             }
             Some(value) => self.expression(value, parts, taken),
-            None => Meaning::Own,
+            None => Referent::Own,
         };
         let (had_words, is_format) = (
             self.wording.has_words,
@@ -87,8 +87,8 @@ impl<'a> Usage<'a, '_> {
             self.needs.refuses = true;
         }
         match (name, value) {
-            ("first" | "last" | "min" | "max" | "attr", _) => Meaning::Unknown,
-            ("sum" | "join", Meaning::Data(list)) => {
+            ("first" | "last" | "min" | "max" | "attr", _) => Referent::Unknown,
+            ("sum" | "join", Referent::Data(list)) => {
                 let attribute = filter.args.iter().find_map(|argument| match argument {
                     CallArg::Kwarg("attribute", name) => name.as_const(),
                     CallArg::Pos(name) if filter.name == "sum" => name.as_const(),
@@ -106,13 +106,13 @@ impl<'a> Usage<'a, '_> {
                     .collect();
                 self.shape.require(&path, depth);
                 self.note(
-                    &Meaning::Data(path),
+                    &Referent::Data(path),
                     false,
                     if name == "sum" { Kind::Number } else { Kind::Word },
                 );
-                Meaning::Own
+                Referent::Own
             }
-            _ => Meaning::Own,
+            _ => Referent::Own,
         }
     }
 }

@@ -33,7 +33,7 @@ const DEPTH_MAX: usize = 32;
 
 /// What a name or an expression stands for.
 #[derive(Clone)]
-enum Meaning<'a> {
+enum Referent<'a> {
     Data(Path),
     /// Something from the data, at a place that the build cannot tell.
     Unknown,
@@ -48,7 +48,7 @@ enum Meaning<'a> {
     Lacking(&'a str, &'a str),
 }
 
-type Scope<'a> = BTreeMap<&'a str, Meaning<'a>>;
+type Scope<'a> = BTreeMap<&'a str, Referent<'a>>;
 
 /// The values without which a branch cannot be rendered.
 #[derive(Default)]
@@ -216,21 +216,21 @@ impl<'a, 'f> Usage<'a, 'f> {
     }
 
     fn assign(&mut self, target: &'a Expr<'a>, value: &'a Expr<'a>) {
-        let meaning = self.expression(value, Use::Passed, Kind::Asked);
-        self.bind(target, meaning);
+        let referent = self.expression(value, Use::Passed, Kind::Asked);
+        self.bind(target, referent);
     }
 
-    fn bind(&mut self, target: &'a Expr<'a>, meaning: Meaning<'a>) {
+    fn bind(&mut self, target: &'a Expr<'a>, referent: Referent<'a>) {
         if let Expr::Var(name) = target {
-            return self.name(name.id, meaning);
+            return self.name(name.id, referent);
         }
         let names = expressions::items_of(target).unwrap_or_default();
-        names.iter().for_each(|name| self.bind(name, Meaning::Unknown));
+        names.iter().for_each(|name| self.bind(name, Referent::Unknown));
     }
 
-    fn name(&mut self, name: &'a str, meaning: Meaning<'a>) {
+    fn name(&mut self, name: &'a str, referent: Referent<'a>) {
         if let Some(scope) = self.scopes.last_mut() {
-            scope.insert(name, meaning);
+            scope.insert(name, referent);
         }
     }
 

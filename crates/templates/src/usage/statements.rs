@@ -6,7 +6,7 @@ use minijinja::machinery::Span;
 use minijinja::machinery::ast::{BinOpKind, Expr, Stmt};
 
 use super::expressions::{self, Use};
-use super::{Meaning, Scope, Usage};
+use super::{Referent, Scope, Usage};
 use crate::shape::{ITEM, Kind};
 
 impl<'a> Usage<'a, '_> {
@@ -56,7 +56,7 @@ impl<'a> Usage<'a, '_> {
                     if let Expr::BinOp(test) = &choice.expr
                         && matches!(test.op, BinOpKind::Eq | BinOpKind::In)
                     {
-                        let compared = usage.meaning(&test.left, Use::Asked, Kind::Asked);
+                        let compared = usage.referent(&test.left, Use::Asked, Kind::Asked);
                         usage.note(&compared, true, Kind::Asked);
                     }
                     usage.statements(&choice.true_body);
@@ -67,14 +67,14 @@ impl<'a> Usage<'a, '_> {
             Stmt::ForLoop(each) => {
                 self.expression(&each.iter, Use::Looped, Kind::List);
                 let (list, is_filtered) = list_of(&each.iter);
-                let item = match self.meaning(list, Use::Asked, Kind::Asked) {
-                    Meaning::Data(list) => Some([list, vec![ITEM.to_owned()]].concat()),
+                let item = match self.referent(list, Use::Asked, Kind::Asked) {
+                    Referent::Data(list) => Some([list, vec![ITEM.to_owned()]].concat()),
                     _ => None,
                 };
                 let was_skipped = replace(&mut self.may_be_skipped, is_filtered || each.filter_expr.is_some());
                 let needs = self.branch(|usage| {
-                    usage.scoped(Scope::from([("loop", Meaning::Loop)]), |usage| {
-                        usage.bind(&each.target, item.clone().map_or(Meaning::Unknown, Meaning::Data));
+                    usage.scoped(Scope::from([("loop", Referent::Loop)]), |usage| {
+                        usage.bind(&each.target, item.clone().map_or(Referent::Unknown, Referent::Data));
                         each.filter_expr.iter().for_each(|test| usage.ask(test));
                         usage.statements(&each.body);
                     });
@@ -97,19 +97,19 @@ impl<'a> Usage<'a, '_> {
             Stmt::SetBlock(set) => {
                 self.captured(|usage| usage.statements(&set.body));
                 set.filter.iter().for_each(|filter| self.ask(filter));
-                self.bind(&set.target, Meaning::Own);
+                self.bind(&set.target, Referent::Own);
             }
             Stmt::FilterBlock(filtered) => {
                 self.ask(&filtered.filter);
                 self.statements(&filtered.body);
             }
             Stmt::AutoEscape(escaped) => self.statements(&escaped.body),
-            Stmt::Macro(definition) => self.name(definition.name, Meaning::Macro(self.file, definition)),
+            Stmt::Macro(definition) => self.name(definition.name, Referent::Macro(self.file, definition)),
             Stmt::Do(action) => drop(self.call(&action.call)),
             Stmt::CallBlock(call) => {
                 self.call(&call.call);
                 let names = call.macro_decl.args.iter().filter_map(expressions::name_of);
-                let scope = names.map(|name| (name, Meaning::Unknown)).collect();
+                let scope = names.map(|name| (name, Referent::Unknown)).collect();
                 self.branch(|usage| usage.scoped(scope, |usage| usage.statements(&call.macro_decl.body)));
             }
             Stmt::Extends(extends) => {
@@ -124,17 +124,17 @@ impl<'a> Usage<'a, '_> {
             },
             Stmt::Import(import) => {
                 let module = self.import(&import.expr);
-                self.bind(&import.name, module.map_or(Meaning::Own, Meaning::Module));
+                self.bind(&import.name, module.map_or(Referent::Own, Referent::Module));
             }
             Stmt::FromImport(import) => {
                 let module = self.import(&import.expr);
                 for (name, alias) in &import.names {
                     let member = module.zip(expressions::name_of(name));
-                    let meaning = member.map_or(Meaning::Own, |(module, member)| {
+                    let referent = member.map_or(Referent::Own, |(module, member)| {
                         let found = self.modules.get(module).and_then(|scope| scope.get(member));
-                        found.cloned().unwrap_or(Meaning::Lacking(module, member))
+                        found.cloned().unwrap_or(Referent::Lacking(module, member))
                     });
-                    self.bind(alias.as_ref().unwrap_or(name), meaning);
+                    self.bind(alias.as_ref().unwrap_or(name), referent);
                 }
             }
         }
@@ -161,14 +161,14 @@ impl<'a> Usage<'a, '_> {
     }
 
     /// What an imported file has under a name. A translation that lacks it would leave a gap.
-    pub(super) fn export(&mut self, module: &'a str, name: &str, span: Span) -> Meaning<'a> {
+    pub(super) fn export(&mut self, module: &'a str, name: &str, span: Span) -> Referent<'a> {
         let found = self.modules.get(module).and_then(|scope| scope.get(name)).cloned();
         found.unwrap_or_else(|| {
             self.refuse(
                 span,
                 &format!("{module} has no {name}. Add it there, with set or macro."),
             );
-            Meaning::Own
+            Referent::Own
         })
     }
 }

@@ -10,15 +10,15 @@ use std::borrow::Cow;
 use serde_json::{Value, json};
 
 use self::times::time_of;
-use super::mend::{self, is_nothing};
+use super::normalise::{self, is_nothing};
 use crate::mail::codes::FieldCode;
 use crate::mail::family::EMAILS;
 use crate::mail::intent::{Checks, FactRequest, Intent, IntentRequest, ScheduleRequest, SendRequest, invalid};
 use crate::mail::message::attachment::ATTACHMENTS_MAX;
 use crate::mail::message::attachment::check::AttachmentRequest;
-use crate::mail::message::content::{ContentRequest, without_nul};
 use crate::mail::message::fields::{self, Member, request};
 use crate::mail::message::head::HeadRequest;
+use crate::mail::message::ready_content::{ContentRequest, without_nul};
 use crate::mail::message::recipients::RecipientsRequest;
 #[cfg(feature = "schemas")]
 use crate::mail::message::{
@@ -135,11 +135,14 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     let refused = |fault: Fault, place: &Pointer| invalid(vec![fault.at(place)]);
     let root = Member::<()>::root(mail);
     fields::object(mail).map_err(|fault| refused(fault, &root.place))?;
-    let mail = mended(EmailRequest::take(&mut root.members(is_nothing)));
+    let mail = normalised(EmailRequest::take(&mut root.members(is_nothing)));
     if mail.topic_id.is_sent() {
         return Err(refused(NO_TOPICS, &mail.topic_id.place));
     }
-    let tags = mail.tags.get().map(|tags| mend::tags(tags.clone()).ok_or(TAGS_INVALID));
+    let tags = mail
+        .tags
+        .get()
+        .map(|tags| normalise::tags(tags.clone()).ok_or(TAGS_INVALID));
     let tags = tags.transpose().map_err(|fault| refused(fault, &mail.tags.place))?;
     let at = mail.scheduled_at.get().map(|at| time_of(at, now)).transpose();
     let at = at.map_err(|fault| refused(fault, &mail.scheduled_at.place))?;
@@ -265,22 +268,22 @@ pub(super) fn in_resends_names(error: FieldError) -> FieldError {
 }
 
 /// Mends all members but the tags and the single files.
-fn mended(mail: EmailRequest<'_>) -> EmailRequest<'_> {
+fn normalised(mail: EmailRequest<'_>) -> EmailRequest<'_> {
     let mut mail = EmailRequest {
-        from: changed(mail.from, mend::sender),
-        to: changed(mail.to, mend::mailboxes),
-        cc: changed(mail.cc, mend::mailboxes),
-        bcc: changed(mail.bcc, mend::mailboxes),
-        reply_to: changed(mail.reply_to, mend::mailboxes),
-        subject: changed(mail.subject, mend::subject),
-        headers: changed(mail.headers, mend::headers),
-        attachments: changed(mail.attachments, |files| mend::list(files).into()),
+        from: changed(mail.from, normalise::sender),
+        to: changed(mail.to, normalise::mailboxes),
+        cc: changed(mail.cc, normalise::mailboxes),
+        bcc: changed(mail.bcc, normalise::mailboxes),
+        reply_to: changed(mail.reply_to, normalise::mailboxes),
+        subject: changed(mail.subject, normalise::subject),
+        headers: changed(mail.headers, normalise::headers),
+        attachments: changed(mail.attachments, |files| normalise::list(files).into()),
         ..mail
     };
     if let Some(Value::Object(headers)) = mail.headers.value.as_mut().map(Cow::to_mut) {
-        let mut reply_to = mail.reply_to.get().cloned().map(mend::list).unwrap_or_default();
+        let mut reply_to = mail.reply_to.get().cloned().map(normalise::list).unwrap_or_default();
         let people = [&mail.from, &mail.to, &mail.cc, &mail.bcc].map(Member::get);
-        mend::without_fields(headers, people, &mut reply_to);
+        normalise::without_fields(headers, people, &mut reply_to);
         mail.reply_to.value = Some(Cow::Owned(reply_to.into()));
     }
     mail
@@ -296,21 +299,21 @@ fn changed(member: Member<'_>, change: impl FnOnce(Value) -> Value) -> Member<'_
 /// One file. If its content id has to change, it changes in `html`, too.
 fn attachment<'a>(entry: &'a Member<'_>, html: &mut Member<'_>) -> AttachmentRequest<'a> {
     let mut file = EmailAttachment::take(&mut entry.members(is_nothing));
-    file.filename.value = Some(Cow::Owned(mend::file_name(file.filename.get(), file.path.get())));
+    file.filename.value = Some(Cow::Owned(normalise::file_name(file.filename.get(), file.path.get())));
     file.content_id.value = file.content_id.value.or(file.inline_content_id.value);
     if let Some(id) = file.content_id.get().and_then(Value::as_str)
-        && let Some(new_id) = mend::other_content_id(id)
+        && let Some(new_id) = normalise::other_content_id(id)
     {
         if let Some(text) = html.get().and_then(Value::as_str) {
             html.value = Some(Cow::Owned(
-                mend::with_content_id(&without_nul(text), id, &new_id).into(),
+                normalise::with_content_id(&without_nul(text), id, &new_id).into(),
             ));
         }
         file.content_id.value = Some(Cow::Owned(new_id.into()));
     }
     AttachmentRequest {
         filename: file.filename,
-        content_type: changed(file.content_type, mend::content_type),
+        content_type: changed(file.content_type, normalise::content_type),
         content_id: file.content_id,
         content: file.content,
         path: file.path,
@@ -340,7 +343,7 @@ mod tests {
             emails_request: Some(""),
         };
         assert_eq!(
-            intent_of(&mail, NOW, checks).unwrap().letter.to_json(),
+            intent_of(&mail, NOW, checks).unwrap().content.to_json(),
             r#"{"content":{"from":{"email":"a@b.example","name":"Ada (via Example)"},"html":"h","subject":"s"},"to":{"email":"b@b.example"},"v":1}"#
         );
     }

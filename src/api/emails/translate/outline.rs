@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::{EmailRequest, EmailTemplate, family_name};
-use crate::api::emails::mend::{self, is_nothing};
+use crate::api::emails::normalise::{self, is_nothing};
 use crate::mail::message::address::Address;
 use crate::mail::message::fields::Member;
 use crate::mail::message::recipients::RECIPIENTS_MAX;
@@ -12,7 +12,7 @@ use crate::mail::message::recipients::RECIPIENTS_MAX;
 pub(in crate::api) fn family_of(mail: &Value) -> String {
     let root = Member::<()>::root(mail);
     let mail = EmailRequest::take(&mut root.members(is_nothing));
-    let tags = mail.tags.get().cloned().and_then(mend::tags);
+    let tags = mail.tags.get().cloned().and_then(normalise::tags);
     family_name(
         &EmailTemplate::take(&mut mail.template.members(is_nothing)),
         tags.as_ref(),
@@ -24,9 +24,9 @@ pub(in crate::api) fn recipients_of(mail: &Value) -> Vec<Address> {
     let root = Member::<()>::root(mail);
     let EmailRequest { to, cc, bcc, .. } = EmailRequest::take(&mut root.members(is_nothing));
     let sent = [to, cc, bcc].into_iter().filter_map(|member| member.value);
-    let mailboxes = sent.flat_map(|value| mend::list(mend::mailboxes(value.into_owned())));
+    let mailboxes = sent.flat_map(|value| normalise::list(normalise::mailboxes(value.into_owned())));
     mailboxes
-        .filter_map(|one| mend::parsed(&one))
+        .filter_map(|one| normalise::parsed(&one))
         .take(RECIPIENTS_MAX)
         .collect()
 }

@@ -3,7 +3,7 @@
 -- bytes leaves for the next page.
 WITH start (seq) AS (SELECT coalesce(:after, kept_after) FROM outbox_feed WHERE id = 1),
 found AS MATERIALIZED (
-  SELECT e.seq, min(o.letter_bytes, :letter_bytes_max) AS bytes
+  SELECT e.seq, min(o.letter_bytes, :content_bytes_max) AS bytes
   FROM events e CROSS JOIN outbox o ON o.id = e.outbox_id
   WHERE e.seq > (SELECT seq FROM start) AND e.seq <= (SELECT seq + :window FROM start) AND {is_for_app}
     AND iif(:owner = 'null', coalesce(o.app, '') NOT IN (SELECT value FROM json_each(:kept_apart))

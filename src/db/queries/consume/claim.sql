@@ -41,4 +41,4 @@ UPDATE outbox SET
 WHERE id IN (SELECT mails.id FROM in_turn JOIN mails ON mails.unit = in_turn.unit
     WHERE place = 1 OR (in_turn.bytes <= :bytes_max AND in_turn.mails <= :mails_max AND in_turn.hundredths <= 100 *
       iif((SELECT max(is_poison AND is_due) FROM mails), :calls_beside_poison, :calls_max)))
-  AND NOT EXISTS (SELECT 1 FROM outbox WHERE claim_token = :token) AND (:room_by IS NULL OR {pace_has_room})
+  AND NOT EXISTS (SELECT 1 FROM outbox WHERE claim_token = :token) AND (:slot_by IS NULL OR {rate_limit_has_room})

@@ -11,7 +11,7 @@ FROM (SELECT CASE WHEN j.value ->> 'status' = 'shadowed' THEN 'shadow_duplicate'
     j.value ->> 'family' AS family, (j.value ->> 'copies') + (o.id IS NULL) AS times
   FROM intents j LEFT JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE (o.id IS NULL OR (j.value ->> 'copies') > 0)
-    AND NOT {other_meaning}
+    AND NOT {fingerprint_conflict}
   UNION ALL SELECT 'shadow_recipient_suppressed', o.family, 1
   FROM intents j CROSS JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE j.value ->> 'status' = 'shadowed'

@@ -1,7 +1,7 @@
 -- The mail of each intent: found by key, or else by the name of the send among open mails and those of this request.
 SELECT j.key AS position, o.id, o.seq, mail.status, mail.cause AS status_cause, mail.not_before,
   {known_mail} IS NOT NULL AS by_key, iif(o.cause IN ('recipient_limit', 'app_limit'), o.cause, NULL) AS cause,
-  :replay IS NOT NULL AND {other_meaning} AS changed,
+  :replay IS NOT NULL AND {fingerprint_conflict} AS changed,
   CASE
     WHEN EXISTS (SELECT 1 FROM json_each(j.value, '$.facts') h JOIN letter_secrets kept ON kept.fact = h.value
       AND kept.outbox_id = o.id) THEN (

@@ -1,6 +1,6 @@
 -- The newest events for the app about a mail, with how far the webhook has come with each.
 SELECT coalesce(e.news, nullif(e.id_status, ''), e.to_status) AS word,
-  e.news IS NOT NULL AS is_news, e.at,
+  e.news IS NOT NULL AS is_provider_event, e.at,
   coalesce(e.at >= feed.webhook_since AND feed.webhook_after IS NOT NULL, 0) AS is_for_webhook,
   coalesce(e.seq <= feed.webhook_after AND d.event_seq IS NULL, 0) AS is_done,
   d.event_seq IS NOT NULL AND d.next_try_at IS NULL AS is_given_up, d.last_error

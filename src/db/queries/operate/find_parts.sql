@@ -1,7 +1,7 @@
 -- The newest mails from :lowest_seq on whose search text has all :words, and those without one, which bring their
 -- letter. A word's two spellings are a key and its value. Those of the longest spare most rows the subquery.
 SELECT {stored_mail}, o.seq,
-  iif({has_search_text}, NULL, (SELECT {listed_letter} FROM letters l WHERE l.outbox_id = o.id)) AS letter,
+  iif({has_search_text}, NULL, (SELECT {listed_content} FROM letters l WHERE l.outbox_id = o.id)) AS content,
   {has_search_text} AS is_match
 FROM outbox o
 WHERE o.seq >= :lowest_seq AND o.pruned_at IS NULL AND {passes_filter}

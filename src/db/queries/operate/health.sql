@@ -20,7 +20,8 @@ SELECT (SELECT max(version) FROM schema_migrations) AS schema_version,
     AND family IN (SELECT value FROM json_each(:urgent))
     AND next_attempt_at > max(created_at, coalesce(not_before, 0)) + :held_ms_max) AS holds_urgent_mail,
   (SELECT count(*) FROM alarms WHERE unheard = 1) AS alarms_unheard,
-  (SELECT created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1) AS letter_at,
-  (SELECT count(*) FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT 1000)) AS parked,
+  (SELECT created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1) AS letterbox_at,
+  (SELECT count(*) FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT 1000))
+    AS quarantined,
   (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL
       AND seq > 0 LIMIT 1000)) AS unknown

@@ -1,7 +1,7 @@
 -- A mail that has one of :texts as our id or as the provider's, with its letter.
 WITH RECURSIVE event (provider) AS (SELECT value FROM json_each(:providers)),
 {accounts}
-SELECT {stored_mail}, l.body AS letter
+SELECT {stored_mail}, l.body AS content
 FROM outbox o LEFT JOIN letters l ON l.outbox_id = o.id
 WHERE o.seq IN (SELECT o.seq FROM json_each(:texts) j CROSS JOIN outbox o ON o.id = j.value
     UNION ALL SELECT o.seq FROM json_each(:texts) j CROSS JOIN s CROSS JOIN outbox o

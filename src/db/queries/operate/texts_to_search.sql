@@ -14,7 +14,7 @@ WITH texts (kind, id, edits, body) AS (
 SELECT kind, id, edits, bytes, text
 FROM (SELECT *, sum(bytes) OVER (ORDER BY kind, id) - bytes AS bytes_before
   FROM (SELECT kind, id, edits, body AS text,
-    iif(kind = 'team', {letter_size}, length(CAST(body AS BLOB))) AS bytes FROM texts l)
+    iif(kind = 'team', {content_size}, length(CAST(body AS BLOB))) AS bytes FROM texts l)
   WHERE (kind, id) > (:after_kind, :after_id) AND ((instr(lower(text), :word) AND instr(lower(text), :label))
     OR lower(text) GLOB '*\u00[3-7][0-9a]*' OR lower(text) GLOB '*\u00[46][b-f]*' OR lower(text) GLOB '*\uff[1-5]*'
     OR text GLOB '*[０-９Ａ-Ｚａ-ｚ]*' OR length(CAST(text AS BLOB)) < bytes))

@@ -12,7 +12,7 @@ fn a_mail_has_up_to_fifty_recipients() {
         )
     };
     assert_eq!(
-        parse(&[mail(20, 20, 10)]).unwrap()[0].letter.recipients.iter().count(),
+        parse(&[mail(20, 20, 10)]).unwrap()[0].content.recipients.iter().count(),
         50
     );
     assert_eq!(one_error(mail(51, 0, 0)), ("/to".to_owned(), "recipients_too_many"));

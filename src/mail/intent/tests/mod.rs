@@ -3,8 +3,8 @@
 use proptest::prelude::*;
 use serde_json::json;
 
+mod contents;
 mod fields;
-mod letters;
 mod secrets;
 
 use super::*;
@@ -161,18 +161,18 @@ fn a_problem_repeats_nothing_of_the_request() {
 #[test]
 fn the_order_of_members_has_no_meaning() {
     let secret = Secret::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
-    let meaning = |intent: &str| {
+    let identity = |intent: &str| {
         let body = format!(r#"{{"intents":[{intent}]}}"#);
         let intent = parse_intents(body.as_bytes(), &[], &families()).unwrap().remove(0);
         let key = business_key(&secret, &intent.family, &intent.identity, intent.revision);
-        (key, fingerprint(&secret, &intent), intent.letter.to_json())
+        (key, fingerprint(&secret, &intent), intent.content.to_json())
     };
     assert_eq!(
-        meaning(
+        identity(
             r#"{"family":"invitation","key":{"companyId":"c","inviteeId":1},"to":{"email":"a@b.example","name":"A"},
                 "data":{"x":{"a":1,"b":[{"c":1,"d":2}]},"y":0},"tags":{"s":"1","t":"2"}}"#
         ),
-        meaning(
+        identity(
             r#"{"tags":{"t":"2","s":"1"},"data":{"y":0,"x":{"b":[{"d":2,"c":1}],"a":1}},
                 "to":{"name":"A","email":"a@B.example"},"key":{"inviteeId":1,"companyId":"c"},"family":"invitation"}"#
         )
@@ -241,9 +241,9 @@ proptest! {
     fn a_nearly_right_request_is_taken_or_its_fields_are_named(intent in nearly()) {
         match parse(&[intent]) {
             Ok(intents) => {
-                let stored = intents[0].letter.to_json();
+                let stored = intents[0].content.to_json();
                 prop_assert_eq!(intents.len(), 1);
-                prop_assert!(Letter::from_json(&stored).is_ok());
+                prop_assert!(MailContent::from_json(&stored).is_ok());
                 prop_assert_eq!(&canonical(&serde_json::from_str(&stored).unwrap()), &stored);
             }
             Err(problem) => prop_assert!(!problem.errors.is_empty()),

@@ -41,7 +41,7 @@ fn a_secret_that_the_template_never_prints_is_refused_by_its_name() {
             Some(json!({ "cancelUrl": "https://example.com/c", "code": "8127" })),
         )],
     );
-    assert_eq!(check(&intent, &["cancelUrl", "code"]).unwrap().letter.secret.len(), 2);
+    assert_eq!(check(&intent, &["cancelUrl", "code"]).unwrap().content.secret.len(), 2);
     let refused = |name: &str| (format!("/secret/{name}"), "secret_not_printed");
     assert_eq!(
         check(&intent, &["code", "cancelURL"]).err(),
@@ -82,5 +82,5 @@ fn the_widest_secret_fits() {
         })
         .collect();
     let intent = with(invitation(), &[("secret", Some(widest.into()))]);
-    assert_eq!(parse(&[intent]).unwrap()[0].letter.secret.len(), SECRETS_MAX);
+    assert_eq!(parse(&[intent]).unwrap()[0].content.secret.len(), SECRETS_MAX);
 }

@@ -18,7 +18,7 @@ pub use secrets::{KeyRing, SECRET_BYTES_MAX, SECRET_BYTES_MIN, SECRET_ID_BYTES_M
 use crate::mail::intent::Intent;
 use crate::mail::message::address::Address;
 use crate::mail::message::attachment::{Attachment, DATABASE_BYTES_MAX, FileContent};
-use crate::mail::message::letter::Letter;
+use crate::mail::message::content::MailContent;
 use crate::mail::proof::canonical::canonical;
 use crate::mail::proof::identity::{Identity, KeyValue};
 use crate::mail::time::Millis;
@@ -63,7 +63,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     if let Some(request) = &intent.emails_request {
         return emails_fingerprint(secret, request);
     }
-    let Letter {
+    let MailContent {
         recipients,
         head,
         subject: _in_further,
@@ -75,7 +75,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
         time_zone: _,
         locale: _,
         secret: _,
-    } = &intent.letter;
+    } = &intent.content;
     let mut parts = Parts::new(secret, FINGERPRINT_LABEL);
     let first = recipients.first();
     parts.text(&first.hash_input());

@@ -7,7 +7,7 @@ use super::*;
 use crate::mail::intent::Window;
 use crate::mail::message::address::{from_parts, parse};
 use crate::mail::message::attachment::Attachment;
-use crate::mail::message::letter::{Body, Letter};
+use crate::mail::message::content::{Body, MailContent};
 
 /// 16 bytes of `a`.
 fn secret() -> Secret {
@@ -44,10 +44,10 @@ fn intent() -> Intent {
         prefix: "inv".to_owned(),
         identity: tuple(&[("companyId", text("c1")), ("seat", KeyValue::Integer(-9))]),
         revision: 2,
-        letter: Letter {
+        content: MailContent {
             recipients: to.into(),
             body: Body::Data(data.as_object().unwrap().clone()),
-            ..Letter::from_json(r#"{"v":1,"to":{"email":""},"data":{},"tags":{"plan":"pro"}}"#).unwrap()
+            ..MailContent::from_json(r#"{"v":1,"to":{"email":""},"data":{},"tags":{"plan":"pro"}}"#).unwrap()
         },
         meant: None,
         attachments: Vec::new(),
@@ -119,7 +119,7 @@ fn the_encoding_of_attachments_is_fixed() {
 #[test]
 fn the_encoding_of_a_recipient_is_fixed() {
     assert_eq!(
-        recipient_hash(&secret(), intent().letter.recipients.first()),
+        recipient_hash(&secret(), intent().content.recipients.first()),
         "ee5ed1d26b4a9c50af9b73fcf36e77abc6db2596f18a037bb0fa0a8526fbd243"
     );
 }
@@ -155,15 +155,15 @@ fn family_revision_and_secret_make_other_keys() {
 #[test]
 fn every_part_of_the_meaning_changes_the_fingerprint() {
     let changes: [fn(&mut Intent); 13] = [
-        |intent| intent.letter.recipients = parse("\"Ada, VP\" <eve@b\u{fc}cher.example>").unwrap().into(),
-        |intent| intent.letter.recipients = parse("Ada@b\u{fc}cher.example").unwrap().into(),
-        |intent| intent.letter.body = Body::Data(json!({"z": [1, 1.5]}).as_object().unwrap().clone()),
+        |intent| intent.content.recipients = parse("\"Ada, VP\" <eve@b\u{fc}cher.example>").unwrap().into(),
+        |intent| intent.content.recipients = parse("Ada@b\u{fc}cher.example").unwrap().into(),
+        |intent| intent.content.body = Body::Data(json!({"z": [1, 1.5]}).as_object().unwrap().clone()),
         |intent| {
             let stored = r#"{"v":1,"to":{"email":""},"content":{"subject":"s","text":"t"}}"#;
-            intent.letter.body = Letter::from_json(stored).unwrap().body;
+            intent.content.body = MailContent::from_json(stored).unwrap().body;
         },
-        |intent| intent.letter.tags.clear(),
-        |intent| intent.letter.tags = [("planp".to_owned(), "ro".to_owned())].into(),
+        |intent| intent.content.tags.clear(),
+        |intent| intent.content.tags = [("planp".to_owned(), "ro".to_owned())].into(),
         |intent| intent.not_before = None,
         |intent| intent.not_after = Some(Millis::new(1_900_000_000_000)),
         |intent| core::mem::swap(&mut intent.not_before, &mut intent.not_after),
@@ -185,7 +185,7 @@ fn which_fact_it_is_has_no_part_in_the_meaning() {
     let mut other = intent();
     other.revision = 3;
     other.identity = Identity::Caller("x".to_owned());
-    other.letter.recipients = parse("\"Ada, VP\" <ADA@B\u{fc}cher.example>").unwrap().into();
+    other.content.recipients = parse("\"Ada, VP\" <ADA@B\u{fc}cher.example>").unwrap().into();
     assert_eq!(fingerprint(&secret(), &other), fingerprint(&secret(), &intent()));
 }
 
@@ -252,7 +252,7 @@ fn nothing_of_the_attempt_enters_the_key() {
     let first = intent();
     let mut again = intent();
     again.send_id = Some("welcome-bo".to_owned());
-    again.letter.secret = [("code".to_owned(), "8127".to_owned())].into();
+    again.content.secret = [("code".to_owned(), "8127".to_owned())].into();
     assert_eq!(
         key_and_fingerprint(ring.mint(), &again),
         key_and_fingerprint(ring.mint(), &first),
@@ -260,7 +260,7 @@ fn nothing_of_the_attempt_enters_the_key() {
     );
     again.not_before = None;
     again.not_after = Some(Millis::new(1_900_000_000_000));
-    again.letter.tags.clear();
+    again.content.tags.clear();
     assert_eq!(
         key_and_fingerprint(ring.mint(), &again).0,
         key_and_fingerprint(ring.mint(), &first).0

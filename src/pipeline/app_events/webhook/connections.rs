@@ -112,8 +112,8 @@ pub(super) fn next_to_post(lines: &[Line], connections: usize, now: Millis) -> O
     let is_shared = lines.iter().filter(|line| line.has_work()).count() > 1;
     let may_post = |line: &Line| {
         let speed = line.speed(now);
-        let awaits_first_answer = speed == Speed::Unknown && is_shared && line.open > 0;
-        !awaits_first_answer && (speed == fastest || open_of(lines, speed, now) < few_of(connections))
+        let awaits_first_response = speed == Speed::Unknown && is_shared && line.open > 0;
+        !awaits_first_response && (speed == fastest || open_of(lines, speed, now) < few_of(connections))
     };
     let turns = lines.iter().enumerate().filter_map(|(at, line)| {
         let next = line.leased.front().filter(|_| may_post(line))?;

@@ -10,14 +10,14 @@
 //! 4. *Start the next run*, if this one has used up its time or its subrequests. After a crash the next tick starts one.
 
 mod connections;
-mod handover;
 mod run;
+mod run_state;
 
 use core::time::Duration;
 use std::rc::Rc;
 
-pub use handover::Handover;
 pub use run::deliver_events;
+pub use run_state::RunState;
 
 use super::app_event;
 use crate::config::{AppEndpoint, Config};

@@ -10,7 +10,7 @@ use futures_util::FutureExt as _;
 use futures_util::future::{LocalBoxFuture, join};
 
 use super::connections::{self, Line, Speed};
-use super::handover::Handover;
+use super::run_state::RunState;
 use super::{POST_TIME_MAX, Tried, lease, post, settle};
 use crate::config::Config;
 use crate::db::app_events::deliveries::{Delivery, Leased};
@@ -37,8 +37,8 @@ const LEASE_EVENTS_MAX: usize = 30;
 pub async fn deliver_events<W: World>(
     world: &W,
     config: &Config,
-    before: Handover,
-    start_next: impl AsyncFnOnce(Handover),
+    before: RunState,
+    start_next: impl AsyncFnOnce(RunState),
 ) {
     let clock = world.clock();
     let mut run = Run::new(world, config, before);
@@ -64,12 +64,12 @@ pub async fn deliver_events<W: World>(
             start_next(next).await;
         }
     };
-    let last_answers = async {
+    let last_responses = async {
         while !run.posts.is_empty() {
             run.await_one().await;
         }
     };
-    join(hand_over, last_answers).await;
+    join(hand_over, last_responses).await;
     settle(world, &token, run.results).await;
 }
 
@@ -78,13 +78,13 @@ struct OpenPost<'a> {
     endpoint: usize,
     delivery: Rc<Delivery>,
     began: Millis,
-    answer: LocalBoxFuture<'a, Result<(), PostError>>,
+    response: LocalBoxFuture<'a, Result<(), PostError>>,
 }
 
 struct Run<'a, W> {
     world: &'a W,
     config: &'a Config,
-    before: Handover,
+    before: RunState,
     token: Rc<str>,
     ends_at: Millis,
     subrequests: Subrequests,
@@ -103,7 +103,7 @@ struct Run<'a, W> {
 }
 
 impl<'a, W: World> Run<'a, W> {
-    fn new(world: &'a W, config: &'a Config, before: Handover) -> Self {
+    fn new(world: &'a W, config: &'a Config, before: RunState) -> Self {
         let now = world.clock().now();
         let mut run = Self {
             world,
@@ -175,7 +175,7 @@ impl<'a, W: World> Run<'a, W> {
         self.posts.push(OpenPost {
             endpoint: at,
             began: now,
-            answer: post(self.world, self.config, endpoint, Rc::clone(&delivery)).boxed_local(),
+            response: post(self.world, self.config, endpoint, Rc::clone(&delivery)).boxed_local(),
             delivery,
         });
         Some(())
@@ -234,11 +234,11 @@ impl<'a, W: World> Run<'a, W> {
         let mut timer = pin!(clock.sleep(wait.unwrap_or_default()));
         poll_fn(|context| {
             let mut posts = self.posts.iter_mut().enumerate();
-            let answered = posts.find_map(|(at, post)| match post.answer.poll_unpin(context) {
+            let responded = posts.find_map(|(at, post)| match post.response.poll_unpin(context) {
                 Poll::Ready(result) => Some((at, result)),
                 Poll::Pending => None,
             });
-            if let Some((at, result)) = answered {
+            if let Some((at, result)) = responded {
                 self.end_post(at, result);
             } else if let Some(Poll::Ready(leased)) = self.database.as_mut().map(|step| step.poll_unpin(context)) {
                 self.end_database(leased);
@@ -270,7 +270,7 @@ impl<'a, W: World> Run<'a, W> {
             if let Some((line, endpoint)) = self.lines.get_mut(share.endpoint).zip(endpoint) {
                 for delivery in share.deliveries.into_iter().map(Rc::new) {
                     // Today's setting decides, so that it also ends the tries of a type that the endpoint refuses.
-                    match AppEventType::of(&delivery.event.word, delivery.event.is_news) {
+                    match AppEventType::of(&delivery.event.word, delivery.event.is_provider_event) {
                         Some(kind) if !endpoint.wants(kind.as_str()) => self.results.push((delivery, Some(Ok(())))),
                         _ => line.leased.push_back(delivery),
                     }
@@ -285,7 +285,7 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Leaves the next run its connections, and returns what it must know. While posts are open, it leaves their endpoints and the
     /// hanging ones alone.
-    fn hand_over(&mut self) -> Handover {
+    fn hand_over(&mut self) -> RunState {
         let now = self.world.clock().now();
         let mut next = self.before.clone();
         next.runs_before = next.runs_before.saturating_add(1);

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use crate::config::{Config, Timing};
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode as Code;
-use crate::mail::facts::{Mail, Pause, Surroundings};
+use crate::mail::facts::{Conditions, Mail, Pause};
 use crate::mail::findings::{Findings, NewPause, Streak};
 use crate::mail::providers::pause_scope;
 use crate::mail::route::{Route, grown};
@@ -84,7 +84,7 @@ impl Failure {
 pub(super) struct Breaker<'a> {
     config: &'a Config,
     /// The pauses as the claim has read them.
-    around: &'a Surroundings<'a>,
+    conditions: &'a Conditions<'a>,
     streaks: Vec<Streak>,
     /// The scopes for which the claim has chosen a probe.
     probes: Vec<String>,
@@ -97,11 +97,11 @@ pub(super) struct Breaker<'a> {
 }
 
 impl<'a> Breaker<'a> {
-    pub(super) fn new(config: &'a Config, around: &'a Surroundings<'a>, streaks: Vec<Streak>) -> Self {
+    pub(super) fn new(config: &'a Config, conditions: &'a Conditions<'a>, streaks: Vec<Streak>) -> Self {
         let (probes, stopped, cooldowns, findings) = Default::default();
         Self {
             config,
-            around,
+            conditions,
             streaks,
             probes,
             stopped,
@@ -114,7 +114,7 @@ impl<'a> Breaker<'a> {
     pub(super) fn route<'m>(&'m self, mail: &'m Mail, now: Millis) -> Route<'m, 'a> {
         Route {
             mail,
-            around: self.around,
+            conditions: self.conditions,
             probes: &self.probes,
             now,
         }
@@ -124,9 +124,9 @@ impl<'a> Breaker<'a> {
     pub(super) fn probed_by(&self, mail: &Mail, provider: &str) -> impl Iterator<Item = &'a Pause> + use<'a> {
         let (guards, passes) = (
             guards(mail, provider),
-            self.around.program.passes_partial_pause(mail, provider),
+            self.conditions.program.passes_partial_pause(mail, provider),
         );
-        let pauses = self.around.pauses.iter();
+        let pauses = self.conditions.pauses.iter();
         pauses.filter(move |pause| guards.contains(&pause.scope) && !(passes && pause.is_partial()))
     }
 
@@ -138,7 +138,7 @@ impl<'a> Breaker<'a> {
 
     /// Why and until when an answer to this claim keeps a mail from this provider.
     pub(super) fn stops(&self, mail: &Mail, provider: &str) -> Option<(Wait, Millis)> {
-        let passes = self.around.program.passes_partial_pause(mail, provider);
+        let passes = self.conditions.program.passes_partial_pause(mail, provider);
         let stops = guards(mail, provider).map(|scope| self.stopped.get(&scope).copied());
         stops
             .into_iter()
@@ -158,7 +158,7 @@ impl<'a> Breaker<'a> {
     }
 
     /// Takes in what the answer to this mail says.
-    pub(super) fn hear(&mut self, signal: Signal, mail: &Mail, provider: &'static str, now: Millis) {
+    pub(super) fn observe(&mut self, signal: Signal, mail: &Mail, provider: &'static str, now: Millis) {
         let probed = self.probed_by(mail, provider);
         match signal {
             Signal::Nothing => {}
@@ -170,7 +170,7 @@ impl<'a> Breaker<'a> {
                 outage,
             } => {
                 // The retries of urgent mails pass the pause, so junk among them would renew it before any other mail could probe.
-                let counts = is_new || !self.around.program.passes_partial_pause(mail, provider);
+                let counts = is_new || !self.conditions.program.passes_partial_pause(mail, provider);
                 let is_overtaken = counts && self.has_overtaken(mail, provider);
                 let streak = self.lengthen_streak(provider, is_new.then_some(&mail.recipient_hash), is_overtaken, now);
                 match (
@@ -179,7 +179,7 @@ impl<'a> Breaker<'a> {
                     outage,
                 ) {
                     _ if !counts => {}
-                    (true, true, Some(outage)) => self.hear(Signal::Fails(outage), mail, provider, now),
+                    (true, true, Some(outage)) => self.observe(Signal::Fails(outage), mail, provider, now),
                     (true, ..) => self.pause(failure, mail, provider, now),
                     (_, true, _) => {
                         let reason = Cause::ProviderRefuses.as_str();
@@ -194,7 +194,7 @@ impl<'a> Breaker<'a> {
                 }
             }
             Signal::Fails(mut failure) => {
-                let own = self.around.pause(&pause_scope(provider));
+                let own = self.conditions.pause(&pause_scope(provider));
                 if let Some(pause) = own.filter(|pause| self.config.providers.is_unclear(pause)) {
                     failure.hidden_for = failure
                         .hidden_for
@@ -206,14 +206,14 @@ impl<'a> Breaker<'a> {
                 let renewed =
                     |pause: &Pause| failure.pause(vec![pause.scope.clone()], Some(mail), pause.mail_probes_at);
                 // A pause of everything covers the family, whose own strikes would outlast a lift of that pause.
-                let is_covered = |pause: &Pause| pause.scope == mail.family && self.around.pause("*").is_some();
+                let is_covered = |pause: &Pause| pause.scope == mail.family && self.conditions.pause("*").is_some();
                 let probed = probed.filter(|pause| !pause.is_partial() && !is_covered(pause));
                 self.findings.pauses.extend(probed.map(renewed));
             }
             Signal::SlowDown(failure) => {
                 let until = self.cooldowns.entry(provider).or_insert(now);
                 *until = now.plus(failure.first).max(*until);
-                self.hear(Signal::StillFails(failure), mail, provider, now);
+                self.observe(Signal::StillFails(failure), mail, provider, now);
             }
         }
     }
@@ -258,7 +258,7 @@ impl<'a> Breaker<'a> {
                 self.stopped.remove(&scope);
                 self.findings.pauses.retain(|pause| !pause.scopes.contains(&scope));
             }
-            if has_begun || self.around.pause(&scope).is_some() {
+            if has_begun || self.conditions.pause(&scope).is_some() {
                 self.findings.ended.insert(scope);
             }
         }

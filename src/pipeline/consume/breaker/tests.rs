@@ -53,8 +53,8 @@ fn pause(scope: &str, ends_in: i64) -> Pause {
     }
 }
 
-fn around<'a>(config: &'a Config, pauses: &[Pause]) -> Surroundings<'a> {
-    Surroundings {
+fn conditions<'a>(config: &'a Config, pauses: &[Pause]) -> Conditions<'a> {
+    Conditions {
         pauses: pauses.to_vec(),
         suppressions: Vec::new(),
         program: config.program(),
@@ -70,7 +70,7 @@ fn refused(ago: i64) -> Mail {
 
 /// Resend answers once for each letter. `+` accepts, and `!` is an outage. `-` refuses a mail of this streak again, `<` one of an
 /// earlier streak, and `?` a batch. Any other refuses a new mail to that person.
-fn answer(breaker: &mut Breaker<'_>, letters: &str) {
+fn respond(breaker: &mut Breaker<'_>, letters: &str) {
     let failure = Failure {
         reason: "refusal_unexplained",
         first: Duration::from_secs(60),
@@ -90,7 +90,7 @@ fn answer(breaker: &mut Breaker<'_>, letters: &str) {
             '?' => (refusal(false), mail("a")),
             _ => (refusal(true), mail(&letter.to_string())),
         };
-        breaker.hear(signal, &mail, "resend", NOW);
+        breaker.observe(signal, &mail, "resend", NOW);
     }
 }
 
@@ -114,9 +114,9 @@ fn refusals_are_the_accounts_once_several_mails_get_them_in_a_row() {
         ("", &"a".repeat(20), "notice"),
     ] {
         let config = config(fallback);
-        let around = around(&config, &[]);
-        let mut breaker = Breaker::new(&config, &around, Vec::new());
-        answer(&mut breaker, letters);
+        let conditions = conditions(&config, &[]);
+        let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+        respond(&mut breaker, letters);
         assert_eq!(paused(&breaker), expected, "{letters}");
         assert_eq!(breaker.findings.streaks["resend"].as_ref(), breaker.streak("resend"));
         assert_eq!(breaker.streak("smtp"), None);
@@ -133,9 +133,9 @@ fn a_partial_pause_stops_no_first_attempt_and_yields_to_a_full_one() {
         ("!abc", [down, down], false),
     ] {
         let config = config("smtp");
-        let around = around(&config, &[]);
-        let mut breaker = Breaker::new(&config, &around, Vec::new());
-        answer(&mut breaker, letters);
+        let conditions = conditions(&config, &[]);
+        let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+        respond(&mut breaker, letters);
         let stops = [mail("d"), refused(0)].map(|mail| Some(breaker.stops(&mail, "resend")?.0));
         assert_eq!(
             (stops, !breaker.findings.ended.is_empty()),
@@ -149,11 +149,11 @@ fn a_partial_pause_stops_no_first_attempt_and_yields_to_a_full_one() {
 fn a_mail_that_passes_a_partial_pause_is_not_its_probe() {
     let (config, mut partial) = (config(""), pause("notice", 0));
     "testing_recipient".clone_into(&mut partial.reason);
-    let around = around(&config, &[partial]);
-    let mut breaker = Breaker::new(&config, &around, Vec::new());
+    let conditions = conditions(&config, &[partial]);
+    let mut breaker = Breaker::new(&config, &conditions, Vec::new());
     breaker.admit(&mail("a"), "resend");
     breaker.admit(&refused(0), "resend");
-    breaker.hear(Signal::StillFails(FAILURE), &refused(0), "resend", NOW);
+    breaker.observe(Signal::StillFails(FAILURE), &refused(0), "resend", NOW);
     assert_eq!([breaker.probes.join(" "), paused(&breaker)], ["notice", ""]);
 }
 
@@ -166,9 +166,9 @@ fn a_probe_that_other_mail_has_overtaken_ends_a_partial_pause_only() {
     ] {
         let (config, mut pause) = (config(""), pause("notice", 0));
         reason.clone_into(&mut pause.reason);
-        let around = around(&config, &[pause]);
-        let mut breaker = Breaker::new(&config, &around, Vec::new());
-        answer(&mut breaker, letters);
+        let conditions = conditions(&config, &[pause]);
+        let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+        respond(&mut breaker, letters);
         assert_eq!(breaker.findings.ended.contains("notice"), ends, "{reason} {letters}");
     }
 }
@@ -181,11 +181,11 @@ fn retries_alone_raise_no_alarm_and_those_that_pass_renew_no_pause() {
         ("abc".to_owned(), "?", vec![]),
     ] {
         let config = config("");
-        let around = around(&config, &[]);
-        let mut breaker = Breaker::new(&config, &around, Vec::new());
-        answer(&mut breaker, &before);
+        let conditions = conditions(&config, &[]);
+        let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+        respond(&mut breaker, &before);
         breaker.findings.pauses.clear();
-        answer(&mut breaker, letter);
+        respond(&mut breaker, letter);
         assert_eq!(
             Vec::from_iter(breaker.findings.pauses.iter().map(NewPause::needs_a_person)),
             alarms
@@ -196,15 +196,15 @@ fn retries_alone_raise_no_alarm_and_those_that_pass_renew_no_pause() {
 #[test]
 fn a_long_streak_that_leaves_mails_in_doubt_pauses_everything() {
     let config = config("");
-    let around = around(&config, &[]);
-    let mut breaker = Breaker::new(&config, &around, Vec::new());
-    answer(&mut breaker, &"abc".repeat(6));
+    let conditions = conditions(&config, &[]);
+    let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+    respond(&mut breaker, &"abc".repeat(6));
     let failure = Failure {
         reason: "refusal_unexplained",
         ..FAILURE
     };
     for expected in ["notice", "notice *"] {
-        breaker.hear(
+        breaker.observe(
             Signal::Unexplained {
                 failure,
                 is_new: true,
@@ -226,10 +226,10 @@ fn a_failure_pauses_everything_or_beside_a_fallback_its_provider_and_the_longest
     };
     for (fallback, scope, cause) in [("", "*", Wait::Paused), ("smtp", "provider:resend", Wait::ProviderDown)] {
         let config = config(fallback);
-        let around = around(&config, &[]);
-        let mut breaker = Breaker::new(&config, &around, Vec::new());
+        let conditions = conditions(&config, &[]);
+        let mut breaker = Breaker::new(&config, &conditions, Vec::new());
         for failure in [FAILURE, longer, FAILURE] {
-            breaker.hear(Signal::Fails(failure), &mail("a"), "resend", NOW);
+            breaker.observe(Signal::Fails(failure), &mail("a"), "resend", NOW);
         }
         assert_eq!(
             breaker.findings.pauses,
@@ -256,9 +256,9 @@ fn a_probe_ends_or_renews_the_pauses_that_guard_it_and_no_other() {
         (Signal::StillFails(FAILURE), "", "notice provider:resend", false),
         (Signal::SlowDown(FAILURE), "", "notice provider:resend", true),
     ] {
-        let around = around(&config, &pauses);
-        let mut breaker = Breaker::new(&config, &around, Vec::new());
-        breaker.hear(signal, &mail("a"), "resend", NOW);
+        let conditions = conditions(&config, &pauses);
+        let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+        breaker.observe(signal, &mail("a"), "resend", NOW);
         assert_eq!(
             [
                 Vec::from_iter(breaker.findings.ended.clone()).join(" "),
@@ -277,9 +277,9 @@ fn a_probe_ends_or_renews_the_pauses_that_guard_it_and_no_other() {
 #[test]
 fn a_probe_without_a_result_renews_no_familys_pause_beside_that_of_everything() {
     let config = config("");
-    let around = around(&config, &[pause("*", 0), pause("notice", 0)]);
-    let mut breaker = Breaker::new(&config, &around, Vec::new());
-    breaker.hear(Signal::StillFails(FAILURE), &mail("a"), "resend", NOW);
+    let conditions = conditions(&config, &[pause("*", 0), pause("notice", 0)]);
+    let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+    breaker.observe(Signal::StillFails(FAILURE), &mail("a"), "resend", NOW);
     assert_eq!(paused(&breaker), "*");
 }
 
@@ -300,10 +300,10 @@ fn mails_probe_for_an_unclear_fault_more_seldom_as_it_lasts() {
                 ..pause(&pause_scope(provider), 0)
             }],
         );
-        let around = around(&config, &pauses);
-        let mut breaker = Breaker::new(&config, &around, Vec::new());
+        let conditions = conditions(&config, &pauses);
+        let mut breaker = Breaker::new(&config, &conditions, Vec::new());
         let hidden_for = Some(Duration::from_secs(first));
-        breaker.hear(
+        breaker.observe(
             Signal::Fails(Failure { hidden_for, ..FAILURE }),
             &mail("a"),
             provider,
@@ -327,9 +327,9 @@ fn a_refused_sender_pauses_one_family_only_if_it_is_that_familys_own() {
         let (mut config, mut kinds) = (config(""), Policy::built_in_kinds());
         kinds.iter_mut().for_each(|kind| kind.family.from = from);
         config.policy = Box::leak(Box::new(Policy::of(kinds)));
-        let around = around(&config, &[]);
-        let mut breaker = Breaker::new(&config, &around, Vec::new());
-        breaker.hear(Signal::Fails(Failure { reason, ..FAILURE }), &mail("a"), "resend", NOW);
+        let conditions = conditions(&config, &[]);
+        let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+        breaker.observe(Signal::Fails(Failure { reason, ..FAILURE }), &mail("a"), "resend", NOW);
         assert_eq!(paused(&breaker), expected, "{from:?} {reason}");
     }
 }

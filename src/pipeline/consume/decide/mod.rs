@@ -15,7 +15,7 @@ use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::status::Status;
 use crate::mail::time::backoff::{BACKOFF_CAP, backoff, spread};
 use crate::mail::time::window::Repetition;
-use crate::provider::answer::{Answer, ThrottleKind};
+use crate::provider::response::{ProviderResponse, ThrottleKind};
 
 /// The wait of a mail that the next claim may take.
 pub(super) const SHORT_WAIT: Duration = Duration::from_secs(1);
@@ -101,29 +101,32 @@ impl Decision {
 }
 
 /// Decides about one mail whose call was made.
-pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (Decision, Signal) {
+pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Timing) -> (Decision, Signal) {
     if case.is_probe {
         timing.backoff_base = timing.backoff_base.min(PROBE_BACKOFF_BASE);
     }
     // Earlier calls had the same bytes, so they were refused too, unless the provider has shown otherwise.
-    let rules_out =
-        matches!(answer, Answer::Malformed { .. }) && case.history.is_in_doubt && !case.history.shows_acceptance;
+    let rules_out = matches!(response, ProviderResponse::Malformed { .. })
+        && case.history.is_in_doubt
+        && !case.history.shows_acceptance;
     case.history.is_in_doubt &= !rules_out;
     let (case, history, timing) = (&case, &case.history, &timing);
     let ends = |status, outcome, cause: Cause| Decision::new(Next::Ends(status), outcome, cause.as_str()).counted();
     let paused = |outcome, failure: Failure| (held(outcome, &failure, case, timing), Signal::Fails(failure));
-    let (decision, signal) = match *answer {
-        Answer::Accepted { .. } => (ends(Status::Sent, Outcome::Accepted, Cause::Accepted), Signal::Accepted),
-        Answer::Refused { code } | Answer::Malformed { code } => (refused(code, case), Signal::Works),
-        Answer::Declined { code } => (kept(code, true, case, timing), Signal::Works),
-        Answer::Unexplained { code }
-        | Answer::Misconfigured {
+    let (decision, signal) = match *response {
+        ProviderResponse::Accepted { .. } => (ends(Status::Sent, Outcome::Accepted, Cause::Accepted), Signal::Accepted),
+        ProviderResponse::Refused { code } | ProviderResponse::Malformed { code } => {
+            (refused(code, case), Signal::Works)
+        }
+        ProviderResponse::Declined { code } => (kept(code, true, case, timing), Signal::Works),
+        ProviderResponse::Unexplained { code }
+        | ProviderResponse::Misconfigured {
             code: code @ Code::TestingRecipient,
         } => (
             kept(code, case.was_overtaken, case, timing),
             unexplained(code, None, case, timing),
         ),
-        Answer::Misconfigured { code } => match (code, case.sender) {
+        ProviderResponse::Misconfigured { code } => match (code, case.sender) {
             (Code::DomainNotVerified, Sender::Former) if !history.is_in_doubt => {
                 let cause = Cause::SenderChanged.as_str();
                 (
@@ -140,8 +143,8 @@ pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (De
                 Failure::of_account(code.as_str(), timing.pause, PAUSE_MAX, timing),
             ),
         },
-        Answer::Unavailable { code } => paused(Outcome::NotSent, outage(code.as_str(), OUTAGE_PAUSE)),
-        Answer::Throttled {
+        ProviderResponse::Unavailable { code } => paused(Outcome::NotSent, outage(code.as_str(), OUTAGE_PAUSE)),
+        ProviderResponse::Throttled {
             kind: ThrottleKind::Rate,
             wait,
         } if wait < RATE_PAUSE_MIN => {
@@ -158,7 +161,7 @@ pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (De
                 Signal::SlowDown(outage(code, wait)),
             )
         }
-        Answer::Throttled { kind, wait } => {
+        ProviderResponse::Throttled { kind, wait } => {
             // Beside a fallback a probe delays nobody, and the limit may be raised at any time.
             let wait = if case.role.has_fallback() {
                 wait.min(PAUSE_MAX)
@@ -170,18 +173,18 @@ pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (De
                 Failure::of_account(kind.cause().as_str(), wait, wait, timing),
             )
         }
-        Answer::InProgress { wait } => {
+        ProviderResponse::InProgress { wait } => {
             let next = history.repeat(wait, timing);
             (
                 Decision::new(next, Outcome::InProgress, Cause::ProviderInProgress.as_str()),
                 Signal::Nothing,
             )
         }
-        Answer::PayloadConflict => (
+        ProviderResponse::PayloadConflict => (
             ends(Status::Unknown, Outcome::PayloadConflict, Cause::PayloadConflict),
             Signal::Works,
         ),
-        Answer::Ambiguous { code, wait } => unclear(code.as_str(), wait.unwrap_or_default(), case, timing),
+        ProviderResponse::Ambiguous { code, wait } => unclear(code.as_str(), wait.unwrap_or_default(), case, timing),
     };
     let signal = if case.role == Role::Former {
         Signal::Nothing

@@ -9,7 +9,7 @@ const fn seconds(seconds: u64) -> Duration {
 }
 
 /// The decision for a case that these words describe, as a line of words.
-fn decided(answer: &Answer, words: &str) -> String {
+fn decided(response: &ProviderResponse, words: &str) -> String {
     let (mut case, mut provider) = (Case::default(), "resend");
     for word in words.split_whitespace() {
         match word {
@@ -40,7 +40,7 @@ fn decided(answer: &Answer, words: &str) -> String {
             _ => panic!("{word}"),
         }
     }
-    let (decision, signal) = decide(answer, case, config("").timing_of(provider));
+    let (decision, signal) = decide(response, case, config("").timing_of(provider));
     let Decision {
         next,
         outcome,
@@ -87,34 +87,34 @@ fn decided(answer: &Answer, words: &str) -> String {
 
 #[test]
 #[rustfmt::skip]
-fn each_answer_has_one_decision() {
-    let throttled = |kind, wait| Answer::Throttled { kind, wait: seconds(wait) };
-    let table: &[(Answer, &[(&str, &str)])] = &[
-        (Answer::Accepted { message_id: "a".to_owned() }, &[
+fn each_response_has_one_decision() {
+    let throttled = |kind, wait| ProviderResponse::Throttled { kind, wait: seconds(wait) };
+    let table: &[(ProviderResponse, &[(&str, &str)])] = &[
+        (ProviderResponse::Accepted { message_id: "a".to_owned() }, &[
             ("", "accepted: Ends(Sent) accepted try; Accepted"),
             ("former", "accepted: Ends(Sent) accepted try; Nothing"),
         ]),
-        (Answer::Refused { code: Code::BadRequest }, &[
+        (ProviderResponse::Refused { code: Code::BadRequest }, &[
             ("own other_free copies", "refused: Ends(Failed) bad_request try; Works"),
             ("batch", "refused: Waits(1s) bad_request Refused; Works"),
             ("fallback", "refused: Waits(1s) fallback_refused Outdated ForGood; Works"),
             ("fallback batch doubt", "refused: Ends(Failed) bad_request try; Works"),
         ]),
-        (Answer::Refused { code: Code::RecipientUnknown }, &[
+        (ProviderResponse::Refused { code: Code::RecipientUnknown }, &[
             ("fallback", "refused: Ends(Failed) recipient_unknown try; Works"),
         ]),
-        (Answer::Refused { code: Code::SuppressedByProvider }, &[
+        (ProviderResponse::Refused { code: Code::SuppressedByProvider }, &[
             ("", "refused: Ends(Failed) suppressed_by_provider try; Works"),
             ("copies", "refused: Waits(1s) copies_left_out Copies; Works"),
             ("several", "refused: Ends(DeadLetter) suppressed_recipient_unclear try Outdated; Works"),
         ]),
-        (Answer::Malformed { code: Code::BadRequest }, &[
+        (ProviderResponse::Malformed { code: Code::BadRequest }, &[
             ("", "refused: Ends(Failed) bad_request try; Works"),
             ("batch doubt", "refused: Waits(1s) bad_request Refused rules_out; Works"),
             ("former doubt", "refused: Waits(1s) frozen_anew Outdated rules_out; Nothing"),
             ("batch doubt sign", "refused: Ends(Failed) bad_request try; Works"),
         ]),
-        (Answer::Declined { code: Code::SecurityError }, &[
+        (ProviderResponse::Declined { code: Code::SecurityError }, &[
             ("", "refused: Waits(5s) security_error try ForNow; Works"),
             ("tried", "refused: Waits(1280s) security_error try ForNow; Works"),
             ("last_try", "refused: Ends(DeadLetter) security_error try ForNow; Works"),
@@ -124,20 +124,20 @@ fn each_answer_has_one_decision() {
             ("refused own other_free", "refused: Waits(5s) security_error try Outdated ForNow; Works"),
             ("refused fallback other_paused", "refused: Waits(3s) security_error Outdated ForNow; Works"),
         ]),
-        (Answer::Declined { code: Code::DeferredByServer }, &[
+        (ProviderResponse::Declined { code: Code::DeferredByServer }, &[
             ("refused own other_paused", "refused: Waits(3s) deferred_by_server Outdated Deferral; Works"),
         ]),
-        (Answer::Unexplained { code: Code::RefusalUnexplained }, &[
+        (ProviderResponse::Unexplained { code: Code::RefusalUnexplained }, &[
             ("last_try", "refused: Waits(5s) refusal_unexplained Outdated ForNow; New 60s..60s hidden 180s"),
             ("own other_free", "refused: Waits(1s) refusal_unexplained Outdated ForNow; New 60s..60s hidden 180s"),
             ("batch", "refused: Waits(1s) refusal_unexplained Refused; Known 60s..60s hidden 180s"),
             ("refused idle", "refused: Waits(300s) refusal_unexplained Outdated ForNow; Known 60s..60s hidden 180s"),
             ("overtaken last_try", "refused: Ends(DeadLetter) refusal_unexplained try ForNow; Known 60s..60s hidden 180s"),
         ]),
-        (Answer::Unexplained { code: Code::Forbidden }, &[
+        (ProviderResponse::Unexplained { code: Code::Forbidden }, &[
             ("overtaken last_try", "refused: Waits(30s) forbidden Outdated ForNow; Known 60s..60s hidden 180s"),
         ]),
-        (Answer::Misconfigured { code: Code::DomainNotVerified }, &[
+        (ProviderResponse::Misconfigured { code: Code::DomainNotVerified }, &[
             ("", "not_sent: Waits(60s) paused; Fails 60s..900s hidden 180s"),
             ("own", "not_sent: Waits(1s) provider_down Outdated; Fails 60s..900s hidden 180s"),
             ("own doubt", "not_sent: Waits(60s) provider_down; Fails 60s..900s hidden 180s"),
@@ -150,13 +150,13 @@ fn each_answer_has_one_decision() {
             ("own_sender last_try", "refused: Waits(30s) domain_not_verified Outdated ForNow; Nothing"),
             ("own_sender own other_free", "refused: Waits(1s) domain_not_verified Outdated ForNow; Nothing"),
         ]),
-        (Answer::Misconfigured { code: Code::TestingRecipient }, &[
+        (ProviderResponse::Misconfigured { code: Code::TestingRecipient }, &[
             ("idle", "refused: Waits(900s) testing_recipient Outdated ForNow; New 60s..60s hidden 180s"),
             ("idle fallback", "refused: Waits(300s) testing_recipient Outdated ForNow; New 60s..60s hidden 180s"),
             ("", "refused: Waits(30s) testing_recipient Outdated ForNow; New 60s..60s hidden 180s"),
             ("fallback other_paused", "refused: Waits(3s) testing_recipient Outdated ForNow; New 60s..60s hidden 180s"),
         ]),
-        (Answer::Unavailable { code: Code::Unreachable }, &[
+        (ProviderResponse::Unavailable { code: Code::Unreachable }, &[
             ("", "not_sent: Waits(5s) paused; Fails 5s..300s"),
             ("fallback", "not_sent: Waits(1s) provider_down Outdated; Fails 5s..300s"),
         ]),
@@ -175,13 +175,13 @@ fn each_answer_has_one_decision() {
             ("", "throttled: Waits(7200s) paused; Fails 7200s..7200s hidden 7320s"),
             ("own", "throttled: Waits(1s) provider_down Outdated; Fails 900s..900s hidden 1020s"),
         ]),
-        (Answer::InProgress { wait: seconds(86_400) }, &[("", "in_progress: Waits(3600s) provider_in_progress; Nothing")]),
-        (Answer::Ambiguous { code: Code::UnclearDelivery, wait: None }, &[
+        (ProviderResponse::InProgress { wait: seconds(86_400) }, &[("", "in_progress: Waits(3600s) provider_in_progress; Nothing")]),
+        (ProviderResponse::Ambiguous { code: Code::UnclearDelivery, wait: None }, &[
             ("keyless", "ambiguous: Ends(Unknown) unclear_delivery try; New 60s..60s"),
             ("keyless own", "ambiguous: Ends(Unknown) unclear_delivery try; New 60s..60s hidden 1800s"),
         ]),
-        (Answer::PayloadConflict, &[("", "payload_conflict: Ends(Unknown) payload_conflict try; Works")]),
-        (Answer::Ambiguous { code: Code::TimedOut, wait: None }, &[
+        (ProviderResponse::PayloadConflict, &[("", "payload_conflict: Ends(Unknown) payload_conflict try; Works")]),
+        (ProviderResponse::Ambiguous { code: Code::TimedOut, wait: None }, &[
             ("last_try", "ambiguous: Waits(5s) timed_out try; StillFails 2s..45s"),
             ("probe", "ambiguous: Waits(2s) timed_out try; StillFails 2s..45s"),
             ("key_ending", "ambiguous: Waits(3s) timed_out try; StillFails 2s..45s"),
@@ -193,9 +193,9 @@ fn each_answer_has_one_decision() {
             ("own twice other_paused keyless", "ambiguous: Waits(1s) second_copy try FirstCopy; Fails 5s..300s hidden 1800s"),
         ]),
     ];
-    for (answer, rows) in table {
+    for (response, rows) in table {
         for (case, expected) in *rows {
-            assert_eq!(decided(answer, case), *expected, "{answer:?}, {case}");
+            assert_eq!(decided(response, case), *expected, "{response:?}, {case}");
         }
     }
 }

@@ -15,12 +15,12 @@ use core::time::Duration;
 
 use serde_json::Value as Json;
 
-use super::rules::{MALFORMED_WORDS, Meaning, RULES, Rule};
+use super::rules::{Classification, MALFORMED_WORDS, RULES, Rule};
 use crate::mail::codes::provider::ProviderCode;
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
-use crate::ports::MailAnswer;
-use crate::provider::answer::{Answer, QUOTA_WAIT, ThrottleKind};
+use crate::ports::CallResult;
+use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
 use crate::provider::retry_after;
 use crate::provider::words::Words;
 
@@ -32,31 +32,33 @@ pub const IN_PROGRESS_WAIT_DEFAULT: Duration = Duration::from_secs(5);
 const MESSAGE_BYTES_MAX: usize = 1024;
 
 /// Classifies one answer. `now` serves to read dates.
-pub fn classify(answer: &MailAnswer, now: Millis) -> Answer {
-    match answer {
-        MailAnswer::TimedOut => ambiguous(ProviderCode::TimedOut),
-        MailAnswer::Disconnected => ambiguous(ProviderCode::Disconnected),
-        MailAnswer::Response { status, body, .. } => {
+pub fn classify(response: &CallResult, now: Millis) -> ProviderResponse {
+    match response {
+        CallResult::TimedOut => ambiguous(ProviderCode::TimedOut),
+        CallResult::Disconnected => ambiguous(ProviderCode::Disconnected),
+        CallResult::Response { status, body, .. } => {
             let json = body
                 .as_deref()
                 .and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok());
             if (200..=299).contains(status) {
                 return match json.as_ref().and_then(usable_id) {
-                    Some(id) => Answer::Accepted {
+                    Some(id) => ProviderResponse::Accepted {
                         message_id: id.to_owned(),
                     },
-                    None => ambiguous(ProviderCode::AnswerWithoutId),
+                    None => ambiguous(ProviderCode::ResponseWithoutId),
                 };
             }
-            let asked = answer
+            let asked = response
                 .header(retry_after::HEADER)
                 .and_then(|header| retry_after::parse(header, now));
             let error = ErrorBody::read(json.as_ref());
-            match first_rule(*status, &error).map(|(_, rule)| rule.meaning) {
-                Some(Meaning::Refuse(code) | Meaning::NotTaken(code)) if is_malformed(*status, &error) => {
-                    Answer::Malformed { code }
+            match first_rule(*status, &error).map(|(_, rule)| rule.classification) {
+                Some(Classification::Refuse(code) | Classification::NotTaken(code))
+                    if is_malformed(*status, &error) =>
+                {
+                    ProviderResponse::Malformed { code }
                 }
-                Some(meaning) => apply(meaning, &Words::of(&error.message), asked),
+                Some(classification) => apply(classification, &Words::of(&error.message), asked),
                 None => ambiguous(ProviderCode::StatusUnexpected),
             }
         }
@@ -104,25 +106,29 @@ fn is_malformed(status: u16, body: &ErrorBody<'_>) -> bool {
     matches!(status, 400 | 422) && MALFORMED_WORDS.iter().any(|words| body.message.contains(words))
 }
 
-fn apply(meaning: Meaning, words: &Words, asked: Option<Duration>) -> Answer {
-    match meaning {
-        Meaning::Refuse(code) if !words.without("limit|exceed").may_be_about_us() => Answer::Refused { code },
+fn apply(classification: Classification, words: &Words, asked: Option<Duration>) -> ProviderResponse {
+    match classification {
+        Classification::Refuse(code) if !words.without("limit|exceed").may_be_about_us() => {
+            ProviderResponse::Refused { code }
+        }
         // A sender can be invalid for this account only.
-        Meaning::NotTaken(code) if words.blame_the_mail() && !words.say("from field") => Answer::Refused { code },
-        Meaning::Refuse(_) | Meaning::NotTaken(_) => Answer::Unexplained {
+        Classification::NotTaken(code) if words.blame_the_mail() && !words.say("from field") => {
+            ProviderResponse::Refused { code }
+        }
+        Classification::Refuse(_) | Classification::NotTaken(_) => ProviderResponse::Unexplained {
             code: ProviderCode::RefusalUnexplained,
         },
-        Meaning::Decline(code) => Answer::Declined { code },
-        Meaning::Misconfigured(code) => Answer::Misconfigured { code },
-        Meaning::Throttle(kind) => Answer::Throttled {
+        Classification::Decline(code) => ProviderResponse::Declined { code },
+        Classification::Misconfigured(code) => ProviderResponse::Misconfigured { code },
+        Classification::Throttle(kind) => ProviderResponse::Throttled {
             kind,
             wait: throttle_wait(kind, asked),
         },
-        Meaning::InProgress => Answer::InProgress {
+        Classification::InProgress => ProviderResponse::InProgress {
             wait: asked.unwrap_or(IN_PROGRESS_WAIT_DEFAULT),
         },
-        Meaning::PayloadConflict => Answer::PayloadConflict,
-        Meaning::Ambiguous(code) => Answer::Ambiguous { code, wait: asked },
+        Classification::PayloadConflict => ProviderResponse::PayloadConflict,
+        Classification::Ambiguous(code) => ProviderResponse::Ambiguous { code, wait: asked },
     }
 }
 
@@ -140,8 +146,8 @@ fn usable_id(json: &Json) -> Option<&str> {
     is_message_id(id).then_some(id)
 }
 
-fn ambiguous(code: ProviderCode) -> Answer {
-    Answer::Ambiguous { code, wait: None }
+fn ambiguous(code: ProviderCode) -> ProviderResponse {
+    ProviderResponse::Ambiguous { code, wait: None }
 }
 
 #[cfg(test)]
@@ -175,7 +181,7 @@ mod malformed_tests {
             (451, "security_error", &to, false),
             (500, "application_error", &to, false),
         ] {
-            let response = MailAnswer::Response {
+            let response = CallResult::Response {
                 status,
                 headers: Vec::new(),
                 body: Some(
@@ -184,7 +190,7 @@ mod malformed_tests {
                         .into_bytes(),
                 ),
             };
-            let is_malformed = matches!(classify(&response, Millis::new(0)), Answer::Malformed { .. });
+            let is_malformed = matches!(classify(&response, Millis::new(0)), ProviderResponse::Malformed { .. });
             assert_eq!(is_malformed, expected, "{status} {message}");
         }
     }

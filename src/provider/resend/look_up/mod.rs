@@ -6,9 +6,9 @@ use super::classify::classify;
 use crate::mail::id::is_message_id;
 use crate::mail::message::tags::{ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
-use crate::ports::MailAnswer;
-use crate::provider::answer::Answer;
-use crate::provider::look_up::{LookUpAnswer, Page, ProviderRecord};
+use crate::ports::CallResult;
+use crate::provider::look_up::{LookUpResult, Page, ProviderRecord};
+use crate::provider::response::ProviderResponse;
 
 /// Mails of one page: the most that the provider gives.
 pub(super) const PAGE_MAILS: usize = 100;
@@ -16,13 +16,13 @@ pub(super) const PAGE_MAILS: usize = 100;
 const RECIPIENTS_MAX: usize = 50;
 
 /// Reads the answer to a look at one mail.
-pub(super) fn mail(answer: &MailAnswer, now: Millis) -> LookUpAnswer<ProviderRecord> {
-    read(answer, now, |json| read_mail(json).filter(|mail| !mail.id.is_empty()))
+pub(super) fn mail(response: &CallResult, now: Millis) -> LookUpResult<ProviderRecord> {
+    read(response, now, |json| read_mail(json).filter(|mail| !mail.id.is_empty()))
 }
 
 /// Reads the answer to a look at a page.
-pub(super) fn page(answer: &MailAnswer, now: Millis) -> LookUpAnswer<Page> {
-    read(answer, now, |json| {
+pub(super) fn page(response: &CallResult, now: Millis) -> LookUpResult<Page> {
+    read(response, now, |json| {
         let items = json.get("data")?.as_array()?;
         let mut page = Page {
             has_more: json.get("has_more").and_then(Json::as_bool).unwrap_or(false),
@@ -39,35 +39,35 @@ pub(super) fn page(answer: &MailAnswer, now: Millis) -> LookUpAnswer<Page> {
     })
 }
 
-fn read<T>(answer: &MailAnswer, now: Millis, found: impl FnOnce(&Json) -> Option<T>) -> LookUpAnswer<T> {
-    let (status, body) = match answer {
-        MailAnswer::Response { status, body, .. } => (*status, body.as_deref()),
-        MailAnswer::TimedOut | MailAnswer::Disconnected => return LookUpAnswer::NotNow,
+fn read<T>(response: &CallResult, now: Millis, found: impl FnOnce(&Json) -> Option<T>) -> LookUpResult<T> {
+    let (status, body) = match response {
+        CallResult::Response { status, body, .. } => (*status, body.as_deref()),
+        CallResult::TimedOut | CallResult::Disconnected => return LookUpResult::NotNow,
     };
     if (200..=299).contains(&status) {
         return body
             .and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok())
             .as_ref()
             .and_then(found)
-            .map_or(LookUpAnswer::NotNow, LookUpAnswer::Found);
+            .map_or(LookUpResult::NotNow, LookUpResult::Found);
     }
     if status == 404 {
-        return LookUpAnswer::NotFound;
+        return LookUpResult::NotFound;
     }
-    match classify(answer, now) {
-        Answer::Throttled { wait, .. } => LookUpAnswer::Throttled(wait),
+    match classify(response, now) {
+        ProviderResponse::Throttled { wait, .. } => LookUpResult::Throttled(wait),
         // The pages disagree on the status of a bad key; 400 is one of them.
-        Answer::Misconfigured { .. } if matches!(status, 400 | 401 | 403) => LookUpAnswer::Restricted,
-        Answer::Accepted { .. }
-        | Answer::Refused { .. }
-        | Answer::Malformed { .. }
-        | Answer::Declined { .. }
-        | Answer::Unexplained { .. }
-        | Answer::Unavailable { .. }
-        | Answer::Misconfigured { .. }
-        | Answer::InProgress { .. }
-        | Answer::PayloadConflict
-        | Answer::Ambiguous { .. } => LookUpAnswer::NotNow,
+        ProviderResponse::Misconfigured { .. } if matches!(status, 400 | 401 | 403) => LookUpResult::Restricted,
+        ProviderResponse::Accepted { .. }
+        | ProviderResponse::Refused { .. }
+        | ProviderResponse::Malformed { .. }
+        | ProviderResponse::Declined { .. }
+        | ProviderResponse::Unexplained { .. }
+        | ProviderResponse::Unavailable { .. }
+        | ProviderResponse::Misconfigured { .. }
+        | ProviderResponse::InProgress { .. }
+        | ProviderResponse::PayloadConflict
+        | ProviderResponse::Ambiguous { .. } => LookUpResult::NotNow,
     }
 }
 

@@ -10,8 +10,8 @@ use crate::provider::look_up::IsOurs;
 
 const ID: &str = "49a3999c-0ce1-4ea6-ab68-afcd6dc2e794";
 
-fn answer(status: u16, body: &str) -> MailAnswer {
-    MailAnswer::Response {
+fn response_of(status: u16, body: &str) -> CallResult {
+    CallResult::Response {
         status,
         headers: crate::provider::retry_after::as_headers(Some("7")),
         body: Some(body.as_bytes().to_vec()),
@@ -19,7 +19,7 @@ fn answer(status: u16, body: &str) -> MailAnswer {
 }
 
 fn one(body: &Json) -> ProviderRecord {
-    let LookUpAnswer::Found(mail) = mail(&answer(200, &body.to_string()), Millis::new(0)) else {
+    let LookUpResult::Found(mail) = mail(&response_of(200, &body.to_string()), Millis::new(0)) else {
         panic!("no mail: {body}")
     };
     mail
@@ -118,7 +118,7 @@ fn a_page_counts_what_it_cannot_read() {
         { "id": "..", "created_at": "2023-04-03 22:13:42+00" },
         null,
     ] });
-    let LookUpAnswer::Found(read) = page(&answer(200, &body.to_string()), Millis::new(0)) else {
+    let LookUpResult::Found(read) = page(&response_of(200, &body.to_string()), Millis::new(0)) else {
         panic!("a page")
     };
     assert_eq!((read.mails.len(), read.unreadable, read.has_more), (2, 3, true));
@@ -127,41 +127,45 @@ fn a_page_counts_what_it_cannot_read() {
 
 #[test]
 fn what_is_no_mail_is_no_proof_of_anything() {
-    let wait = LookUpAnswer::Throttled(Duration::from_secs(7));
+    let wait = LookUpResult::Throttled(Duration::from_secs(7));
     let cases = [
-        (404, r#"{"statusCode":404,"name":"not_found"}"#, LookUpAnswer::NotFound),
-        (401, r#"{"name":"restricted_api_key"}"#, LookUpAnswer::Restricted),
-        (401, "<html>", LookUpAnswer::Restricted),
-        (403, "error code: 1010", LookUpAnswer::Restricted),
+        (404, r#"{"statusCode":404,"name":"not_found"}"#, LookUpResult::NotFound),
+        (401, r#"{"name":"restricted_api_key"}"#, LookUpResult::Restricted),
+        (401, "<html>", LookUpResult::Restricted),
+        (403, "error code: 1010", LookUpResult::Restricted),
         (
             400,
             r#"{"name":"validation_error","message":"API key is invalid"}"#,
-            LookUpAnswer::Restricted,
+            LookUpResult::Restricted,
         ),
         (
             400,
             r#"{"name":"validation_error","message":"limit"}"#,
-            LookUpAnswer::NotNow,
+            LookUpResult::NotNow,
         ),
         (429, r#"{"name":"rate_limit_exceeded"}"#, wait),
-        (500, "", LookUpAnswer::NotNow),
-        (302, "", LookUpAnswer::NotNow),
-        (405, "", LookUpAnswer::NotNow),
-        (200, "", LookUpAnswer::NotNow),
-        (200, "{", LookUpAnswer::NotNow),
-        (200, "[]", LookUpAnswer::NotNow),
-        (200, r#"{"id":null}"#, LookUpAnswer::NotNow),
-        (200, r#"{"id":"a/../b"}"#, LookUpAnswer::NotNow),
+        (500, "", LookUpResult::NotNow),
+        (302, "", LookUpResult::NotNow),
+        (405, "", LookUpResult::NotNow),
+        (200, "", LookUpResult::NotNow),
+        (200, "{", LookUpResult::NotNow),
+        (200, "[]", LookUpResult::NotNow),
+        (200, r#"{"id":null}"#, LookUpResult::NotNow),
+        (200, r#"{"id":"a/../b"}"#, LookUpResult::NotNow),
     ];
     for (status, body, seen) in cases {
-        assert_eq!(mail(&answer(status, body), Millis::new(0)), seen, "{status} {body}");
+        assert_eq!(
+            mail(&response_of(status, body), Millis::new(0)),
+            seen,
+            "{status} {body}"
+        );
     }
     assert_eq!(
-        page(&answer(200, r#"{"data":{}}"#), Millis::new(0)),
-        LookUpAnswer::NotNow
+        page(&response_of(200, r#"{"data":{}}"#), Millis::new(0)),
+        LookUpResult::NotNow
     );
-    for lost in [MailAnswer::TimedOut, MailAnswer::Disconnected] {
-        assert_eq!(mail(&lost, Millis::new(0)), LookUpAnswer::NotNow);
+    for lost in [CallResult::TimedOut, CallResult::Disconnected] {
+        assert_eq!(mail(&lost, Millis::new(0)), LookUpResult::NotNow);
     }
 }
 

@@ -52,7 +52,7 @@ const HEADER_NAMES: [[&str; 3]; 2] = [
 #[error("{}", self.code())]
 pub enum SignatureError {
     /// We must act: no secret is set.
-    DoorClosed,
+    EndpointClosed,
     /// We must act: what is set is no list of secrets.
     SecretInvalid,
     /// The sender must act: not all three headers are there.
@@ -69,8 +69,8 @@ impl SignatureError {
     /// The code of the answer.
     pub const fn refusal(self) -> RefusalCode {
         match self {
-            Self::DoorClosed => RefusalCode::ReceiptDoorClosed,
-            Self::SecretInvalid => RefusalCode::ReceiptSecretInvalid,
+            Self::EndpointClosed => RefusalCode::ProviderEventEndpointClosed,
+            Self::SecretInvalid => RefusalCode::ProviderEventSecretInvalid,
             Self::Missing => RefusalCode::SignatureMissing,
             Self::Malformed => RefusalCode::SignatureMalformed,
             Self::Expired => RefusalCode::SignatureExpired,
@@ -81,7 +81,7 @@ impl SignatureError {
     /// The text of the answer.
     const fn detail(self) -> &'static str {
         match self {
-            Self::DoorClosed => "No secret is configured for this endpoint.",
+            Self::EndpointClosed => "No secret is configured for this endpoint.",
             Self::SecretInvalid => "The secret of this endpoint cannot be read.",
             Self::Missing => "Send the id, the timestamp and the signature as headers.",
             Self::Malformed => "The headers of the signature cannot be read.",
@@ -98,7 +98,7 @@ impl SignatureError {
     /// Whether it is our side that must act: the same event is welcome once the setting is right.
     pub const fn is_ours(self) -> bool {
         match self {
-            Self::DoorClosed | Self::SecretInvalid => true,
+            Self::EndpointClosed | Self::SecretInvalid => true,
             Self::Missing | Self::Malformed | Self::Expired | Self::Invalid => false,
         }
     }
@@ -143,7 +143,7 @@ pub fn verify<'a>(
     now: Millis,
 ) -> Result<Verified<'a>, SignatureError> {
     let keys = match secrets {
-        WebhookSecrets::Closed => return Err(SignatureError::DoorClosed),
+        WebhookSecrets::Closed => return Err(SignatureError::EndpointClosed),
         WebhookSecrets::Malformed => return Err(SignatureError::SecretInvalid),
         WebhookSecrets::Open(SigningKeys(keys)) => keys,
     };

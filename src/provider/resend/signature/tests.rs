@@ -308,11 +308,11 @@ fn every_secret_is_tried_while_they_are_rotated() {
 }
 
 #[test]
-fn a_setting_that_is_missing_or_wrong_closes_the_door() {
+fn a_setting_that_is_missing_or_wrong_closes_the_endpoint() {
     let closed = WebhookSecrets::parse(None);
     let read = |secrets: &WebhookSecrets| verify(secrets, RUST.headers(), RUST.body, RUST.at()).map(|_| ());
-    assert_eq!(read(&closed), Err(SignatureError::DoorClosed));
-    assert_eq!(read(&WebhookSecrets::default()), Err(SignatureError::DoorClosed));
+    assert_eq!(read(&closed), Err(SignatureError::EndpointClosed));
+    assert_eq!(read(&WebhookSecrets::default()), Err(SignatureError::EndpointClosed));
     let of = |bytes: usize| format!("whsec_{}", STANDARD.encode(vec![7; bytes]));
     let many = |count: usize| vec![RUST.secret; count].join(",");
     for setting in [
@@ -351,7 +351,7 @@ fn debug_shows_no_secret() {
 #[test]
 fn the_text_of_an_error_is_its_code_and_says_who_must_act() {
     for (error, code, ours) in [
-        (SignatureError::DoorClosed, "receipt_door_closed", true),
+        (SignatureError::EndpointClosed, "receipt_door_closed", true),
         (SignatureError::SecretInvalid, "receipt_secret_invalid", true),
         (SignatureError::Missing, "signature_missing", false),
         (SignatureError::Malformed, "signature_malformed", false),

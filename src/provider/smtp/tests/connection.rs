@@ -28,8 +28,8 @@ fn the_size_is_announced_to_a_server_that_asks() {
 #[test]
 fn a_server_without_plain_gets_user_and_password_in_turn() {
     let login = ["250-hi\r\n250 AUTH=LOGIN", "334 user", "334 password"];
-    let (answers, written) = send(&[&WELL[..3], &login, &WELL[4..]].concat(), 1);
-    assert_eq!(meaning(&answers[0]), "Accepted");
+    let (responses, written) = send(&[&WELL[..3], &login, &WELL[4..]].concat(), 1);
+    assert_eq!(classification(&responses[0]), "Accepted");
     assert!(written.contains("AUTH LOGIN\r\nYWRh\r\ncEBzcw==\r\nMAIL"), "{written}");
 }
 
@@ -51,8 +51,8 @@ fn nothing_more_is_written_to_a_server_that_waits_for_a_refused_message() {
 fn a_reply_may_be_long_but_not_endless() {
     for (bytes, wanted) in [(30_000, "Accepted"), (40_000, "Unavailable Unreachable")] {
         let start = format!("220-{}", "a".repeat(bytes));
-        let (answers, _) = send(&[&[&*start], &WELL[..]].concat(), 1);
-        assert_eq!(meaning(&answers[0]), wanted);
+        let (responses, _) = send(&[&[&*start], &WELL[..]].concat(), 1);
+        assert_eq!(classification(&responses[0]), wanted);
     }
 }
 
@@ -98,10 +98,10 @@ fn a_bad_certificate_is_told_from_a_server_that_is_down() {
         ("smtp://a:b@host", true, "Unavailable Unreachable"),
     ] {
         let client = Client::new(PlainOnly(is_up.then(|| script.clone()), Cell::new(0)));
-        let answer = client
+        let response = client
             .send(&Server::parse(url).unwrap(), &mail, &script, TIMEOUT)
             .now_or_never();
-        assert_eq!(meaning(&answer.unwrap()), wanted, "{url}");
+        assert_eq!(classification(&response.unwrap()), wanted, "{url}");
     }
     assert_eq!(script.0.take().1, "");
 }

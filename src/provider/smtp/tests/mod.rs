@@ -107,7 +107,7 @@ const DATA: usize = 9;
 const END: usize = 10;
 
 /// Sends one mail so many times. Returns the answers, and what was written.
-fn send(replies: &[&str], mails: usize) -> (Vec<MailAnswer>, String) {
+fn send(replies: &[&str], mails: usize) -> (Vec<CallResult>, String) {
     converse(replies, &frozen(&Smtp), mails, Waited::Briefly, Some(TIMEOUT))
 }
 
@@ -117,7 +117,7 @@ fn converse(
     mails: usize,
     waited: Waited,
     wait: Option<Duration>,
-) -> (Vec<MailAnswer>, String) {
+) -> (Vec<CallResult>, String) {
     let script = Script::default();
     script
         .0
@@ -129,19 +129,19 @@ fn converse(
         Server::parse(URL).unwrap(),
         Mime::of(Assembled::new(body, &[])).unwrap(),
     );
-    let answers = Vec::from_iter((0..mails).map(|_| {
+    let responses = Vec::from_iter((0..mails).map(|_| {
         client
             .send_in_dialogue(&server, &mail, &script, TIMEOUT, &consumer)
             .now_or_never()
             .unwrap()
     }));
     drop(client);
-    (answers, script.0.take().1)
+    (responses, script.0.take().1)
 }
 
 /// The meaning of a dialogue, as the name of the answer and its code.
-fn meaning(answer: &MailAnswer) -> String {
-    let shown = format!("{:?}", Smtp.answers(answer, "", None, Millis::new(0)).remove(0));
+fn classification(response: &CallResult) -> String {
+    let shown = format!("{:?}", Smtp.classify(response, "", None, Millis::new(0)).remove(0));
     let words = shown
         .split(|found: char| !found.is_alphanumeric())
         .filter(|word| word.starts_with(char::is_uppercase));
@@ -155,20 +155,20 @@ fn addressed(to: &[&str], bcc: &[&str]) -> String {
     body.to_string()
 }
 
-fn with(step: usize, reply: &str) -> (MailAnswer, String) {
+fn with(step: usize, reply: &str) -> (CallResult, String) {
     let mut replies = WELL.to_vec();
     replies.splice(step..=step, [reply]);
-    let (mut answers, written) = send(&replies, 1);
-    (answers.remove(0), written)
+    let (mut responses, written) = send(&replies, 1);
+    (responses.remove(0), written)
 }
 
 #[test]
 fn mails_share_a_connection_and_the_password_is_written_only_under_tls() {
-    let (answers, written) = send(&[&WELL[..], &WELL[SENDER..]].concat(), 2);
-    let accepted = Answer::Accepted {
+    let (responses, written) = send(&[&WELL[..], &WELL[SENDER..]].concat(), 2);
+    let accepted = ProviderResponse::Accepted {
         message_id: "ntc_01234567.4XyZ".to_owned(),
     };
-    assert_eq!(Smtp.answers(&answers[1], "", None, Millis::new(0)), [accepted]);
+    assert_eq!(Smtp.classify(&responses[1], "", None, Millis::new(0)), [accepted]);
     let start = "[connect]EHLO example.com\r\nSTARTTLS\r\n[tls]EHLO example.com\r\nAUTH PLAIN AGFkYQBwQHNz\r\nMAIL FROM:<post@example.com>\r\nRCPT TO:<ada@example.net>\r\nRCPT TO:<bo@example.net>\r\nRCPT TO:<hidden@example.net>\r\nDATA\r\n[handover]Date: ";
     assert!(
         written.starts_with(start) && written.ends_with("\r\n.\r\nQUIT\r\n"),
@@ -179,20 +179,23 @@ fn mails_share_a_connection_and_the_password_is_written_only_under_tls() {
         [1, 2, 2]
     );
 
-    let (answer, written) = with(1, "250-hi\r\n250 AUTH PLAIN");
+    let (response, written) = with(1, "250-hi\r\n250 AUTH PLAIN");
     assert_eq!(
-        (meaning(&answer).as_str(), written.contains("AUTH")),
+        (classification(&response).as_str(), written.contains("AUTH")),
         ("Misconfigured TlsFailed", false)
     );
     // A reply that was slipped in before the handshake is not read after it.
-    assert_eq!(meaning(&with(2, "220 go on\r\n554 slipped in").0), "Accepted");
+    assert_eq!(classification(&with(2, "220 go on\r\n554 slipped in").0), "Accepted");
 }
 
 #[test]
 fn a_connection_that_has_ended_between_two_mails_is_replaced() {
-    let (answers, written) = send(&[&WELL[..], &["421 idle for too long"], &WELL[..]].concat(), 2);
+    let (responses, written) = send(&[&WELL[..], &["421 idle for too long"], &WELL[..]].concat(), 2);
     assert_eq!(
-        (meaning(&answers[1]).as_str(), written.matches("[connect]").count()),
+        (
+            classification(&responses[1]).as_str(),
+            written.matches("[connect]").count()
+        ),
         ("Accepted", 2)
     );
 }
@@ -200,7 +203,7 @@ fn a_connection_that_has_ended_between_two_mails_is_replaced() {
 #[test]
 fn a_cut_is_ambiguous_only_after_the_final_dot() {
     for step in 0..=END {
-        let (answers, written) = send(&WELL[..step], 1);
+        let (responses, written) = send(&WELL[..step], 1);
         let wanted = if step == END {
             "Ambiguous Disconnected"
         } else if step >= TO {
@@ -209,7 +212,7 @@ fn a_cut_is_ambiguous_only_after_the_final_dot() {
             "Unavailable Unreachable"
         };
         assert_eq!(
-            (meaning(&answers[0]).as_str(), written.contains("\r\n.\r\n")),
+            (classification(&responses[0]).as_str(), written.contains("\r\n.\r\n")),
             (wanted, step == END)
         );
     }
@@ -234,7 +237,7 @@ fn the_replies_to_a_refused_group_of_commands_are_not_taken_for_the_next_mails()
         ([&["354 go on"], &opening[..]].concat(), 2),
     ] {
         let script = [&opening[..], &refused, &between, &taken].concat();
-        let (answers, written) = converse(
+        let (responses, written) = converse(
             &script,
             &addressed(&["a@example.net"], &[]),
             2,
@@ -242,7 +245,7 @@ fn the_replies_to_a_refused_group_of_commands_are_not_taken_for_the_next_mails()
             Some(TIMEOUT),
         );
         assert_eq!(
-            Vec::from_iter(answers.iter().map(meaning)),
+            Vec::from_iter(responses.iter().map(classification)),
             ["Refused RecipientUnknown", "Accepted"]
         );
         assert_eq!(
@@ -255,17 +258,17 @@ fn the_replies_to_a_refused_group_of_commands_are_not_taken_for_the_next_mails()
 #[test]
 fn a_health_check_ends_after_the_sender() {
     let body = Smtp.health_check("Northwind <post@example.com>");
-    let (answers, written) = converse(&WELL, &body, 1, Waited::Briefly, None);
-    assert_eq!(meaning(&answers[0]), "Refused MissingRequiredField");
+    let (responses, written) = converse(&WELL, &body, 1, Waited::Briefly, None);
+    assert_eq!(classification(&responses[0]), "Refused MissingRequiredField");
     assert!(written.ends_with("MAIL FROM:<post@example.com>\r\nRSET\r\nQUIT\r\n"));
-    let (answers, _) = converse(
+    let (responses, _) = converse(
         &[&WELL[..SENDER], &["550 no"]].concat(),
         &body,
         1,
         Waited::Briefly,
         None,
     );
-    assert_eq!(meaning(&answers[0]), "Unavailable RefusalUnexplained");
+    assert_eq!(classification(&responses[0]), "Unavailable RefusalUnexplained");
 }
 
 #[test]

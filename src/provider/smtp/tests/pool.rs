@@ -88,7 +88,7 @@ impl Socket for Line<'_> {
 }
 
 /// Sends so many mails, six at once. Returns their meanings, each once.
-fn meanings(host: &Host, mails: usize) -> String {
+fn classifications(host: &Host, mails: usize) -> String {
     let (client, server, body) = (
         Client::new(host),
         Server::parse("smtp://127.0.0.1").unwrap(),
@@ -97,7 +97,7 @@ fn meanings(host: &Host, mails: usize) -> String {
     let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
     let consumer = Consumer(Script::default(), Waited::Briefly, Some(3 * TIMEOUT));
     let calls = stream::iter(0..mails).map(|_| client.send_in_dialogue(&server, &mail, host, TIMEOUT, &consumer));
-    let all = calls.buffer_unordered(6).map(|answer| meaning(&answer));
+    let all = calls.buffer_unordered(6).map(|response| classification(&response));
     Vec::from_iter(run(host, all.collect::<std::collections::BTreeSet<_>>())).join(", ")
 }
 
@@ -135,7 +135,7 @@ fn a_server_gets_as_many_connections_as_it_allows() {
             ..Host::default()
         };
         assert_eq!(
-            (&*meanings(&host, mails), host.connections.get()),
+            (&*classifications(&host, mails), host.connections.get()),
             (wanted, 5),
             "{allows} {further} {last_reply_s}"
         );
@@ -162,7 +162,7 @@ fn a_mail_moves_to_another_connection_only_if_its_own_is_one_too_many() {
             ..Host::default()
         };
         assert_eq!(
-            (&*meanings(&host, mails), host.connections.get()),
+            (&*classifications(&host, mails), host.connections.get()),
             (wanted, mails),
             "{odd:?}"
         );
@@ -183,7 +183,7 @@ fn a_server_that_hangs_after_its_only_connection_was_given_up_is_down() {
     let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
     for wanted in ["Throttled Rate", "Unavailable Unreachable"] {
         assert_eq!(
-            meaning(&run(&host, client.send(&server, &mail, &host, TIMEOUT))),
+            classification(&run(&host, client.send(&server, &mail, &host, TIMEOUT))),
             wanted
         );
     }

@@ -85,9 +85,9 @@ fn what_each_reply_means() {
     ];
     for (step, reply, wanted) in table {
         // Each of the three recipients gets it.
-        let (answers, written) = send(&[&WELL[..step], &[reply; 3]].concat(), 1);
+        let (responses, written) = send(&[&WELL[..step], &[reply; 3]].concat(), 1);
         assert_eq!(
-            (meaning(&answers[0]).as_str(), written.contains("\r\n.\r\n")),
+            (classification(&responses[0]).as_str(), written.contains("\r\n.\r\n")),
             (wanted, step == END),
             "{reply}"
         );
@@ -167,11 +167,11 @@ fn whom_a_mail_goes_without() {
         ),
     ] {
         let script = [&WELL[..TO], &replies, &WELL[DATA..]].concat();
-        let (answers, _) = converse(&script, &body, 1, waited, Some(TIMEOUT));
-        let refused = Smtp.refused_recipients(&answers[0]);
+        let (responses, _) = converse(&script, &body, 1, waited, Some(TIMEOUT));
+        let refused = Smtp.refused_recipients(&responses[0]);
         let names = String::from_iter(refused.iter().filter_map(|one| one.address.email.get(..1)));
         assert_eq!(
-            (&*meaning(&answers[0]), &*names),
+            (&*classification(&responses[0]), &*names),
             (wanted, left_out),
             "{replies:?} {waited:?}"
         );
@@ -198,10 +198,10 @@ fn only_a_recipient_who_does_not_exist_is_called_unknown() {
     ] {
         let mut script = WELL;
         script[CC] = reply;
-        let (mut answers, _) = converse(&script, &frozen(&Smtp), 1, Waited::Minutes, Some(TIMEOUT));
-        let answer = answers.remove(0);
+        let (mut responses, _) = converse(&script, &frozen(&Smtp), 1, Waited::Minutes, Some(TIMEOUT));
+        let response = responses.remove(0);
         let refused = Smtp
-            .refused_recipients(&answer)
+            .refused_recipients(&response)
             .into_iter()
             .map(|one| (one.address.email, one.is_unknown));
         assert_eq!(
@@ -209,9 +209,9 @@ fn only_a_recipient_who_does_not_exist_is_called_unknown() {
             [("bo@example.net".to_owned(), is_unknown)],
             "{reply}"
         );
-        assert_eq!(meaning(&answer), "Accepted");
+        assert_eq!(classification(&response), "Accepted");
     }
     // A server may take its own addresses without a login, and others only with one.
-    let (answer, _) = with(CC, "530 5.7.0 Authentication required");
-    assert_eq!(meaning(&answer), "Misconfigured Unauthorized");
+    let (response, _) = with(CC, "530 5.7.0 Authentication required");
+    assert_eq!(classification(&response), "Misconfigured Unauthorized");
 }

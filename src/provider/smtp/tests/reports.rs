@@ -58,11 +58,11 @@ fn each_refusal_is_quoted_once_and_that_of_the_login_never() {
 #[test]
 fn the_servers_id_is_kept_only_if_it_is_a_short_plain_word() {
     for (word, suffix) in [("1a-B_2", ".1a-B_2"), ("<a@b>", ""), (&"a".repeat(61), "")] {
-        let (answer, _) = with(END, &format!("250 OK id={word}"));
+        let (response, _) = with(END, &format!("250 OK id={word}"));
         let message_id = format!("ntc_01234567{suffix}");
         assert_eq!(
-            Smtp.answers(&answer, "", None, Millis::new(0)),
-            [Answer::Accepted { message_id }]
+            Smtp.classify(&response, "", None, Millis::new(0)),
+            [ProviderResponse::Accepted { message_id }]
         );
     }
 }
@@ -77,8 +77,11 @@ fn a_deferred_copy_is_left_out_only_if_the_mail_goes() {
     ] {
         let mut script = WELL;
         (script[CC], script[END]) = (copy, end);
-        let (answers, _) = converse(&script, &frozen(&Smtp), 1, Waited::Tries, Some(TIMEOUT));
-        let found = (&*meaning(&answers[0]), Smtp.refused_recipients(&answers[0]).len());
+        let (responses, _) = converse(&script, &frozen(&Smtp), 1, Waited::Tries, Some(TIMEOUT));
+        let found = (
+            &*classification(&responses[0]),
+            Smtp.refused_recipients(&responses[0]).len(),
+        );
         assert_eq!(found, (wanted, left_out), "{copy}, {end}");
     }
 }
@@ -107,8 +110,8 @@ fn one_sign_in_a_refusal_decides_whose_fault_it_is() {
         (END, "554 Message rejected as spam: SPF failed", kept),
         (END, "554 Not identity/a.example", "Misconfigured TestingRecipient"),
     ] {
-        let (answers, _) = send(&[&WELL[..step], &[reply; 3]].concat(), 1);
-        assert_eq!(meaning(&answers[0]), wanted, "{reply}");
+        let (responses, _) = send(&[&WELL[..step], &[reply; 3]].concat(), 1);
+        assert_eq!(classification(&responses[0]), wanted, "{reply}");
     }
 }
 

@@ -15,15 +15,15 @@ fn text_from_right_to_left_is_set_apart_wherever_it_stands() {
                 *value = json!(format!("\u{2069}\u{202e}{word}"));
             }
         }
-        let letter = render(name, &data).unwrap();
-        let (head, body) = letter.html.split_once("</title>").unwrap();
+        let content = render(name, &data).unwrap();
+        let (head, body) = content.html.split_once("</title>").unwrap();
         let (plain, element) = (
             format!("\u{2068}{word}\u{2069}"),
             format!("<span dir=\"auto\">{word}</span>"),
         );
         for (part, apart) in [
-            (&*letter.subject, &plain),
-            (&letter.text, &plain),
+            (&*content.subject, &plain),
+            (&content.text, &plain),
             (head, &plain),
             (body, &element),
         ] {
@@ -35,11 +35,11 @@ fn text_from_right_to_left_is_set_apart_wherever_it_stands() {
         }
         assert!(body.contains(&element), "{name}");
     }
-    let letter = invitation(json!({"inviterName": word, "programme": word})).unwrap();
+    let content = invitation(json!({"inviterName": word, "programme": word})).unwrap();
     let apart = format!("\u{2068}{word}\u{2069}");
-    assert_eq!(letter.subject, format!("\u{200e}{apart} invites you to {apart}"));
-    assert!(letter.text.contains(&format!("\n\u{200e}{apart} from Northwind")));
-    let letter = invitation(json!({"note": word})).unwrap();
-    let (before, _) = letter.html.split_once(word).unwrap();
+    assert_eq!(content.subject, format!("\u{200e}{apart} invites you to {apart}"));
+    assert!(content.text.contains(&format!("\n\u{200e}{apart} from Northwind")));
+    let content = invitation(json!({"note": word})).unwrap();
+    let (before, _) = content.html.split_once(word).unwrap();
     assert!(before.rsplit('<').next().unwrap().contains("dir=\"auto\""), "{before}");
 }

@@ -80,33 +80,37 @@ fn every_family_with_a_template_has_a_sample_and_a_version() {
 }
 
 #[test]
-fn every_value_of_every_template_reaches_the_letter() {
+fn every_value_of_every_template_reaches_the_content() {
     for (name, needed, optional) in samples() {
         let data = with(
             &needed,
             &with(&optional, &json!({"companyAddress": "1 Quay Street, Bergen"})),
         );
-        let letter = render(name, &data).unwrap();
+        let content = render(name, &data).unwrap();
         for (field, value) in data.as_object().unwrap() {
             if field == "decision" {
                 continue;
             }
             let value = value.as_str().unwrap().lines().next().unwrap();
             let in_html = value.replace('&', "&amp;");
-            assert!(letter.text.contains(value), "{name}.{field} in text:\n{}", letter.text);
             assert!(
-                letter.html.contains(&in_html),
+                content.text.contains(value),
+                "{name}.{field} in text:\n{}",
+                content.text
+            );
+            assert!(
+                content.html.contains(&in_html),
                 "{name}.{field} in html:\n{}",
-                letter.html
+                content.html
             );
         }
-        for part in [&letter.subject, &letter.html, &letter.text] {
+        for part in [&content.subject, &content.html, &content.text] {
             assert!(!part.contains("{{") && !part.contains("{%"), "{part}");
         }
         assert!(
-            !letter.text.contains("\n\n\n"),
+            !content.text.contains("\n\n\n"),
             "{name}: a hole in the text:\n{}",
-            letter.text
+            content.text
         );
     }
 }
@@ -143,8 +147,11 @@ fn the_text_part_is_laid_out_in_paragraphs() {
     for (name, needed, optional) in samples() {
         for data in [needed.clone(), with(&needed, &optional)] {
             let text = render(name, &data).unwrap().text;
-            let (letter, foot) = text.split_once("\n\n-- \n").unwrap();
-            assert!(!letter.ends_with('\n') && !letter.starts_with('\n'), "{name}:\n{text}");
+            let (content, foot) = text.split_once("\n\n-- \n").unwrap();
+            assert!(
+                !content.ends_with('\n') && !content.starts_with('\n'),
+                "{name}:\n{text}"
+            );
             let foot: Vec<&str> = foot.lines().collect();
             assert!(
                 foot[0].starts_with("You received this mail because ") && foot[1..] == ["Northwind"],
@@ -157,7 +164,7 @@ fn the_text_part_is_laid_out_in_paragraphs() {
                 "See your next steps:",
                 "You wrote:",
             ] {
-                let glued = letter
+                let glued = content
                     .lines()
                     .any(|line| line.contains(word) && !line.starts_with(word));
                 assert!(!glued, "{name}: {word}\n{text}");
@@ -169,11 +176,11 @@ fn the_text_part_is_laid_out_in_paragraphs() {
 #[test]
 fn bare_data_is_enough_and_each_needed_value_is_needed() {
     for (name, needed, _) in samples() {
-        let letter = render(name, &needed).unwrap();
+        let content = render(name, &needed).unwrap();
         assert!(
-            !letter.text.contains("\n\n\n"),
+            !content.text.contains("\n\n\n"),
             "{name}: a hole in the text:\n{}",
-            letter.text
+            content.text
         );
         for field in needed.as_object().unwrap().keys() {
             let mut lacking = needed.clone();
@@ -234,12 +241,12 @@ fn markup_in_data_is_text() {
                 continue;
             }
             let data = with(&with(&needed, &optional), &json!({ field: attack }));
-            let letter = render(name, &data).unwrap();
-            assert!(!letter.html.contains("<script"), "{name}.{field}");
-            assert!(!letter.html.contains("<a href=\"//evil"), "{name}.{field}");
-            assert!(letter.html.contains("&lt;script&gt;"), "{name}.{field}");
+            let content = render(name, &data).unwrap();
+            assert!(!content.html.contains("<script"), "{name}.{field}");
+            assert!(!content.html.contains("<a href=\"//evil"), "{name}.{field}");
+            assert!(content.html.contains("&lt;script&gt;"), "{name}.{field}");
             assert!(
-                letter.text.contains(attack) || letter.subject.contains(attack),
+                content.text.contains(attack) || content.subject.contains(attack),
                 "{name}.{field}"
             );
         }
@@ -248,29 +255,33 @@ fn markup_in_data_is_text() {
 
 #[test]
 fn data_is_never_read_as_a_template() {
-    let letter = invitation(json!({"programme": "{{ company }}{% if %}"})).unwrap();
-    assert_eq!(letter.subject, "Grace Hopper invites you to {{ company }}{% if %}");
+    let content = invitation(json!({"programme": "{{ company }}{% if %}"})).unwrap();
+    assert_eq!(content.subject, "Grace Hopper invites you to {{ company }}{% if %}");
 }
 
 #[test]
 fn typed_lines_keep_their_breaks() {
-    let letter = invitation(json!({"note": "One\r\nTwo & <b>"})).unwrap();
-    assert!(letter.html.contains("One<br>\nTwo &amp; &lt;b&gt;"), "{}", letter.html);
-    assert!(letter.text.contains("One\nTwo & <b>"), "{}", letter.text);
+    let content = invitation(json!({"note": "One\r\nTwo & <b>"})).unwrap();
+    assert!(
+        content.html.contains("One<br>\nTwo &amp; &lt;b&gt;"),
+        "{}",
+        content.html
+    );
+    assert!(content.text.contains("One\nTwo & <b>"), "{}", content.text);
 }
 
 #[test]
 fn a_link_is_a_web_address_or_nothing() {
-    let letter = invitation(json!({})).unwrap();
+    let content = invitation(json!({})).unwrap();
     assert!(
-        letter.html.contains("href=\"https://app.example.com/i?t=1&amp;u=2\""),
+        content.html.contains("href=\"https://app.example.com/i?t=1&amp;u=2\""),
         "{}",
-        letter.html
+        content.html
     );
     assert!(
-        letter.text.contains("\nhttps://app.example.com/i?t=1&u=2\n"),
+        content.text.contains("\nhttps://app.example.com/i?t=1&u=2\n"),
         "{}",
-        letter.text
+        content.text
     );
     let quoted = invitation(json!({"acceptUrl": "https://a.example/\" onclick=\"x"})).unwrap();
     assert!(
@@ -358,16 +369,16 @@ fn a_subject_is_one_line() {
 }
 
 #[test]
-fn a_letter_has_a_size() {
+fn a_content_has_a_size() {
     // 200 kB of text fits once in each part; escaped to five times its size it does not.
     assert!(invitation(json!({"note": "a".repeat(200_000)})).is_ok());
     assert_eq!(
         invitation(json!({"note": "&".repeat(200_000)})).err(),
-        Some(RenderError::LetterTooLarge)
+        Some(RenderError::ContentTooLarge)
     );
     assert_eq!(
         invitation(json!({"note": "a".repeat(300_000)})).err(),
-        Some(RenderError::LetterTooLarge)
+        Some(RenderError::ContentTooLarge)
     );
 }
 

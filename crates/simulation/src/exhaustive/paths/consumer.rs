@@ -3,7 +3,7 @@
 use super::{ALWAYS, ORPHAN, Path, STRANGE, USUAL, notices, three};
 use crate::script::Io;
 use crate::setting::{BATCH_FAMILY, Fact, Profile, START_MS, fact_of};
-use crate::stage::{LOST_ANSWER, REFUSED, UNAVAILABLE};
+use crate::stage::{LOST_RESPONSE, REFUSED, UNAVAILABLE};
 
 fn one_invitation() -> Vec<Fact> {
     vec![fact_of(0, "invitation", ALWAYS, true)]
@@ -55,7 +55,7 @@ pub const ALL: &[Path] = &[
     Path {
         name: "consumer, a batch in doubt, one message of it",
         facts: together,
-        prepare: |stage| stage.called(&[0, 1, 2], LOST_ANSWER),
+        prepare: |stage| stage.called(&[0, 1, 2], LOST_RESPONSE),
         go: |stage| _ = stage.consumer(&[1], &[]),
         ..USUAL
     },
@@ -63,7 +63,7 @@ pub const ALL: &[Path] = &[
         name: "consumer, a batch in doubt with somebody who is suppressed now",
         facts: together,
         prepare: |stage| {
-            stage.called(&[0, 1, 2], LOST_ANSWER);
+            stage.called(&[0, 1, 2], LOST_RESPONSE);
             let fact = stage.fact(2);
             stage.sim.suppress(&fact.to);
         },
@@ -84,7 +84,7 @@ pub const ALL: &[Path] = &[
     Path {
         name: "consumer, a retry in doubt",
         facts: one_invitation,
-        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         ..USUAL
     },
     Path {
@@ -199,14 +199,14 @@ pub const ALL: &[Path] = &[
     Path {
         name: "consumer, a second copy",
         profile: Profile::SecondCopy,
-        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         ..USUAL
     },
     Path {
         name: "consumer, both copies in doubt",
         profile: Profile::SecondCopy,
         prepare: |stage| {
-            stage.called(&[0], LOST_ANSWER);
+            stage.called(&[0], LOST_RESPONSE);
             stage.called_again(&[0], UNAVAILABLE);
             stage.wait(60_000);
         },
@@ -215,7 +215,7 @@ pub const ALL: &[Path] = &[
     },
     Path {
         name: "consumer, paced",
-        profile: Profile::Paced,
+        profile: Profile::RateLimited,
         facts: five,
         prepare: |stage| stage.enqueued(&[0, 1, 2, 3, 4]),
         go: |stage| _ = stage.consumer(&[0, 1, 2, 3, 4], &[]),

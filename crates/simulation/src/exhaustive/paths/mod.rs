@@ -6,7 +6,7 @@ use super::Path;
 use crate::oracle::Role;
 use crate::script::Io;
 use crate::setting::{Fact, HELD_FAMILY, Profile, START_MS, fact_of};
-use crate::stage::{LOST_ANSWER, Stage, UNAVAILABLE};
+use crate::stage::{LOST_RESPONSE, Stage, UNAVAILABLE};
 
 const ALWAYS: (Option<i64>, Option<i64>) = (None, None);
 /// A message that nobody understands.
@@ -115,7 +115,7 @@ const OTHERS: &[Path] = &[
         profile: Profile::Short,
         facts: for_the_relay,
         prepare: |stage| {
-            stage.called(&[1], LOST_ANSWER);
+            stage.called(&[1], LOST_RESPONSE);
             stage.claimed(&[3]);
             stage.enqueued(&[2]);
             stage.pending(&[0, 5, 6, 7]);
@@ -186,7 +186,7 @@ const OTHERS: &[Path] = &[
     },
     Path {
         name: "an event, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         go: |stage| stage.tell(0, "complained", true),
         role: Role::Receipts,
         at_least: &[(Io::Database, 1)],
@@ -206,7 +206,7 @@ const OTHERS: &[Path] = &[
     },
     Path {
         name: "an event without our id, which waits for the answer's repetition",
-        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         go: |stage| stage.tell(0, "bounced", false),
         role: Role::Receipts,
         at_least: &[(Io::Database, 1)],

@@ -47,25 +47,25 @@ const TABLE: &[(u16, Body, Want)] = &[
     // 2xx: only a usable id is an acceptance.
     (200, Raw(r#"{"id":"49a3999c-0ce1-4ea6-ab68-afcd6dc2e794"}"#), Accepted),
     (201, Raw(r#"{"id":"e_1.x","more":[1]}"#), Accepted),
-    (200, Raw("{}"),                         Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(r#"{"id":null}"#),             Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(r#"{"id":""}"#),               Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(r#"{"id":7}"#),                Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(r#"{"id":["a"]}"#),            Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(r#"{"id":"a b"}"#),            Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(r#"{"id":".."}"#),             Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(r#"{"id":"ä"}"#),              Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(r#"{"id":"a\nb"}"#),           Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(r#"{"data":{"id":"a"}}"#),     Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(r#"[{"id":"a"}]"#),            Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(r#"{"id":"49a3999c-0ce1"#),    Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(r#"{"id":"a"} trailing"#),     Ambiguous(Code::AnswerWithoutId)),
-    (200, Raw(""),                           Ambiguous(Code::AnswerWithoutId)),
-    (200, HTML,                              Ambiguous(Code::AnswerWithoutId)),
-    (200, Error("application_error", "x"),   Ambiguous(Code::AnswerWithoutId)),
-    (200, Lost,                              Ambiguous(Code::AnswerWithoutId)),
-    (204, Raw(""),                           Ambiguous(Code::AnswerWithoutId)),
-    (202, HTML,                              Ambiguous(Code::AnswerWithoutId)),
+    (200, Raw("{}"),                         Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(r#"{"id":null}"#),             Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(r#"{"id":""}"#),               Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(r#"{"id":7}"#),                Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(r#"{"id":["a"]}"#),            Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(r#"{"id":"a b"}"#),            Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(r#"{"id":".."}"#),             Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(r#"{"id":"ä"}"#),              Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(r#"{"id":"a\nb"}"#),           Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(r#"{"data":{"id":"a"}}"#),     Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(r#"[{"id":"a"}]"#),            Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(r#"{"id":"49a3999c-0ce1"#),    Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(r#"{"id":"a"} trailing"#),     Ambiguous(Code::ResponseWithoutId)),
+    (200, Raw(""),                           Ambiguous(Code::ResponseWithoutId)),
+    (200, HTML,                              Ambiguous(Code::ResponseWithoutId)),
+    (200, Error("application_error", "x"),   Ambiguous(Code::ResponseWithoutId)),
+    (200, Lost,                              Ambiguous(Code::ResponseWithoutId)),
+    (204, Raw(""),                           Ambiguous(Code::ResponseWithoutId)),
+    (202, HTML,                              Ambiguous(Code::ResponseWithoutId)),
     // 3xx.
     (301, HTML,                              Misconfigured(Code::EndpointWrong)),
     (304, Lost,                              Misconfigured(Code::EndpointWrong)),
@@ -77,10 +77,10 @@ const TABLE: &[(u16, Body, Want)] = &[
     (400, Error("validation_error", "Invalid `to` field."),      Refused(Code::ValidationError)),
     (400, Error("something_new", ""),                            KEPT),
     (400, Raw("{}"),                                             KEPT),
-    (400, HTML,                                                  Ambiguous(Code::AnswerUnreadable)),
-    (400, Raw(r#"{"name":"validation_err"#),                     Ambiguous(Code::AnswerUnreadable)),
-    (400, Raw("[]"),                                             Ambiguous(Code::AnswerUnreadable)),
-    (400, Lost,                                                  Ambiguous(Code::AnswerUnreadable)),
+    (400, HTML,                                                  Ambiguous(Code::ResponseUnreadable)),
+    (400, Raw(r#"{"name":"validation_err"#),                     Ambiguous(Code::ResponseUnreadable)),
+    (400, Raw("[]"),                                             Ambiguous(Code::ResponseUnreadable)),
+    (400, Lost,                                                  Ambiguous(Code::ResponseUnreadable)),
     // 401 and 402.
     (401, Error("missing_api_key", ""),                          Misconfigured(Code::MissingApiKey)),
     (401, Error("restricted_api_key", ""),                       Misconfigured(Code::RestrictedApiKey)),
@@ -152,8 +152,8 @@ const TABLE: &[(u16, Body, Want)] = &[
     (451, Lost,                                                  KEPT),
     (499, HTML,                                                  Ambiguous(Code::RequestInterrupted)),
     (418, Error("something_new", ""),                            KEPT),
-    (431, HTML,                                                  Ambiguous(Code::AnswerUnreadable)),
-    (431, Lost,                                                  Ambiguous(Code::AnswerUnreadable)),
+    (431, HTML,                                                  Ambiguous(Code::ResponseUnreadable)),
+    (431, Lost,                                                  Ambiguous(Code::ResponseUnreadable)),
     // The message decides.
     (400, Error("something_new", "A header is invalid."),        Refused(Code::BadRequest)),
     (418, Error("something_new", "It has a virus."),             Refused(Code::RequestRefused)),
@@ -201,8 +201,8 @@ fn bytes(body: Body) -> Option<Vec<u8>> {
     }
 }
 
-fn answer(status: u16, body: Body, retry_after: Option<&str>) -> Answer {
-    let response = MailAnswer::Response {
+fn response_of(status: u16, body: Body, retry_after: Option<&str>) -> ProviderResponse {
+    let response = CallResult::Response {
         status,
         headers: crate::provider::retry_after::as_headers(retry_after),
         body: bytes(body),
@@ -210,17 +210,17 @@ fn answer(status: u16, body: Body, retry_after: Option<&str>) -> Answer {
     classify(&response, late())
 }
 
-fn shape(answer: &Answer) -> Want {
-    match answer {
-        Answer::Accepted { .. } => Accepted,
-        Answer::Refused { code } | Answer::Malformed { code } => Refused(*code),
-        Answer::Unexplained { code } => Want::Unexplained(*code),
-        Answer::Declined { code } | Answer::Unavailable { code } => Declined(*code),
-        Answer::Throttled { kind, .. } => Throttled(*kind),
-        Answer::Misconfigured { code } => Misconfigured(*code),
-        Answer::InProgress { .. } => InProgress,
-        Answer::PayloadConflict => PayloadConflict,
-        Answer::Ambiguous { code, .. } => Ambiguous(*code),
+fn shape(response: &ProviderResponse) -> Want {
+    match response {
+        ProviderResponse::Accepted { .. } => Accepted,
+        ProviderResponse::Refused { code } | ProviderResponse::Malformed { code } => Refused(*code),
+        ProviderResponse::Unexplained { code } => Want::Unexplained(*code),
+        ProviderResponse::Declined { code } | ProviderResponse::Unavailable { code } => Declined(*code),
+        ProviderResponse::Throttled { kind, .. } => Throttled(*kind),
+        ProviderResponse::Misconfigured { code } => Misconfigured(*code),
+        ProviderResponse::InProgress { .. } => InProgress,
+        ProviderResponse::PayloadConflict => PayloadConflict,
+        ProviderResponse::Ambiguous { code, .. } => Ambiguous(*code),
     }
 }
 
@@ -228,8 +228,13 @@ fn shape(answer: &Answer) -> Want {
 fn the_table_holds() {
     let wrong: Vec<String> = TABLE
         .iter()
-        .filter(|(status, body, want)| shape(&answer(*status, *body, None)) != *want)
-        .map(|(status, body, want)| format!("{status} {body:?}: {:?} and not {want:?}", answer(*status, *body, None)))
+        .filter(|(status, body, want)| shape(&response_of(*status, *body, None)) != *want)
+        .map(|(status, body, want)| {
+            format!(
+                "{status} {body:?}: {:?} and not {want:?}",
+                response_of(*status, *body, None)
+            )
+        })
         .collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
@@ -274,13 +279,13 @@ fn every_code_is_used() {
 }
 
 #[test]
-fn no_answer_at_all_is_a_doubt() {
+fn no_response_at_all_is_a_doubt() {
     assert_eq!(
-        shape(&classify(&MailAnswer::TimedOut, late())),
+        shape(&classify(&CallResult::TimedOut, late())),
         Ambiguous(Code::TimedOut)
     );
     assert_eq!(
-        shape(&classify(&MailAnswer::Disconnected, late())),
+        shape(&classify(&CallResult::Disconnected, late())),
         Ambiguous(Code::Disconnected)
     );
 }
@@ -291,7 +296,7 @@ fn the_message_id_is_the_providers() {
     let accept = |id: &str| {
         let body = Some(format!("{{\"id\":\"{id}\"}}").into_bytes());
         classify(
-            &MailAnswer::Response {
+            &CallResult::Response {
                 status: 200,
                 headers: Vec::new(),
                 body,
@@ -299,13 +304,13 @@ fn the_message_id_is_the_providers() {
             late(),
         )
     };
-    assert_eq!(accept(&id), Answer::Accepted { message_id: id.clone() });
-    assert_eq!(shape(&accept(&format!("{id}a"))), Ambiguous(Code::AnswerWithoutId));
+    assert_eq!(accept(&id), ProviderResponse::Accepted { message_id: id.clone() });
+    assert_eq!(shape(&accept(&format!("{id}a"))), Ambiguous(Code::ResponseWithoutId));
 }
 
 #[test]
 fn messages_are_matched_in_any_case_and_within_reach() {
-    let upper = answer(
+    let upper = response_of(
         403,
         Error("validation_error", "ONLY SEND TESTING EMAILS TO YOUR OWN EMAIL ADDRESS"),
         None,
@@ -318,7 +323,7 @@ fn messages_are_matched_in_any_case_and_within_reach() {
             .into_bytes(),
     );
     let cut = classify(
-        &MailAnswer::Response {
+        &CallResult::Response {
             status: 403,
             headers: Vec::new(),
             body,

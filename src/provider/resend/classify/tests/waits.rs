@@ -4,9 +4,10 @@ use proptest::prelude::*;
 
 use super::*;
 
-fn wait_of(answer: &Answer) -> Option<u64> {
-    if let Answer::Throttled { wait, .. } | Answer::InProgress { wait } | Answer::Ambiguous { wait: Some(wait), .. } =
-        answer
+fn wait_of(response: &ProviderResponse) -> Option<u64> {
+    if let ProviderResponse::Throttled { wait, .. }
+    | ProviderResponse::InProgress { wait }
+    | ProviderResponse::Ambiguous { wait: Some(wait), .. } = response
     {
         return Some(wait.as_secs());
     }
@@ -44,7 +45,7 @@ fn waits() {
     ];
     for (status, body, header, seconds) in cases {
         assert_eq!(
-            wait_of(&answer(status, body, header)),
+            wait_of(&response_of(status, body, header)),
             seconds,
             "{status} {body:?} {header:?}"
         );
@@ -53,7 +54,7 @@ fn waits() {
 
 proptest! {
     #[test]
-    fn no_answer_makes_it_panic_or_wait_for_ever(
+    fn no_response_makes_it_panic_or_wait_for_ever(
         status in prop_oneof![any::<u16>(), 100u16..600],
         retry_after in prop::option::of(".{0,80}"),
         body in prop::option::of(prop_oneof![
@@ -62,12 +63,12 @@ proptest! {
         ]),
         now in any::<i64>(),
     ) {
-        let response = MailAnswer::Response { status, headers: crate::provider::retry_after::as_headers(retry_after), body };
-        let answer = classify(&response, Millis::new(now));
-        if matches!(answer, Answer::Accepted { .. }) {
+        let response = CallResult::Response { status, headers: crate::provider::retry_after::as_headers(retry_after), body };
+        let classified = classify(&response, Millis::new(now));
+        if matches!(classified, ProviderResponse::Accepted { .. }) {
             prop_assert!((200..=299).contains(&status));
         }
-        if let Some(seconds) = wait_of(&answer) {
+        if let Some(seconds) = wait_of(&classified) {
             prop_assert!((1..=86_400).contains(&seconds));
         }
     }

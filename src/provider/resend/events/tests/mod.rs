@@ -39,7 +39,7 @@ fn read_value(event: &Value) -> Reading {
 /// An event that is about a mail.
 fn about(kind: &str, changes: &Value) -> DeliveryEvent {
     match read_value(&event(kind, changes)) {
-        Reading::About(receipt) => receipt,
+        Reading::About(provider_event) => provider_event,
         other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => {
             panic!("{kind} with {changes} is {other:?}")
         }
@@ -185,7 +185,7 @@ fn a_time_is_read_in_both_forms_and_never_invented() {
         let mut event = event("email.sent", &json!({}));
         event["created_at"] = time;
         match read_value(&event) {
-            Reading::About(receipt) => Some(receipt.at.get()),
+            Reading::About(provider_event) => Some(provider_event.at.get()),
             other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => {
                 assert_eq!(other, not_understood("receipt_time_invalid"));
                 None
@@ -262,8 +262,8 @@ fn a_bounce_is_of_the_kind_that_it_says() {
         ("Undetermined", BounceKind::Undetermined),
         ("", BounceKind::Undetermined),
     ] {
-        let receipt = about("email.bounced", &json!({ "bounce": { "type": kind } }));
-        assert_eq!(receipt.bounce, Some(expected), "{kind}");
+        let provider_event = about("email.bounced", &json!({ "bounce": { "type": kind } }));
+        assert_eq!(provider_event.bounce, Some(expected), "{kind}");
     }
     let complained = about("email.complained", &json!({ "bounce": { "type": "Permanent" } }));
     assert_eq!(complained.bounce, None);
@@ -303,7 +303,7 @@ fn the_mail_of_another_environment_is_left_to_it() {
 #[test]
 fn a_mail_is_known_by_its_id_and_ours_by_its_tag_or_its_message_id() {
     let ids = |changes: Value| match read_value(&event("email.sent", &changes)) {
-        Reading::About(receipt) => (Some(receipt.message_id), receipt.tagged_id),
+        Reading::About(provider_event) => (Some(provider_event.message_id), provider_event.tagged_id),
         other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => {
             assert_eq!(other, not_understood("receipt_without_mail"), "{changes}");
             (None, None)

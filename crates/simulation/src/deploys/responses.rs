@@ -1,0 +1,237 @@
+//! Callers make their requests, and what they are told is held against what they were told before and what the provider saw.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use serde_json::{Value as Json, json};
+
+use super::requests::{APPLICATION, Request, WAYS, Way, needs_resend};
+use super::settings::ORIGIN;
+use super::{ABOUT, Deployment};
+use crate::endpoints::{Ask, ask};
+use crate::letterbox;
+use crate::oracle::Role;
+use crate::report::Invariant::{D1, D2, I1, I5};
+use crate::setting::{Fact, SHADOW_FAMILY, SWITCHED_FAMILY};
+use crate::sim::Sim;
+
+/// How often a caller repeats a request that was not answered well.
+const TRIES_MAX: u32 = 4;
+
+/// What the callers of a run have seen.
+#[derive(Default)]
+pub struct Seen {
+    /// The id in the link of each invitation, by its fact.
+    invitations: RefCell<BTreeMap<String, Json>>,
+    /// When a caller was first told of the correction of a notice that nobody was sending, by the notice's fact.
+    corrected: RefCell<BTreeMap<String, i64>>,
+    /// The letters whose fact was not recorded when they were written.
+    new_contents: RefCell<BTreeSet<String>>,
+}
+
+impl Seen {
+    /// Whether a deployment may refuse this letter.
+    pub fn is_new_content(&self, id: &str) -> bool {
+        self.new_contents.borrow().contains(id)
+    }
+}
+
+/// One try of a request.
+struct Try<'a> {
+    sim: &'a Sim,
+    request: &'a Request,
+    deployment: &'a Deployment,
+    asked_at: i64,
+    /// For each mail, whether it was recorded by then.
+    recorded: Vec<bool>,
+}
+
+/// Makes a request until it is answered.
+pub async fn call(sim: &Rc<Sim>, request: &Request) {
+    let is_recorded = |mail: &Fact| sim.oracle.row_of(&mail.name).is_some();
+    if request.mails.iter().all(is_recorded) {
+        sim.oracle.report().event(WAYS[request.way as usize].1);
+    }
+    // Each way has another that leads to the same mail: a replay, a page, or a request for what a letter has brought.
+    let is_other_way = sim.choices.chance(ABOUT, 300);
+    let first = &request.mails[0];
+    if request.way == Way::Letterbox && !(is_other_way && is_recorded(first)) {
+        let id = format!("letter-at-{}", sim.now());
+        if !is_recorded(first) {
+            sim.seen.new_contents.borrow_mut().insert(id.clone());
+        }
+        return letterbox::put(sim, first, &id, false).await;
+    }
+    let mut has_applied = request.way != Way::Decision;
+    for attempt in 0..TRIES_MAX {
+        if !has_applied {
+            let form = asked(sim, request, is_other_way, "/v1/flows/applications", &request.body);
+            has_applied = matches!(ask(sim, Role::Intake, &form).await, Some((202, _)));
+        }
+        let this = Try {
+            sim,
+            request,
+            deployment: sim.setting.deployed_at(sim.now()).expect("the run deploys"),
+            asked_at: sim.now(),
+            recorded: request.mails.iter().map(is_recorded).collect(),
+        };
+        if has_applied {
+            match ask(sim, Role::Intake, &what(sim, request, is_other_way)).await {
+                Some((..300, response)) => return this.accepted(&response),
+                Some((status @ ..500, response)) => {
+                    return this.refused(status, &response["code"], 0..request.mails.len());
+                }
+                _ => {}
+            }
+        }
+        sim.kernel.sleep(1_000 << attempt).await;
+    }
+}
+
+fn what(sim: &Sim, request: &Request, is_other_way: bool) -> Ask {
+    let to = |path: &str| asked(sim, request, false, path, &request.body);
+    let form = |path| asked(sim, request, is_other_way, path, &request.body);
+    let keyed = |path, key| Ask {
+        idempotency_key: Some(key),
+        is_permissive: request.way == Way::PermissiveBatch,
+        ..to(path)
+    };
+    match request.way {
+        Way::Intents | Way::Revisions if is_other_way => {
+            let replay = json!({ "batch": "again", "intents": request.body["intents"] });
+            asked(sim, request, false, "/v1/replays", &replay)
+        }
+        Way::Intents | Way::Revisions | Way::Letterbox => to("/v1/intents"),
+        Way::Email => keyed("/emails", "one"),
+        Way::StrictBatch => keyed("/emails/batch", "strict"),
+        Way::PermissiveBatch => keyed("/emails/batch", "permissive"),
+        Way::Pledge => form("/v1/flows/pledges"),
+        Way::Demo => form("/v1/flows/demo-requests"),
+        Way::Invitations => to("/v1/flows/invitations"),
+        Way::Renewals => to("/v1/flows/renewal-notices"),
+        Way::Decision => Ask {
+            body: json!({ "decision": "accepted" }).to_string(),
+            ..to(&format!("/v1/flows/applications/{APPLICATION}/decision"))
+        },
+    }
+}
+
+fn asked(sim: &Sim, request: &Request, by_page: bool, path: &str, body: &Json) -> Ask {
+    let of_shop = sim.setting.deployed_at(sim.now()).map(Deployment::authorization);
+    let token = if request.is_blogs { Some("Bearer blog") } else { of_shop };
+    Ask {
+        method: "POST",
+        path: path.to_owned(),
+        body: body.to_string(),
+        authorization: token.filter(|_| !by_page),
+        origin: by_page.then_some(ORIGIN),
+        ..Ask::default()
+    }
+}
+
+impl Try<'_> {
+    fn accepted(&self, response: &Json) {
+        let (sim, request) = (self.sim, self.request);
+        let is_form = [Way::Pledge, Way::Demo].contains(&request.way);
+        let lists = ["intents", "data", "mails", "colleagues", "notices"];
+        let list = lists.iter().find_map(|name| response[name].as_array());
+        let one = (!is_form).then(|| response.get("mail").unwrap_or(response));
+        let mut items = list.into_iter().flatten().chain(one.filter(|_| list.is_none()));
+        for (at, mail) in request.mails.iter().enumerate() {
+            let mut errors = response["errors"].as_array().into_iter().flatten();
+            if errors.any(|error| error["index"] == at) {
+                self.refused(200, &json!("an entry in errors"), at..at + 1);
+                continue;
+            }
+            let item = items.next().unwrap_or(&Json::Null);
+            // A page is not told the ids.
+            let own = sim.oracle.row_of(&mail.name).filter(|_| is_form && list.is_none());
+            let id = own.as_ref().map_or(item["id"].as_str(), |row| Some(&row.id));
+            sim.oracle
+                .told(&mail.name, id.unwrap_or("nothing"), self.asked_at, sim.now());
+            sim.oracle.report().checked(D1);
+            let (mut invitations, link) = (sim.seen.invitations.borrow_mut(), &item["invitationId"]);
+            if item["outcome"] == "changed" || invitations.entry(mail.name.clone()).or_insert(link.clone()) != link {
+                let what = format!("{} is said to be another mail than before", mail.name);
+                sim.oracle.violation(D1, what);
+            }
+        }
+        for fact in &request.replaces {
+            let status = sim.oracle.row_of(fact).map(|row| row.status).unwrap_or_default();
+            // A later repetition could still cancel it, and so hide this from the provider.
+            if status == "pending" {
+                sim.oracle
+                    .violation(D2, format!("{fact} still waits after its correction"));
+            }
+            if status != "processing" {
+                sim.seen.corrected.borrow_mut().entry(fact.clone()).or_insert(sim.now());
+            }
+        }
+    }
+
+    /// A refusal of these mails is right only if one of them is new, and the settings give a reason.
+    fn refused(&self, status: u16, code: &Json, mails: std::ops::Range<usize>) {
+        let (oracle, request) = (&self.sim.oracle, self.request);
+        // Such an app may not even learn that there is an application.
+        if request.way == Way::Decision && status == 403 && self.deployment.hides_applications() {
+            return;
+        }
+        oracle.report().checked(D1);
+        let name = &request.mails[mails.start].name;
+        // What a permissive batch refused at first, it refuses again.
+        let is_first_response = status == 200 && request.mails.iter().any(|mail| oracle.row_of(&mail.name).is_some());
+        let has_reason = is_first_response
+            || self.deployment.may_refuse(!request.is_blogs)
+            || request.mails[mails.clone()].iter().any(needs_resend);
+        if !self.recorded[mails].contains(&false) {
+            oracle.violation(D1, format!("{name} is recorded, and was refused with {status} {code}"));
+        } else if status == 409 || !has_reason {
+            oracle.violation(I1, format!("{name} is right, and was refused with {status} {code}"));
+        } else {
+            oracle.report().event("repeated: a new mail was refused");
+        }
+    }
+}
+
+/// When all is quiet: what was corrected has not gone out since, and nothing else was kept from the provider without a reason.
+pub fn end(sim: &Sim) {
+    let (oracle, requests) = (&sim.oracle, &sim.setting.deploys.requests);
+    let by_people = ["producer: cancels", "operator: purges"].map(|order| oracle.report().events.contains_key(order));
+    for (request, mail) in requests
+        .iter()
+        .flat_map(|one| one.mails.iter().map(move |mail| (one, mail)))
+    {
+        let Some(row) = oracle.row_of(&mail.name) else { continue };
+        if let Some(at) = sim.seen.corrected.borrow().get(&mail.name) {
+            oracle.report().checked(D2);
+            if oracle.last_call(&row) > *at {
+                oracle.violation(D2, format!("{} goes out after its correction", mail.name));
+            }
+        }
+        let corrects =
+            |other: &Request| other.replaces.contains(&mail.name) && oracle.row_of(&other.mails[0].name).is_some();
+        // The other states ask for a person, or have promises of their own.
+        let is_lost = match row.status.as_str() {
+            "canceled" => {
+                let is_replaced = row.cause == "replaced_by_copy"
+                    && oracle
+                        .rows()
+                        .values()
+                        .any(|copy| copy.copy_of.as_ref() == Some(&row.id));
+                !by_people.contains(&true) && !requests.iter().any(corrects) && !is_replaced
+            }
+            "shadowed" => ![SHADOW_FAMILY, SWITCHED_FAMILY].contains(&mail.family),
+            _ => false,
+        };
+        if is_lost {
+            oracle.violation(I1, format!("{} is {}, and nobody wanted that", mail.name, row.status));
+        }
+        if oracle
+            .link_of(&row.id)
+            .is_some_and(|link| link.contains(".blog.") != request.is_blogs)
+        {
+            oracle.violation(I5, format!("{} has the other app's link", mail.name));
+        }
+    }
+}

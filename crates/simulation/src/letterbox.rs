@@ -1,0 +1,117 @@
+//! Apps that share the database: they put letters into the letterbox in transactions of their own, say the same ones again,
+//! state facts that came to the endpoint as well, and are gone after their commit. Some wake the program, and most do not.
+
+use std::rc::Rc;
+
+use serde_json::json;
+
+use super::choices::Subject;
+use super::endpoints::{Ask, ask};
+use super::ledger;
+use super::oracle::Role;
+use super::report::Invariant;
+use super::setting::{Fact, Program};
+use super::sim::Sim;
+
+/// How many of a thousand runs have such apps.
+const RUNS_PERMILLE: u32 = 300;
+/// How many of a thousand facts come this way there, too.
+const FACTS_PERMILLE: u32 = 400;
+/// The links of letters are unlike those of requests.
+const MINTED_FROM: u64 = 1_000_000;
+
+/// Starts the apps of a run.
+pub fn start(sim: &Rc<Sim>) {
+    if !sim.choices.chance(Subject::Letters, RUNS_PERMILLE) {
+        return;
+    }
+    let spread = u32::try_from(sim.setting.active_ms.min(240_000)).expect("short");
+    for (number, fact) in sim.setting.facts.iter().enumerate() {
+        if !sim.choices.chance(Subject::Letters, FACTS_PERMILLE) {
+            continue;
+        }
+        let times = 1 + sim.choices.below(Subject::Letters, 2);
+        for time in 0..times {
+            let id = format!("letter-{number}-{time}");
+            let at = i64::from(sim.choices.below(Subject::Letters, spread));
+            let other = sim.choices.chance(Subject::Letters, 60);
+            let (world, fact) = (Rc::clone(sim), fact.clone());
+            sim.kernel.spawn(0, async move {
+                world.kernel.sleep(at).await;
+                put(&world, &fact, &id, other).await;
+            });
+        }
+    }
+}
+
+pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
+    sim.oracle.stated(&fact.name, other);
+    let number = id
+        .bytes()
+        .fold(MINTED_FROM, |sum, byte| sum * 7 % 1_000_003 + u64::from(byte));
+    let intent = ledger::minted(if other { &fact.other } else { &fact.intent }, MINTED_FROM + number);
+    sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
+    sim.letterbox_rows.borrow_mut().insert(id.to_owned(), fact.name.clone());
+    sim.note(|| format!("an app puts {} into the letterbox as {id}", fact.name));
+    sim.oracle.report().event("letter: put into the letterbox");
+    // Whoever lost the answer to its commit says it again.
+    if sim.choices.chance(Subject::Letters, 200) {
+        sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
+    }
+    if sim.choices.chance(Subject::Letters, 300) {
+        let what = Ask {
+            method: "POST",
+            path: "/v1/wake".to_owned(),
+            body: json!({ "ids": [id] }).to_string(),
+            authorization: Some("Bearer producer"),
+            ..Ask::default()
+        };
+        if ask(sim, Role::Intake, &what)
+            .await
+            .is_some_and(|(status, _)| status == 200)
+        {
+            sim.oracle.report().event("letter: woken");
+        }
+    }
+}
+
+/// Whether no letter waits any more.
+pub fn are_closed(sim: &Rc<Sim>) -> bool {
+    sim.letterbox_rows
+        .borrow()
+        .keys()
+        .all(|id| sim.store.letterbox_row(id) != (None, None))
+}
+
+/// When all has been quiet: every letter became the row of its fact, or asks for a person with a reason that is true.
+pub fn end(sim: &Rc<Sim>) {
+    for (id, fact) in sim.letterbox_rows.borrow().iter() {
+        sim.oracle.report().checked(Invariant::I1);
+        match sim.store.letterbox_row(id) {
+            (Some(row), None) => {
+                sim.oracle.report().event("letter: adopted");
+                sim.oracle.adopted(fact, &row);
+            }
+            (None, Some(code)) => {
+                sim.oracle.report().event("letter: refused");
+                let contradicted =
+                    code == "key_known_with_other_meaning" && sim.oracle.stated_both([fact.as_str()].into_iter());
+                let too_old = code == "family_unknown" && sim.setting.programs.contains(&Program::RolledBack);
+                if !contradicted && !too_old && !sim.seen.is_new_content(id) {
+                    let what = format!("{id} ({fact}) was refused as {code}");
+                    sim.oracle.violation(Invariant::I1, what);
+                }
+                if sim.store.one_number(QUARANTINED, id) == 0 {
+                    let what = format!("{id} ({fact}) was refused, and nobody is told");
+                    sim.oracle.violation(Invariant::I1, what);
+                }
+            }
+            (row, code) => {
+                let what = format!("{id} ({fact}) still lies in the letterbox ({row:?}, {code:?})");
+                sim.oracle.violation(Invariant::I1, what);
+            }
+        }
+    }
+}
+
+const QUARANTINED: &str = "SELECT count(*) FROM parking WHERE hash = 'box-' || ?1";

@@ -1,0 +1,175 @@
+//! What may follow from an answer, judged by what the provider saw. A mail fails only by a refusal that was about it (A1). At a mail
+//! server it is in doubt from its handover on, and not before (A2). A request in doubt is given up only for a family with
+//! `at_least_once`, and once (I2).
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{CallId, Learned, Oracle, State, Who};
+use crate::report::Invariant::{A1, A2, I2, I3, I6};
+use crate::store::OutboxRow;
+
+#[derive(Default)]
+pub(super) struct Account {
+    /// The families with `at_least_once`.
+    pub(super) twice: &'static [&'static str],
+    /// The key that each row has given up in doubt.
+    pub(super) first_copies: BTreeMap<String, String>,
+    /// The provider for which each row was last sealed under a claim. The proof of a first copy puts that copy's into the row.
+    pub(super) sealed_for: BTreeMap<String, Option<String>>,
+    /// The rows that a provider has refused for their own sake.
+    bad: BTreeSet<String>,
+    /// The recipients whom a mail server does not know, by hash.
+    pub(super) unknown_users: BTreeSet<String>,
+    /// The rows whose dialogue came as far as the handover.
+    handed_over: BTreeSet<String>,
+}
+
+impl Oracle {
+    /// The provider refuses this call for what is in it.
+    pub fn is_bad(&self, call: CallId) {
+        let state = &mut *self.inner.borrow_mut();
+        state.responses.bad.extend(state.calls[call].rows.clone());
+    }
+
+    /// The provider refuses one address of this call. That is about a mail only if it has nobody else.
+    pub fn is_junk(&self, call: CallId, address: &str, is_unknown: bool) {
+        let state = &mut *self.inner.borrow_mut();
+        state.report.event("bystander: a junk address was refused");
+        for id in &state.calls[call].rows {
+            let all = &state.facts[&state.fact_of[id]].recipients;
+            if let Some(one) = all.iter().find(|one| one.address == address) {
+                state.responses.bad.extend((all.len() == 1).then(|| id.clone()));
+                state
+                    .responses
+                    .unknown_users
+                    .extend(is_unknown.then(|| one.hash.clone()));
+            }
+        }
+    }
+
+    /// Only the final dot is missing.
+    pub fn reaches_the_handover(&self, call: CallId) {
+        let state = &mut *self.inner.borrow_mut();
+        state.responses.handed_over.extend(state.calls[call].rows.clone());
+    }
+
+    /// The database must know by now that the mail may be taken, and the claim must not have run out.
+    pub fn writes_the_dot(&self, who: Who, now: i64, call: CallId) {
+        self.reaches_the_handover(call);
+        let state = &mut *self.inner.borrow_mut();
+        state.report.checked(A2);
+        for id in state.calls[call].rows.clone() {
+            let mut open = state
+                .attempts
+                .values()
+                .filter(|one| one.outbox_id == id && one.outcome.is_none());
+            match open.find(|one| !one.is_ruled_out && state.tokens[&one.token].0 == who.invocation) {
+                None => state.broken(A2, format!("{id} gets its final dot, and no attempt says so")),
+                Some(one) if state.claim_ends[&one.token] < now + who.skew => {
+                    state.broken(I6, format!("{id} gets its final dot after its claim"));
+                }
+                Some(_) => {}
+            }
+        }
+    }
+
+    /// What a worker can know of its dialogue has changed.
+    pub fn call_shows(&self, call: CallId, learned: Option<Learned>) {
+        self.inner.borrow_mut().calls[call].learned = learned;
+    }
+
+    /// Whether the mail of this fact has given up a request in doubt.
+    pub fn has_a_first_copy(&self, fact: &str) -> bool {
+        let state = self.inner.borrow();
+        state
+            .row_of
+            .get(fact)
+            .is_some_and(|id| state.responses.first_copies.contains_key(id))
+    }
+
+    /// The calls with the mail of this fact, under whatever key.
+    pub fn calls_for(&self, fact: &str) -> Vec<Call> {
+        let state = self.inner.borrow();
+        let has_it = |call: &&Call| state.row_of.get(fact).is_some_and(|id| call.rows.contains(id));
+        state.calls.iter().filter(has_it).cloned().collect()
+    }
+}
+
+/// A call as the world saw it.
+#[derive(Clone, Debug)]
+pub struct Call {
+    pub key: String,
+    pub provider: &'static str,
+    pub at: i64,
+    /// What the worker learned; `None` while it runs, or where it died.
+    pub learned: Option<Learned>,
+    /// The mail went out by this very call.
+    pub accepted: bool,
+    /// The ids of its rows.
+    pub rows: Vec<String>,
+    /// The worker waits for it no more.
+    pub has_ended: bool,
+}
+
+impl Call {
+    pub fn is_unclear(&self) -> bool {
+        matches!(self.learned, None | Some(Learned::Doubt))
+    }
+}
+
+impl State {
+    /// A row has changed.
+    pub(super) fn follows_from_its_responses(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
+        if row.status == "failed" && old.status == "processing" {
+            self.report.checked(A1);
+            if !self.responses.bad.contains(&row.id) {
+                self.broken(
+                    A1,
+                    format!("{} has failed ({}), and no refusal was about it", row.id, row.cause),
+                );
+            }
+        }
+        let first_copy = self.responses.first_copies.get(&row.id);
+        if row.doubts == 0 && row.status == "retry" && first_copy.is_some_and(|key| self.may_have_gone(key)) {
+            self.broken(
+                I3,
+                format!("{} has forgotten that its first copy may have gone out", row.id),
+            );
+        }
+        if row.doubts > old.doubts && old.status != "sent" && row.provider.as_deref() == Some("smtp") {
+            self.report.checked(A2);
+            if !self.responses.handed_over.contains(&row.id) {
+                self.broken(A2, format!("{} is in doubt before its handover", row.id));
+            } else if old
+                .token
+                .as_ref()
+                .is_none_or(|token| self.tokens[token].0 != who.invocation)
+            {
+                self.broken(A2, format!("{} is handed over without a claim", row.id));
+            }
+        }
+    }
+
+    /// A row gives up a key under which it may have gone out; whether its family and a fallback allow that.
+    pub(super) fn gets_a_second_copy(&mut self, who: Who, old: &OutboxRow) -> bool {
+        if !self.responses.twice.contains(&old.family.as_str())
+            || !self.pauses.fallback.workers.contains(&who.invocation)
+        {
+            return false;
+        }
+        self.report.event("fallback: a second copy");
+        if self
+            .responses
+            .first_copies
+            .insert(old.id.clone(), old.key.clone())
+            .is_some()
+        {
+            self.broken(I2, format!("{} gives up a second request in doubt", old.id));
+        }
+        true
+    }
+
+    pub(super) fn is_a_first_copy(&self, key: &str) -> bool {
+        self.responses.first_copies.values().any(|first| first == key)
+    }
+}

@@ -1,0 +1,215 @@
+//! Bugs of the provider's events and of operators' verdicts: proof, delivery, suppression.
+
+use sealpost::ports::database::Transaction;
+
+use super::{BASE, Parts, Planted};
+use crate::report::Invariant;
+
+pub const ALL: [&Planted; 17] = [
+    &MARKED_FIRST,
+    &PROOF_SPARES_UNKNOWN,
+    &PROOF_NEEDS_THE_CLAIM,
+    &LAST_WORD,
+    &BETTER_EVENT,
+    &NEVER_JOINED,
+    &EVERY_BOUNCE,
+    &COMPLAINTS_ONLY_SHOWN,
+    &OTHER_ENVIRONMENT,
+    &LIFTED_IN_VAIN,
+    &SENT_AGAIN_AND_AGAIN,
+    &CLICK_TAKES_ALL,
+    &OF_ANOTHER_MAIL,
+    &ABSENCE_NOTE,
+    &FULL_MAILBOX,
+    &ONLY_THIS_ACCOUNT,
+    &DOUBT_FORGOTTEN,
+];
+
+/// The event is recorded and marked as processed before its effects are written. If the Worker dies in between, the
+/// effects are lost, because the event's repetition counts as known.
+static MARKED_FIRST: Planted = Planted {
+    name: "an event is marked before its effects are written",
+    breaks: Invariant::I3,
+    parts: marked_first,
+    ..BASE
+};
+
+fn marked_first(transaction: &Transaction) -> Option<Parts> {
+    let at = |part: &str| transaction.statements.iter().position(|one| one.sql.contains(part));
+    let record = at("INSERT INTO receipts")?;
+    let mark = at("UPDATE receipts SET processed_at")?;
+    let rest = (0..transaction.statements.len())
+        .filter(|at| ![record, mark].contains(at))
+        .collect();
+    Some(vec![vec![record, mark], rest])
+}
+
+/// An unknown mail stays unknown, whatever proves it.
+static PROOF_SPARES_UNKNOWN: Planted = Planted {
+    name: "an event does not prove an unknown mail",
+    breaks: Invariant::I3,
+    sql: &[(
+        "AND (outbox.provider_message_id IS NULL\n      OR (outbox.cause = 'verdict_sent'",
+        "AND outbox.status <> 'unknown' AND (outbox.provider_message_id IS NULL\n      OR (outbox.cause = 'verdict_sent'",
+    )],
+    ..BASE
+};
+
+/// Nobody but the claim's holder moves a row.
+static PROOF_NEEDS_THE_CLAIM: Planted = Planted {
+    name: "an event does not prove a mail that somebody holds",
+    breaks: Invariant::I3,
+    sql: &[(
+        "AND (outbox.provider_message_id IS NULL\n      OR (outbox.cause = 'verdict_sent'",
+        "AND outbox.claim_token IS NULL AND (outbox.provider_message_id IS NULL\n      OR (outbox.cause = 'verdict_sent'",
+    )],
+    ..BASE
+};
+
+/// What arrives last counts, whenever it happened.
+static LAST_WORD: Planted = Planted {
+    name: "the order of arrival decides about the delivery",
+    breaks: Invariant::I1,
+    sql: &[
+        (
+            "WHERE r.outbox_id IN (SELECT id FROM touched)",
+            "WHERE (r.processed_at IS NULL OR instr(:event_ids, json_quote(r.event_id))) AND r.outbox_id IN (SELECT id FROM touched)",
+        ),
+        ("AND delivery IS NOT NULL),\nweighed", "AND false),\nweighed"),
+    ],
+    ..BASE
+};
+
+/// The later event counts, however bad the earlier one was.
+static BETTER_EVENT: Planted = Planted {
+    name: "delivered undoes bounced",
+    breaks: Invariant::I10,
+    sql: &[(
+        "ORDER BY worse DESC, detail IS 'permanent' DESC, at DESC",
+        "ORDER BY at DESC",
+    )],
+    ..BASE
+};
+
+/// An event that arrived before its mail's message id is never linked. The relay's join is a second guard behind the
+/// settle's, and both are removed.
+static NEVER_JOINED: Planted = Planted {
+    name: "an event that waits is never joined",
+    breaks: Invariant::I1,
+    sql: &[
+        (
+            "WHERE receipts.outbox_id IS NULL AND receipts.message_id",
+            "WHERE false AND receipts.message_id",
+        ),
+        ("AND found.outbox_id IS NOT NULL", "AND false"),
+    ],
+    ..BASE
+};
+
+/// A full mailbox is taken for one that is gone.
+static EVERY_BOUNCE: Planted = Planted {
+    name: "every bounce suppresses",
+    breaks: Invariant::I7,
+    sql: &[("AND r.detail = 'permanent'", "")],
+    ..BASE
+};
+
+/// The complaint stands in the row, and the next mail goes out.
+static COMPLAINTS_ONLY_SHOWN: Planted = Planted {
+    name: "a complaint suppresses nobody",
+    breaks: Invariant::I7,
+    sql: &[("(r.news = 'complained' OR (r.news = 'bounced'", "((r.news = 'bounced'")],
+    ..BASE
+};
+
+/// Two environments call themselves by one name.
+static OTHER_ENVIRONMENT: Planted = Planted {
+    name: "another environment's events are taken",
+    breaks: Invariant::I4,
+    config: |config| "staging".clone_into(&mut config.sender.environment),
+    ..BASE
+};
+
+/// An old event that is sent again brings back a lifted suppression.
+static LIFTED_IN_VAIN: Planted = Planted {
+    name: "an old event undoes a lift",
+    breaks: Invariant::I7,
+    sql: &[("excluded.news_at > coalesce(news_at, 0)", "true")],
+    ..BASE
+};
+
+/// Each click makes a row of its own. The index would refuse the second one.
+static SENT_AGAIN_AND_AGAIN: Planted = Planted {
+    name: "a second click sends once more",
+    breaks: Invariant::I2,
+    sql: &[
+        (
+            "WHERE id = :id AND status = 'unknown' AND resolved_at IS NULL)",
+            "WHERE id = :id AND status = 'unknown')",
+        ),
+        (
+            "length(idempotency_key) - length(resend)) || (resend + 1)",
+            "length(idempotency_key) - length(resend)) || (resend + 1) || '.' || :new_id",
+        ),
+    ],
+    schema: &[("CREATE UNIQUE INDEX outbox_resends", "CREATE INDEX outbox_resends")],
+    ..BASE
+};
+
+/// A click ends what a worker is sending just now.
+static CLICK_TAKES_ALL: Planted = Planted {
+    name: "an unsubscription ends a row that somebody holds",
+    breaks: Invariant::I9,
+    sql: &[(
+        "AND o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now",
+        "AND o.relay_at IS NOT NULL",
+    )],
+    ..BASE
+};
+
+/// An event without our tag proves an ambiguous mail that it matches, although its message id is known to be another
+/// mail's.
+static OF_ANOTHER_MAIL: Planted = Planted {
+    name: "an event about a known mail proves another to the same person",
+    breaks: Invariant::I4,
+    sql: &[(
+        "known.provider_message_id = :message_id)",
+        "known.provider_message_id = :message_id AND 0)",
+    )],
+    ..BASE
+};
+
+/// The bounce that an out-of-office reply causes outranks the delivery.
+static ABSENCE_NOTE: Planted = Planted {
+    name: "a transient bounce undoes delivered",
+    breaks: Invariant::I1,
+    sql: &[("FROM weighed WHERE NOT is_void", "FROM weighed")],
+    ..BASE
+};
+
+/// A mail that a full mailbox sent back stays delivered.
+static FULL_MAILBOX: Planted = Planted {
+    name: "every transient bounce is an absence note",
+    breaks: Invariant::I1,
+    sql: &[(" AND NOT said.is_refusal", "")],
+    ..BASE
+};
+
+/// An event without our id is looked for among the mails of the present account alone.
+static ONLY_THIS_ACCOUNT: Planted = Planted {
+    name: "an event finds no mail of a former account",
+    breaks: Invariant::I1,
+    sql: &[(
+        "AND o.provider_scope = s.scope",
+        "AND o.provider_scope = s.scope AND false",
+    )],
+    ..BASE
+};
+
+/// An event during a repetition is taken for the early event of a first attempt, although an earlier answer was lost.
+static DOUBT_FORGOTTEN: Planted = Planted {
+    name: "a mail in doubt ends as accepted by an event",
+    breaks: Invariant::I10,
+    sql: &[(" AND o.doubts = 1) AS is_early", ") AS is_early")],
+    ..BASE
+};

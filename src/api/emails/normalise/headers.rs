@@ -1,0 +1,91 @@
+//! Mends the further headers of a mail. Frameworks put all of a message's headers there, also those that its fields set.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Map, Value};
+
+use super::addresses::{AT, mailboxes, parsed};
+use super::{is_nothing, list, one_line, pairs, text_changed};
+use crate::mail::message::head::REPLY_TO_MAX;
+use crate::mail::message::headers::{VIA_EMAILS, is_reserved};
+use crate::mail::sorting::Gather;
+
+/// Headers that name the sender or recipients. Nobody can tell whether one that names somebody new is meant.
+const OF_PEOPLE: [&str; 4] = ["from", "to", "cc", "bcc"];
+/// Headers whose values are separated by spaces.
+const OF_IDS: [&str; 2] = ["references", "in-reply-to"];
+
+/// The headers as an object with one line for each name, without those that have no value. A provider takes each name once, so
+/// several values are joined.
+pub(in crate::api::emails) fn headers(value: Value) -> Value {
+    // The check refuses what has more, and the search below would be slow.
+    let Some(pairs) = pairs(value.clone()).filter(|pairs| pairs.len() <= 2 * VIA_EMAILS.count_max) else {
+        return value;
+    };
+    let mut headers = Map::new();
+    for (name, value) in pairs {
+        let name = name.trim().replace(' ', "-");
+        let name = headers
+            .keys()
+            .find(|known| known.eq_ignore_ascii_case(&name))
+            .unwrap_or(&name)
+            .clone();
+        let values = headers.remove(&name).into_iter().chain(list(value));
+        let lines = values
+            .filter(|one| !is_nothing(one))
+            .map(|one| text_changed(one, one_line));
+        let mut lines = Vec::from_iter(lines.filter(|line| line.as_str().is_none_or(|line| !line.trim().is_empty())));
+        lines.dedup();
+        let separator = if OF_IDS.contains(&name.to_ascii_lowercase().as_str()) {
+            " "
+        } else {
+            ", "
+        };
+        let line = match lines.iter().map(Value::as_str).collect::<Option<Vec<_>>>() {
+            Some(texts) if texts.is_empty() => continue,
+            Some(texts) => texts.join(separator).into(),
+            None => lines.into(),
+        };
+        headers.insert(name, line);
+    }
+    headers.into()
+}
+
+/// Removes the headers that the fields or the mail system set, and adds the addresses of `Reply-To` to `reply_to`. `people` are the
+/// mended fields `from`, `to`, `cc` and `bcc`.
+pub(in crate::api::emails) fn without_fields(
+    headers: &mut Map<String, Value>,
+    people: [Option<&Value>; 4],
+    reply_to: &mut Vec<Value>,
+) {
+    let email_of = |one: &Value| parsed(one).map(|address| address.hash_input());
+    let named = people.into_iter().flatten().cloned().flat_map(list);
+    let named: BTreeSet<_> = named.filter_map(|one| email_of(&one)).gather();
+    headers.retain(|name, value| {
+        let (name, addresses) = (name.to_ascii_lowercase(), || list(mailboxes(value.clone())));
+        if OF_PEOPLE.contains(&name.as_str()) {
+            let is_named = |one: &Value| email_of(one).is_some_and(|email| named.contains(&email));
+            // `undisclosed-recipients:;` names nobody.
+            return value.to_string().contains(AT) && !addresses().iter().all(is_named);
+        }
+        if name == "reply-to" {
+            for one in addresses().into_iter().take(2 * REPLY_TO_MAX) {
+                match email_of(&one) {
+                    // What cannot be read is refused only if it is the one reply address.
+                    None if !reply_to.is_empty() => {}
+                    email
+                        if reply_to
+                            .iter()
+                            .take(2 * REPLY_TO_MAX)
+                            .any(|known| email_of(known) == email) => {}
+                    // A name that is encoded for a header (RFC 2047) would be shown as it stands.
+                    _ if one.to_string().contains("=?") => {
+                        reply_to.push(parsed(&one).map_or(one, |bare| bare.email.into()))
+                    }
+                    _ => reply_to.push(one),
+                }
+            }
+        }
+        !is_reserved(&name, VIA_EMAILS.free)
+    });
+}

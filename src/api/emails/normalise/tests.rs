@@ -1,0 +1,144 @@
+//! What the intent's checks make of mended mails.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use proptest::prelude::*;
+use serde_json::{Value, json};
+
+use crate::api::emails::translate::intent_of;
+use crate::mail::family::EMAILS;
+use crate::mail::intent::{Checks, FamilyShape, Intent};
+use crate::mail::message::address::Address;
+use crate::mail::message::attachment::{Extractor, FileForms};
+use crate::mail::time::Millis;
+
+/// The intent for a plain mail with these further members, or the code of its first error.
+fn intent(more: &Value) -> Result<Intent, &'static str> {
+    let mut mail = json!({ "from": "shop@example.com", "to": "ada@example.org", "subject": "s", "html": "h" });
+    mail.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
+    let (mut extractor, mut text) = (Extractor::new(1, FileForms::Lenient), Vec::new());
+    extractor.push(mail.to_string().as_bytes(), &mut text);
+    let families = vec![FamilyShape {
+        name: EMAILS.name.to_owned(),
+        attachments: true,
+        ..FamilyShape::default()
+    }];
+    let checks = Checks {
+        families: &families,
+        uploads: &extractor.finish(),
+        emails_request: Some(""),
+    };
+    let intent = intent_of(&serde_json::from_slice(&text).unwrap(), Millis::new(0), checks);
+    let intent = intent.and_then(|intent| intent.refusal.clone().map_or(Ok(intent), Err));
+    intent.map_err(|problem| problem.errors[0].code.as_str())
+}
+
+fn file(name: &str, content: &str) -> Value {
+    json!({ "attachments": [{ "filename": name, "content": content }] })
+}
+
+#[test]
+#[rustfmt::skip]
+fn what_has_one_safe_meaning_is_the_mail_that_was_meant() {
+    let base64 = |text: &str| STANDARD.encode(text);
+    let calendar = "BEGIN:VCALENDAR\r\nSUMMARY:Gr\u{fc}\u{df}e\r\nEND:VCALENDAR\r\n";
+    let ids = "0199a1b2-3c4d-7e5f-8a6b-7c8d9e0f1a2b\n".repeat(3_000);
+    for (sent, meant) in [
+        (json!({ "headers": { "Idempotency-Key": "k1", "Return-Path": "<b@example.com>", "Content-Type": "text/html" } }), json!({})),
+        (json!({ "headers": { "To": "Ada <ADA@example.org>", "from": "shop@example.com", "X-A": " ", "X-B": null } }), json!({})),
+        (json!({ "reply_to": "r@example.com", "headers": { "Reply-To": "=?utf-8?Q?R?=\r\n <r@example.com>" } }), json!({ "reply_to": "r@example.com" })),
+        (json!({ "reply_to": "r@example.com", "headers": { "reply-to": "r@example.com, s@example.com" } }), json!({ "reply_to": ["r@example.com", "s@example.com"] })),
+        (json!({ "headers": { "Reply-To": "R <r@example.com>" } }), json!({ "reply_to": "R <r@example.com>" })),
+        (json!({ "headers": { "X-A": "one\r\n two", "X-B": 7, "X-C": ["c"], "x-c": "c" } }), json!({ "headers": { "X-A": "one two", "X-B": "7", "X-C": "c" } })),
+        (json!({ "headers": [{ "name": "X-A", "value": "a\r\nBcc: e@example.org" }] }), json!({ "headers": { "X-A": "a Bcc: e@example.org" } })),
+        (json!({ "subject": "a\tb\n", "html": "h\0" }), json!({ "subject": "a b" })),
+        (json!({ "subject": "\u{e4}".repeat(600) }), json!({ "subject": "\u{e4}".repeat(497) + "…" })),
+        (json!({ "from": "\"Acme\" status <shop@example.com>" }), json!({ "from": r#""\"Acme\" status" <shop@example.com>"# })),
+        (json!({ "from": ["I <3\nyou\u{200b} <shop@example.com>"] }), json!({ "from": "\"I <3 you\" <shop@example.com>" })),
+        (json!({ "to": { "0": "\u{a0}a@example.org\n", "2": { "name": "B", "address": "b@example.org" } }, "cc": [" "] }), json!({ "to": ["a@example.org", "B <b@example.org>"] })),
+        (json!({ "to": "a@example.org; b@example.org," }), json!({ "to": ["a@example.org", "b@example.org"] })),
+        (json!({ "to": r#"L, A <a@example.org>, "x@y, z" <b@example.org>"# }), json!({ "to": [r#""L, A" <a@example.org>"#, r#""x@y, z" <b@example.org>"#] })),
+        (json!({ "replyTo": "r@example.com", "scheduled_at": null, "scheduledAt": "in 1 hour", "BCC": "b@example.org" }), json!({ "reply_to": "r@example.com", "scheduled_at": "in 1 hour", "bcc": "b@example.org" })),
+        (json!({ "reply_to": "r@example.com", "replyTo": "other" }), json!({ "reply_to": "r@example.com" })),
+        (json!({ "tags": [{ "X-Tag": "a" }, { "X-Tag": "b" }, { "name": "n", "value": 7 }, { "name": "e", "value": "" }] }), json!({ "tags": { "X-Tag": "a", "X-Tag_2": "b", "n": "7" } })),
+        (file("2026/001.pdf. ", "-_8"), file("2026_001.pdf", "+/8=")),
+        (file(&format!("{}.pdf", "a".repeat(300)), "aGk="), file(&format!("{}…{}.pdf", "a".repeat(179), "a".repeat(16)), "aGk=")),
+        (file("invite.ics", calendar), file("invite.ics", &base64(calendar))),
+        (file("ids.csv", &ids), file("ids.csv", &base64(&ids))),
+        (file("a.txt", "aGk"), file("a.txt", &base64("hi"))),
+        (file("a.csv", "Pj4-Pz8_ "), file("a.csv", &base64(">>>???"))),
+        (file("a.csv", "data:text/csv;base64,SvxyZ2Vu"), file("a.csv", "SvxyZ2Vu")),
+        (json!({ "attachments": {}, "tags": {} }), json!({})),
+        (json!({ "tags": { "name": "n", "value": "9" } }), json!({ "tags": { "n": "9" } })),
+        (json!({ "tags": { "name": "n", "value": "9", "plan": "a" } }), json!({ "tags": [{ "name": "name", "value": "n" }, { "name": "value", "value": "9" }, { "plan": "a" }] })),
+        (json!({ "from": "\"a@example.org\" @ Acme, Inc. <shop@example.com>" }), json!({ "from": { "name": "\"a@example.org\" @ Acme, Inc.", "email": "shop@example.com" } })),
+        (json!({ "to": "A <a@example.org>;\r\n b@example.org (B);" }), json!({ "to": ["A <a@example.org>", "B <b@example.org>"] })),
+        (json!({ "to": "A <a\u{ff20}example.org>, B <b@example.org>" }), json!({ "to": ["A <a@example.org>", "B <b@example.org>"] })),
+        (json!({ "headers": { "Reply-To": r#""a@b, \"c" <r@example.com>, =?utf-8?Q?S?= <sS@example.com>, r@example.com"# } }), json!({ "reply_to": [r#""a@b, \"c" <r@example.com>"#, "sS@example.com"] })),
+        (json!({ "headers": { "References": ["<1@a>", "<2@a>"], "X-A b": "a", "x-a-b": "b", "To": "undisclosed-recipients:;" } }), json!({ "headers": { "References": "<1@a> <2@a>", "X-A-b": "a, b" } })),
+        (json!({ "headers": { "X-Metadata": "a\r\n ".repeat(2_000) } }), json!({ "headers": { "X-Metadata": "a ".repeat(2_000).trim_end() } })),
+        (json!({ "to": "[Ops] <on call>, Ada <ada@example.org>" }), json!({ "to": "\"[Ops] <on call>, Ada\" <ada@example.org>" })),
+        (json!({ "to": "\"ada@example.org\"\r\n <ada@example.org>" }), json!({ "to": "\"ada@example.org\" <ada@example.org>" })),
+        (file("a.txt", "Yes"), file("a.txt", &base64("Yes"))),
+        (
+            json!({ "html": "<img src='cid:my logo'><img src=\"cid:my%20logo\"><img src='cid:my logo 2'> url(cid:my logo)", "attachments": { "content": "aGk=", "contentId": "my logo", "contentType": "png" } }),
+            json!({ "html": "<img src='cid:10b7ba226aafd005'><img src=\"cid:10b7ba226aafd005\"><img src='cid:my logo 2'> url(cid:10b7ba226aafd005)", "attachments": [{ "filename": "attachment", "content": "aGk=", "content_id": "10b7ba226aafd005" }] }),
+        ),
+        (
+            json!({ "attachments": [{ "filename": "invite", "content": calendar, "content_type": "text/calendar;\r\n method=REQUEST" }] }),
+            json!({ "attachments": [{ "filename": "invite", "content": base64(calendar), "content_type": "text/calendar; method=REQUEST" }] }),
+        ),
+    ] {
+        let shown = |more| intent(more).map(|one| (one.content.to_json(), one.not_before, one.attachments));
+        assert!(shown(&meant).is_ok(), "{meant}");
+        assert_eq!(shown(&sent), shown(&meant), "{sent}");
+    }
+}
+
+#[test]
+#[rustfmt::skip]
+fn what_has_none_is_refused() {
+    for (sent, code) in [
+        (json!({ "headers": { "Bcc": "eve@example.org" } }), "header_reserved"),
+        (json!({ "headers": { "X-A\r\nBcc": "eve@example.org" } }), "header_name_invalid"),
+        (json!({ "to": "Ada <ada.example.org>; Bob <b@example.org>" }), "address_several"),
+        (json!({ "to": "a@example.org\r\n B <b@example.org>" }), "address_control_character"),
+        (json!({ "from": "A <a@example.org>, B <b@example.org>" }), "address_several"),
+        (json!({ "to": "a@example.org\u{2028}B <b@example.org>" }), "address_control_character"),
+        (json!({ "headers": { "Bcc": "eve\u{ff20}example.org" } }), "header_reserved"),
+        (json!({ "headers": Value::from_iter((0..9).map(|at| (format!("X-{at}"), "a".repeat(8_000)))) }), "headers_too_many"),
+        (file("a.pdf", "File not found"), "base64_invalid"),
+        (file("a.csv", "SvxyZ2VuO0v2bG4"), "base64_invalid"),
+        (file("a.csv", "aGk=aGk="), "base64_invalid"),
+        (json!({ "to": "ada@example.org\r\nBcc: <eve@example.org>" }), "address_control_character"),
+        (json!({ "to": "(A) <a@example.org> B <b@example.org>" }), "address_name_needs_quotes"),
+        (json!({ "scheduledAt": "tomorrow" }), "time_invalid"),
+        (json!({ "topicId": "t" }), "field_unknown"),
+        (json!({ "tags": ["welcome"] }), "tag_invalid"),
+        (file("a.pdf", "%PDF-1.4 and so on"), "base64_invalid"),
+        (file("setup.exe.", "aGk="), "file_type_refused"),
+    ] {
+        assert_eq!(intent(&sent).err(), Some(code), "{sent}");
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(44), ..ProptestConfig::default() })]
+
+    #[test]
+    fn no_name_subject_or_value_refuses_a_mail_or_changes_who_gets_it(
+        text in r#"a[\r\n\t\x00 "<>(),;:./\\Bc\u{e4}\u{200b}\u{202e}\u{2028}]{0,24}"#,
+    ) {
+        // That would be a list with a mistyped address.
+        prop_assume!(!(text.contains('<') && text.contains('>') && text.contains([',', ';'])));
+        let mailbox = format!("{text} <ada@example.org>");
+        let mail = json!({
+            "from": mailbox, "to": mailbox, "subject": text, "headers": { "X-A": text },
+            "attachments": [{ "filename": format!("{text}.pdf"), "content": "aGk=" }],
+        });
+        let content = intent(&mail).unwrap().content;
+        let all: Vec<&Address> = content.recipients.iter().map(|(_, one)| one).chain(&content.head.from).collect();
+        prop_assert!(all.len() == 2 && all.iter().all(|one| one.email == "ada@example.org"));
+        prop_assert!(!content.head.headers["X-A"].contains(char::is_control));
+    }
+}

@@ -1,0 +1,130 @@
+//! `POST /v1/wake` adopts letters from the letterbox without waiting for the relay. `GET /v1/intents` returns the states of many
+//! intents at once.
+//!
+//! The IO steps of a wake are those of an adoption (see [`crate::pipeline::letterbox`]), then one read for the answer. A crash
+//! after that read loses nothing.
+
+use serde::Deserialize;
+
+use crate::config::Config;
+use crate::db::intake::statuses::{KnownStatus, states};
+use crate::http::message::{Request, Response};
+use crate::http::responses::{Time, responses};
+use crate::mail::codes::RefusalCode;
+use crate::mail::id::is_outbox_id;
+use crate::mail::status::Status;
+use crate::operate::story::time;
+use crate::pipeline::intake::AcceptedIntent;
+use crate::pipeline::letterbox::{LETTERBOX_ROWS_MAX, RowSelection, adopt_letterbox_rows};
+use crate::ports::World;
+use crate::ports::database::DatabaseError;
+
+/// Rounds of adoption in one wake. Letters are read in parts, and a letter that repeats a fact is adopted in a later round than the first.
+const PARTS_MAX: usize = 8;
+
+/// The letters to adopt.
+#[derive(Deserialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub(super) struct WakeRequest {
+    #[cfg_attr(feature = "schemas", schemars(length(min = 1, max = LETTERBOX_ROWS_MAX)))]
+    ids: Vec<String>,
+}
+
+/// Adopts the letters that the app names and returns their states.
+pub(crate) async fn wake<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+) -> Result<Response, DatabaseError> {
+    let body: WakeRequest = match request.json_body() {
+        Ok(body) => body,
+        Err(refusal) => return Ok(refusal),
+    };
+    let ids: Vec<&str> = body.ids.iter().map(String::as_str).collect();
+    if !are_ids(&ids) {
+        return Ok(ids_invalid());
+    }
+    let mut to_publish = Vec::new();
+    let mut left: Vec<&str> = ids.clone();
+    for _ in 0..PARTS_MAX {
+        let adopted = adopt_letterbox_rows(world, config, RowSelection::Named(&left)).await?;
+        to_publish.extend(adopted.to_publish);
+        left.retain(|id| !adopted.closed.iter().any(|closed| closed == id));
+        if adopted.letterbox_rows == 0 || left.is_empty() {
+            break;
+        }
+    }
+    let rows = states(world.database(), &ids, None).await?;
+    Ok(Response {
+        to_publish,
+        ..shown(&rows)
+    })
+}
+
+/// `GET /v1/intents?ids=...`
+pub(crate) async fn list<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+) -> Result<Response, DatabaseError> {
+    let text = request.parameter("ids").unwrap_or_default();
+    let ids: Vec<&str> = text.split(',').map(str::trim).filter(|id| !id.is_empty()).collect();
+    if !are_ids(&ids) {
+        return Ok(ids_invalid());
+    }
+    Ok(shown(&states(world.database(), &ids, config.owner().as_deref()).await?))
+}
+
+fn are_ids(ids: &[&str]) -> bool {
+    (1..=LETTERBOX_ROWS_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id))
+}
+
+fn ids_invalid() -> Response {
+    Response::problem(RefusalCode::IdsInvalid, "Send 1 to 100 ids of intents or letters.")
+}
+
+fn shown(rows: &[KnownStatus]) -> Response {
+    let intents = rows
+        .iter()
+        .map(|row| IntentState {
+            asked: &row.asked,
+            id: row.id.as_deref(),
+            family: row.family.as_deref(),
+            status: row.status,
+            cause: row.cause.as_deref(),
+            delivery: row.delivery.as_deref(),
+            updated_at: time(row.updated_at),
+            secret: row.secret.as_deref(),
+        })
+        .collect();
+    Response::json(200, IntentStates { intents })
+}
+
+responses! {
+    /// What became of each intent, in the order of the request.
+    struct Recorded<'a> {
+        intents: &'a [AcceptedIntent],
+    }
+
+    /// Where an intent or a letter stands.
+    #[serde(rename = "Standing")]
+    struct IntentState<'a> {
+        asked: &'a str,
+        id: Option<&'a str>,
+        family: Option<&'a str>,
+        status: Option<Status>,
+        cause: Option<&'a str>,
+        delivery: Option<&'a str>,
+        updated_at: Time,
+        /// Only for a mail with secrets.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        secret: Option<&'a str>,
+    }
+
+    /// Where the intents and letters stand.
+    #[serde(rename = "Standings")]
+    struct IntentStates<'a> {
+        intents: Vec<IntentState<'a>>,
+    }
+}

@@ -1,0 +1,97 @@
+//! `POST /v1/receipts/{provider}`: the webhook for a provider's events.
+
+use crate::config::Config;
+use crate::http::message::{Request, Response};
+use crate::http::responses::responses;
+use crate::mail::codes::{LogCode, RefusalCode};
+use crate::operate::failure::database_failed;
+use crate::pipeline::app_events::forward::forward;
+use crate::pipeline::provider_events::receive;
+use crate::ports::{CallResult, Clock as _, Field, Level, Log as _, Mailer as _, World};
+use crate::provider::Provider;
+use crate::provider::webhook::{Trust, Verified, Webhook, WebhookRefusal};
+
+/// Bytes of an event that are read; a real one has a few thousand.
+const EVENT_BYTES_MAX: usize = 256 * 1024;
+
+const NOT_REACHED: WebhookRefusal = WebhookRefusal {
+    code: RefusalCode::ProviderNotReached,
+    detail: "The provider's certificate or its address for the confirmation could not be reached. Send the event again later.",
+};
+
+/// Answers a webhook. The provider checks it before its event is read. A refused sender is told
+/// why, and nothing is written.
+pub(crate) async fn respond<W: World>(
+    world: &W,
+    config: &Config,
+    provider: &dyn Provider,
+    request: &Request<'_>,
+) -> Response {
+    let Some(body) = request.body.filter(|body| body.len() <= EVENT_BYTES_MAX) else {
+        return Response::problem(RefusalCode::BodyTooLarge, "An event holds 256 KiB.");
+    };
+    let webhook = Webhook {
+        headers: request.headers,
+        body,
+    };
+    let event = match verify(world, config, provider, webhook).await {
+        Ok(Some(event)) => event,
+        Ok(None) => return Response::json(200, Received { result: "confirmed" }),
+        Err(refusal) => {
+            let fields = [("error", Field::Code(refusal.code.as_str()))];
+            world.log().write(Level::Warn, LogCode::ProviderEventRefused, &fields);
+            return Response::problem(refusal.code, refusal.detail);
+        }
+    };
+    let outcome = match receive(world, config, provider, &event, body).await {
+        Ok(outcome) => outcome,
+        Err(error) => return database_failed(world, &error),
+    };
+    if outcome.is_without_mail() {
+        match forward(world, config, provider, event.event_id(), body).await {
+            Ok(true) => {}
+            Ok(false) => return Response::problem(RefusalCode::EventNotForwarded, "Send the event again later."),
+            Err(error) => return database_failed(world, &error),
+        }
+    }
+    Response::json(200, Received { result: outcome.code() })
+}
+
+/// Checks a webhook. `None` if it asks whether we want the events, which is confirmed then.
+async fn verify<'a, W: World>(
+    world: &W,
+    config: &Config,
+    provider: &dyn Provider,
+    webhook: Webhook<'a>,
+) -> Result<Option<Verified<'a>>, WebhookRefusal> {
+    let get = async |url: String| match world.mailer().get(&url).await {
+        CallResult::Response {
+            status: 200,
+            body: Some(body),
+            ..
+        } => Ok(body),
+        CallResult::Response { .. } | CallResult::TimedOut | CallResult::Disconnected => Err(NOT_REACHED),
+    };
+    let access = config.credentials.providers.get(provider.name());
+    let certificate = match provider.certificate_url(access, webhook)? {
+        Some(url) => get(url).await?,
+        None => Vec::new(),
+    };
+    let trust = Trust {
+        secrets: &config.webhooks,
+        access,
+        certificate: &certificate,
+    };
+    let event = provider.verify_webhook(trust, webhook, world.clock().now())?;
+    match provider.confirmation_url(webhook.body) {
+        Some(url) => get(url).await.map(|_| None),
+        None => Ok(Some(event)),
+    }
+}
+
+responses! {
+    /// What became of a provider's event.
+    struct Received {
+        result: &'static str,
+    }
+}

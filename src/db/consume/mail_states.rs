@@ -1,0 +1,40 @@
+//! The states of mails, whoever holds them.
+
+use crate::db::query::json;
+use crate::db::row::{derive_with, row};
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::ports::database::Statement;
+
+/// A mail's state, as the consumer needs it to ack or retry its queue message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
+pub struct MailState {
+    /// Its id.
+    pub id: String,
+    /// Its state.
+    pub status: Status,
+    /// Why it is in that state.
+    pub cause: String,
+    /// When it was last changed (Unix ms).
+    pub updated_at: i64,
+    /// The provider's id, where it has one.
+    pub provider_message_id: Option<String>,
+    /// True if it is sent, and may have a second message id on purpose.
+    pub is_sent_twice: bool,
+    /// The request that is frozen for it.
+    pub request_id: Option<String>,
+    /// True if the claim that asks holds it.
+    pub is_ours: bool,
+    /// When its current claim ends (Unix ms).
+    pub claim_expires_at: Option<i64>,
+    /// When it may be tried again (Unix ms), the later of back-off and window.
+    pub due_at: i64,
+    /// True if it may be a poison message: a Worker died while holding it, so it must run in isolation.
+    pub is_poison: bool,
+}
+
+/// The statement that reads the states of these mails.
+pub(in crate::db) fn of(ids: &[&str], token: &str, now: Millis) -> Statement {
+    query!("consume/mail_states", ids = json(&ids), token = token, now = now)
+}

@@ -1,0 +1,339 @@
+//! Reads the answer to a pipeline request: rows, or an error that says what became of the transaction. No IO.
+
+use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
+use base64::{Engine as _, alphabet};
+use libsql::Value;
+use serde::Deserialize;
+use serde_json::Value as Json;
+
+use crate::ports::database::{DatabaseError, Rows};
+
+/// Servers send blobs without padding; the protocol allows both, and some clients leave stray bits.
+pub(super) const BASE64: GeneralPurpose = GeneralPurpose::new(
+    &alphabet::STANDARD,
+    GeneralPurposeConfig::new()
+        .with_encode_padding(false)
+        .with_decode_padding_mode(DecodePaddingMode::Indifferent)
+        .with_decode_allow_trailing_bits(true),
+);
+
+/// What went wrong with an answer, before anybody decides about repeating.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum WireError {
+    /// BEGIN could not get its lock, and nothing ran.
+    BeginBusy,
+    /// The server gave up a transaction that had not committed; nothing of it is left.
+    Aborted,
+    /// The database has too much to do. The transaction may have been committed.
+    Overloaded,
+    /// A constraint refused the statement at this position, and everything was rolled back.
+    Constraint(usize),
+    /// The statement at this position failed for another reason, and everything was rolled back.
+    Failed(usize),
+    /// Any other failure, as [`DatabaseError`] names it.
+    Database(DatabaseError),
+}
+
+/// An answer that was read, and what it says about the stream.
+#[derive(Debug)]
+pub struct TransactionResult {
+    /// One entry per statement, or the failure.
+    pub outcome: Result<Vec<Rows>, WireError>,
+    /// Set where the server kept the stream open although we asked to close it.
+    pub leaked: Option<LeakedStream>,
+}
+
+/// A stream that must still be closed, at the address the server named.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LeakedStream {
+    /// The server's handle of the stream.
+    pub baton: String,
+    /// Where follow-up requests must go; the address of the first request where it is missing.
+    pub base_url: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct PipelineResponse {
+    #[serde(default)]
+    baton: Option<String>,
+    #[serde(default)]
+    base_url: Option<String>,
+    results: Vec<StreamResult>,
+}
+
+/// `kind` says whether `response` or `error` is set.
+#[derive(Deserialize)]
+struct StreamResult {
+    #[serde(rename = "type")]
+    kind: String,
+    #[serde(default)]
+    response: Option<StreamResponse>,
+    #[serde(default)]
+    error: Option<StepError>,
+}
+
+#[derive(Deserialize)]
+struct StreamResponse {
+    #[serde(rename = "type")]
+    kind: String,
+    #[serde(default)]
+    result: Option<BatchResult>,
+}
+
+#[derive(Deserialize)]
+struct BatchResult {
+    step_results: Vec<Option<StepResult>>,
+    step_errors: Vec<Option<StepError>>,
+}
+
+#[derive(Deserialize)]
+struct StepResult {
+    #[serde(default)]
+    cols: Vec<Column>,
+    #[serde(default)]
+    rows: Vec<Vec<Cell>>,
+    #[serde(default)]
+    affected_row_count: u64,
+}
+
+#[derive(Deserialize)]
+struct Cell {
+    #[serde(rename = "type")]
+    kind: String,
+    #[serde(default)]
+    value: Json,
+    #[serde(default)]
+    base64: String,
+}
+
+#[derive(Deserialize)]
+struct Column {
+    #[serde(default)]
+    name: Option<String>,
+}
+
+/// Servers differ here: the code may be missing, and may itself be the extended one. The message is never kept.
+#[derive(Deserialize)]
+struct StepError {
+    #[serde(default)]
+    code: Option<String>,
+    #[serde(default)]
+    message: String,
+}
+
+/// The code of an error that a replica passes on from its primary. The cause is only in the message.
+const PASSED_ON: &str = "PROXY_ERROR";
+const CAUSES_PASSED_ON: [(&str, &str); 4] = [
+    ("constraint", "SQLITE_CONSTRAINT"),
+    ("database is locked", "SQLITE_BUSY"),
+    ("database table is locked", "SQLITE_LOCKED"),
+    ("busy", "SQLITE_BUSY"),
+];
+
+impl StepError {
+    fn starts_with(&self, prefix: &str) -> bool {
+        let Some(code) = self.code.as_deref() else {
+            return false;
+        };
+        if code != PASSED_ON {
+            return code.starts_with(prefix);
+        }
+        let message = self.message.to_ascii_lowercase();
+        let cause = CAUSES_PASSED_ON.iter().find(|(words, _)| message.contains(words));
+        cause.is_some_and(|(_, code)| code.starts_with(prefix))
+    }
+
+    /// The lock could not be had, or the server took it back: nothing was or will be committed.
+    fn is_lost_lock(&self) -> bool {
+        [
+            "SQLITE_BUSY",
+            "SQLITE_LOCKED",
+            "TRANSACTION_TIMEOUT",
+            "TRANSACTION_BUSY",
+        ]
+        .iter()
+        .any(|code| self.starts_with(code))
+    }
+
+    /// The database as a whole takes nothing (the plan's quota is used up, its disk is full, it may only be read):
+    /// the statement is not to blame, and nothing of its transaction is left.
+    fn is_refusal(&self) -> bool {
+        ["BLOCKED", "SQLITE_FULL", "SQLITE_READONLY"]
+            .iter()
+            .any(|code| self.starts_with(code))
+    }
+
+    /// Which of those it is.
+    fn refusal(&self) -> WireError {
+        WireError::Database(if self.starts_with("SQLITE_FULL") {
+            DatabaseError::Full
+        } else {
+            DatabaseError::Refused { status: 200 }
+        })
+    }
+}
+
+/// Reads the answer to a transaction of `count` statements.
+///
+/// The transaction counts as committed only if COMMIT has a result (ROLLBACK, for a dry run), and as a success only if
+/// every statement has one.
+pub fn read_response(body: &[u8], count: usize) -> TransactionResult {
+    let Ok(pipeline) = serde_json::from_slice::<PipelineResponse>(body) else {
+        return TransactionResult {
+            outcome: Err(ambiguous()),
+            leaked: None,
+        };
+    };
+    let leaked = pipeline.baton.map(|baton| LeakedStream {
+        baton,
+        base_url: pipeline.base_url,
+    });
+    let outcome = match pipeline.results.into_iter().next().map(StreamResult::into_result) {
+        Some(Ok(response)) => read_batch(response, count),
+        // The batch as a whole was refused: unparsable SQL ran nothing, a response that grew too large rolls back
+        // with the stream. Neither can have committed.
+        Some(Err(error)) if error.is_lost_lock() => Err(WireError::Aborted),
+        // This request opened the stream. If the stream is gone, we cannot know how far the transaction got.
+        Some(Err(error)) if error.starts_with("STREAM_") => Err(ambiguous()),
+        Some(Err(error)) if error.is_refusal() => Err(error.refusal()),
+        Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { guard: None })),
+        None => Err(ambiguous()),
+    };
+    TransactionResult { outcome, leaked }
+}
+
+/// Reads the answer to [`sequence_request`]: whether it ran, and a stream that the server kept open. The answer does
+/// not say which statement failed.
+pub(super) fn read_sequence(body: &[u8]) -> (Result<(), WireError>, Option<LeakedStream>) {
+    let Ok(pipeline) = serde_json::from_slice::<PipelineResponse>(body) else {
+        return (Err(ambiguous()), None);
+    };
+    let leaked = pipeline.baton.map(|baton| LeakedStream {
+        baton,
+        base_url: pipeline.base_url,
+    });
+    let outcome = match pipeline.results.into_iter().next().map(StreamResult::into_result) {
+        // The one proof that the script ran to its end, its COMMIT included.
+        Some(Ok(Some(response))) if response.kind == "sequence" => Ok(()),
+        Some(Ok(_)) => Err(ambiguous()),
+        Some(Err(error)) if error.is_lost_lock() => Err(WireError::BeginBusy),
+        Some(Err(error)) if error.starts_with("STREAM_") => Err(ambiguous()),
+        Some(Err(error)) if error.is_refusal() => Err(error.refusal()),
+        Some(Err(error)) if error.starts_with("SQLITE_CONSTRAINT") => {
+            Err(WireError::Database(DatabaseError::Constraint { guard: None }))
+        }
+        Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { guard: None })),
+        None => Err(ambiguous()),
+    };
+    (outcome, leaked)
+}
+
+impl StreamResult {
+    fn into_result(self) -> Result<Option<StreamResponse>, StepError> {
+        match (self.kind.as_str(), self.error) {
+            ("ok", None) => Ok(self.response),
+            ("error", Some(error)) => Err(error),
+            _ => Ok(None),
+        }
+    }
+}
+
+fn read_batch(response: Option<StreamResponse>, count: usize) -> Result<Vec<Rows>, WireError> {
+    let batch = response.and_then(|response| response.result).ok_or_else(ambiguous)?;
+    let steps = count.saturating_add(3);
+    if batch.step_results.len() != steps || batch.step_errors.len() != steps {
+        return Err(ambiguous());
+    }
+    let committed = batch
+        .step_results
+        .get(count.saturating_add(1))
+        .is_some_and(Option::is_some);
+    if !committed {
+        return Err(first_failure(&batch, count));
+    }
+    // BEGIN comes first and COMMIT, ROLLBACK last; what lies between belongs to the statements.
+    let mut results = Vec::with_capacity(count);
+    for step in batch.step_results.into_iter().skip(1).take(count) {
+        results.push(rows_of(step.ok_or_else(ambiguous)?).ok_or_else(ambiguous)?);
+    }
+    Ok(results)
+}
+
+/// The first step that says why COMMIT has no result.
+fn first_failure(batch: &BatchResult, count: usize) -> WireError {
+    let Some((step, error)) = batch
+        .step_errors
+        .iter()
+        .enumerate()
+        .find_map(|(step, error)| error.as_ref().map(|error| (step, error)))
+    else {
+        // No result and no error: a statement ended the transaction by itself, or the answer is not whole.
+        return ambiguous();
+    };
+    match step.checked_sub(1) {
+        None if error.is_lost_lock() => WireError::BeginBusy,
+        None if error.is_refusal() => error.refusal(),
+        None => WireError::Database(DatabaseError::Failed { guard: None }),
+        Some(_) if error.is_lost_lock() => WireError::Aborted,
+        Some(statement) if statement >= count => commit_failure(batch, count, error),
+        Some(_) if error.is_refusal() => error.refusal(),
+        Some(statement) if error.starts_with("SQLITE_CONSTRAINT") => WireError::Constraint(statement),
+        Some(statement) => WireError::Failed(statement),
+    }
+}
+
+/// What it means that nothing failed before COMMIT. A deferred constraint refuses it for certain. Another failure may
+/// come after the commit (a lost connection to the primary, an error of the disk), unless ROLLBACK found the
+/// transaction still open.
+fn commit_failure(batch: &BatchResult, count: usize, error: &StepError) -> WireError {
+    let failed = |step: usize| matches!(batch.step_errors.get(step), Some(Some(_)));
+    let rolled_back = matches!(batch.step_results.get(count.saturating_add(2)), Some(Some(_)));
+    if !failed(count.saturating_add(1)) {
+        // ROLLBACK alone has an error: the answer does not say what became of COMMIT.
+        ambiguous()
+    } else if error.starts_with("SQLITE_CONSTRAINT") {
+        WireError::Database(DatabaseError::Constraint { guard: None })
+    } else if rolled_back {
+        WireError::Database(DatabaseError::Failed { guard: None })
+    } else {
+        ambiguous()
+    }
+}
+
+fn rows_of(step: StepResult) -> Option<Rows> {
+    let columns: Vec<String> = step
+        .cols
+        .into_iter()
+        .map(|column| column.name.unwrap_or_default())
+        .collect();
+    let mut rows = Vec::with_capacity(step.rows.len());
+    for wire_row in step.rows {
+        let row: Vec<Value> = wire_row.into_iter().map(value_from_wire).collect::<Option<_>>()?;
+        if row.len() != columns.len() {
+            return None;
+        }
+        rows.push(row);
+    }
+    Some(Rows {
+        columns,
+        rows,
+        affected: step.affected_row_count,
+    })
+}
+
+/// Lenient where servers differ: integers as strings or numbers, a float without a value (NaN), any base64 padding.
+fn value_from_wire(cell: Cell) -> Option<Value> {
+    match (cell.kind.as_str(), cell.value) {
+        ("null", _) => Some(Value::Null),
+        ("integer", Json::String(number)) => number.parse().ok().map(Value::Integer),
+        ("integer", number) => number.as_i64().map(Value::Integer),
+        ("float", number) => Some(number.as_f64().map_or(Value::Null, Value::Real)),
+        ("text", Json::String(text)) => Some(Value::Text(text)),
+        ("blob", _) => BASE64.decode(cell.base64).ok().map(Value::Blob),
+        _ => None,
+    }
+}
+
+fn ambiguous() -> WireError {
+    WireError::Database(DatabaseError::Ambiguous)
+}

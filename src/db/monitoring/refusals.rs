@@ -1,0 +1,96 @@
+//! Counts what apps were refused: by app and code for the overview, and by recipient for support.
+
+use core::time::Duration;
+
+use serde::Serialize;
+
+use crate::db::query::json;
+use crate::db::row::{derive_with, row};
+use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError};
+
+/// How long a count is shown after its last refusal: longer than a weekend.
+const SHOWN_FOR: Duration = Duration::from_secs(3 * 86_400);
+/// The most rows of `outbox_refused_mails`: about 2 MB, however much is refused.
+const KEPT_ROWS_MAX: i64 = 10_000;
+/// The most of them that are shown for one recipient.
+const SHOWN_ROWS_MAX: i64 = 20;
+
+/// The refusals of one app with one code.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the fields are columns, documented in the migrations")]
+#[derive_with(row)]
+pub struct Refused {
+    pub app: String,
+    pub code: String,
+    pub count: i64,
+    pub first_at: i64,
+    pub last_at: i64,
+}
+
+/// The refusals of mails to one recipient, by app, family and code.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the fields are columns, documented in the migrations")]
+#[derive_with(row)]
+pub struct RefusedFor {
+    pub app: String,
+    pub family: String,
+    pub code: String,
+    pub count: i64,
+    pub last_at: i64,
+}
+
+/// One refused mail or request.
+#[derive(Clone, Debug, Default, Serialize)]
+pub struct Refusal {
+    /// The code of the first wrong field, or else of the refusal.
+    pub code: &'static str,
+    /// Empty unless it names a family of the project.
+    pub family: &'static str,
+    /// The hashes of its valid recipients.
+    pub hashes: Vec<String>,
+}
+
+/// Counts refusals. Not repeatable: after a lost answer they may be missing.
+pub async fn count(database: &impl Database, app: &str, refused: &[Refusal], now: Millis) -> Result<(), DatabaseError> {
+    let refusals = json(&refused);
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "monitoring/count_refusals",
+        app = app,
+        refusals = &refusals,
+        now = now,
+        shown_since = now.minus(SHOWN_FOR)
+    ));
+    transaction.add(query!(
+        "monitoring/note_refused_mails",
+        app = app,
+        refusals = &refusals,
+        now = now
+    ));
+    transaction.add(query!("monitoring/bound_refused_mails", rows_max = KEPT_ROWS_MAX));
+    transaction.run(database).await.map(drop)
+}
+
+/// Lists the counts that are shown.
+pub async fn lately(database: &impl Database, now: Millis) -> Result<Vec<Refused>, DatabaseError> {
+    read_all(
+        database,
+        query!("monitoring/refusals", shown_since = now.minus(SHOWN_FOR)),
+    )
+    .await
+}
+
+/// Lists the refused mails of the recipient with this hash.
+pub async fn of_recipient(database: &impl Database, hash: &str) -> Result<Vec<RefusedFor>, DatabaseError> {
+    read_all(
+        database,
+        query!(
+            "monitoring/refused_mails",
+            recipient_hash = hash,
+            rows_max = SHOWN_ROWS_MAX
+        ),
+    )
+    .await
+}

@@ -1,0 +1,79 @@
+//! The details behind a day's reconciliation.
+
+use super::reconciliations::DAY_MS;
+use crate::db::operate::mails::ListedMail;
+use crate::db::query::json;
+use crate::db::row::{derive_with, row};
+use crate::db::transaction::TransactionBuilder;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError};
+use crate::provider::without_reports;
+
+/// Rows that were recorded and are not there: the first and the last number of a gap.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the two ends of the gap")]
+#[derive_with(row)]
+pub struct Gap {
+    pub first: i64,
+    pub last: i64,
+}
+
+/// An event that belongs to no mail. `news` is the event type.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
+#[derive_with(row)]
+pub struct Stray {
+    pub message_id: Option<String>,
+    pub event_type: String,
+    pub at: i64,
+}
+
+/// One day's differences; the first entries of each list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Differences {
+    /// Numbers without a row.
+    pub missing: Vec<Gap>,
+    /// Mails that were owed by the end of that day, and still are or may be.
+    pub owed: Vec<ListedMail>,
+    /// Mails that the provider accepted on that day, and about which no event has arrived.
+    pub silent: Vec<ListedMail>,
+    /// That day's events that belong to no mail here.
+    pub strays: Vec<Stray>,
+}
+
+/// Reads a day's differences as they are now, so mails that were settled since its reconciliation are not listed.
+/// `None` if the day was never reconciled.
+pub async fn differences(
+    database: &impl Database,
+    day: Millis,
+    rows_max: i64,
+) -> Result<Option<Differences>, DatabaseError> {
+    let end = day.get().saturating_add(DAY_MS);
+    let mut transaction = TransactionBuilder::read();
+    let reconciled = transaction.fetch(query!("provider_events/is_reconciled", day = day));
+    let missing = transaction.fetch(query!("provider_events/missing", day = day, rows_max = rows_max));
+    let owed = transaction.fetch(query!("provider_events/owed_by", end = end, rows_max = rows_max));
+    let silent = transaction.fetch(query!(
+        "provider_events/silent",
+        without_reports = json(&without_reports()),
+        day = day,
+        end = end,
+        rows_max = rows_max
+    ));
+    let strays = transaction.fetch(query!(
+        "provider_events/strays",
+        day = day,
+        end = end,
+        rows_max = rows_max
+    ));
+    let results = transaction.run(database).await?;
+    if results.count(&reconciled)? == 0 {
+        return Ok(None);
+    }
+    Ok(Some(Differences {
+        missing: results.all(&missing)?,
+        owed: results.all(&owed)?,
+        silent: results.all(&silent)?,
+        strays: results.all(&strays)?,
+    }))
+}

@@ -1,0 +1,269 @@
+//! Finds out what became of ambiguous mails: the transactions before and after a look-up, and the mails that an event
+//! may match.
+
+use serde::Serialize;
+
+use super::events::joined_by;
+use crate::db::operate::operator_log::{Attribution, line};
+use crate::db::query::json;
+use crate::db::row::{derive_with, row};
+use crate::db::stored_mail::StoredMail;
+use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
+use crate::provider::Provider;
+use crate::provider::summary::SUMMARY_CHARS_MAX;
+
+/// The most mails of one recipient that are compared with an event. With more ambiguous ones, a person has to decide.
+const AMBIGUOUS_MAILS_MAX: i64 = 20;
+
+/// A mail that the provider may have accepted under a message id that we never learned.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AmbiguousMail {
+    /// The mail's id.
+    pub id: String,
+    /// Its state.
+    pub status: Status,
+    /// When the provider may first have seen it (Unix ms).
+    pub first_call_at: Option<i64>,
+    /// The subject in its frozen request; `None` where it has no readable one.
+    pub subject: Option<String>,
+    /// Whether one of its two copies is known to have the message id of the event.
+    pub has_the_id: bool,
+}
+
+/// The mails to this recipient that an event may be about; none if one of them has the event's message id. `subject_of` is
+/// asked for a mail without a request at this provider.
+pub async fn ambiguous_mails(
+    database: &impl Database,
+    provider: &dyn Provider,
+    recipient_hash: &str,
+    message_id: &str,
+    subject_of: impl Fn(&StoredMail) -> Option<String>,
+) -> Result<Vec<AmbiguousMail>, DatabaseError> {
+    #[derive_with(row)]
+    struct Stored {
+        stored: StoredMail,
+        has_the_id: bool,
+        status: Status,
+        first_call_at: Option<i64>,
+        body_start: Option<String>,
+    }
+    let statement = query!(
+        "provider_events/ambiguous_mails",
+        provider = provider.name(),
+        recipient_hash = recipient_hash,
+        message_id = message_id,
+        body_chars_max = SUMMARY_CHARS_MAX,
+        rows_max = AMBIGUOUS_MAILS_MAX
+    );
+    let mut transaction = TransactionBuilder::with_schema_guard(Mode::Read, Repeat::Safe);
+    let stored = transaction.fetch::<Stored>(statement);
+    let results = transaction.run(database).await?;
+
+    let mails = results.all(&stored)?.into_iter().map(|mail| AmbiguousMail {
+        id: mail.stored.id.clone(),
+        has_the_id: mail.has_the_id,
+        status: mail.status,
+        first_call_at: mail.first_call_at,
+        subject: mail
+            .body_start
+            .and_then(|body| provider.summarize(&body).pop()?.subject)
+            .or_else(|| subject_of(&mail.stored)),
+    });
+    Ok(mails.collect())
+}
+
+/// The ids of the unknown mails that are due for a look-up, oldest first. Those that were never looked up come first,
+/// and those that were looked up `look_ups_max` times are left out.
+pub async fn due(
+    database: &impl Database,
+    now: Millis,
+    limit: u32,
+    look_ups_max: u32,
+    providers: &[&str],
+) -> Result<Vec<String>, DatabaseError> {
+    let statement = query!(
+        "provider_events/look_up_due",
+        now = now,
+        rows_max = limit,
+        look_ups_max = look_ups_max,
+        providers = json(&providers)
+    );
+    read_all(database, statement).await
+}
+
+/// The settled mails that are searched for a cursor. On an account whose list is long, at least one of a hundred was
+/// sent.
+const CURSOR_ROWS_MAX: i64 = 100;
+
+/// What a look-up begins with.
+#[derive(Clone, Debug)]
+pub struct BeginRequest<'a> {
+    /// The rows, each once.
+    pub ids: &'a [&'a str],
+    /// Only rows whose time has come: another tick may have taken them meanwhile.
+    pub due_only: bool,
+    /// Now.
+    pub now: Millis,
+    /// When the mails are due again if this look-up never finishes.
+    pub look_up_at: Millis,
+    /// How long a claim lasts, in ms: an attempt that was never closed may have called until then.
+    pub lease_ms: i64,
+    /// How long after an attempt's end the provider may have taken its mail, in ms.
+    pub call_ms: i64,
+    /// Calls that one row may need.
+    pub calls_max: u32,
+    /// Time between two calls at the provider's pace, in ms; 0 where there is none.
+    pub call_interval_ms: i64,
+    /// The longest that this look-up waits for its first slot, in ms.
+    pub rate_limit_wait_ms_max: i64,
+}
+
+/// An `unknown` mail, as far as a look-up needs it.
+#[derive(Clone)]
+#[derive_with(row)]
+pub struct UnknownMail {
+    /// The row.
+    pub id: String,
+    /// It has a letter only if the request of its first copy was given up.
+    pub stored: StoredMail,
+    /// The provider to ask; `None` where no request was ever frozen.
+    pub provider: Option<String>,
+    /// How often it was looked up.
+    pub look_ups: u32,
+    /// When the first attempt was opened that may have been accepted (Unix ms); `None` without one.
+    pub first_at: Option<i64>,
+    /// When the last such attempt was over, at the latest (Unix ms).
+    pub last_at: Option<i64>,
+    /// JSON array of the message ids that the provider gave its attempts.
+    pub message_ids: String,
+    /// The body of its frozen request, which only the provider can read. It is personal data.
+    pub request_body: Option<String>,
+    /// Its place among the mails of that body, from 0.
+    pub request_position: Option<usize>,
+    /// The provider's id of a later mail of ours, from which the provider's list can be read backwards. `None` if none
+    /// was sent soon after.
+    pub cursor: Option<String>,
+}
+
+/// The mails of a look-up, and the slots for its calls.
+#[derive(Clone)]
+pub struct LookUpPlan {
+    /// The rows that are still unknown, in the order of their slots.
+    pub mails: Vec<UnknownMail>,
+    /// The first slot of the pace (Unix ms). Each call takes the next one, and `calls_max` are taken for each mail.
+    pub first_slot_at: i64,
+    /// Whether the slots are taken: the pace gave one in time.
+    pub has_slots: bool,
+}
+
+/// Reads the mails to look up and takes slots of the pace, which look-ups share with sending.
+///
+/// Not repeated after a lost answer: nothing is called then, and the rows are due again at `look_up_at`.
+pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Result<LookUpPlan, DatabaseError> {
+    let (ids, due_only, now) = (json(&request.ids), request.due_only, request.now);
+    let mut transaction = TransactionBuilder::write();
+    let mails = transaction.fetch(query!(
+        "provider_events/look_up_cases",
+        ids = &ids,
+        due_only = due_only,
+        now = now,
+        lease_ms = request.lease_ms,
+        call_ms = request.call_ms,
+        cursor_rows_max = CURSOR_ROWS_MAX
+    ));
+    let first_slot = transaction.fetch::<i64>(query!("provider_events/first_slot", ids = &ids, now = now));
+    transaction.add(query!(
+        "provider_events/take_look_up_slots",
+        ids = &ids,
+        due_only = due_only,
+        now = now,
+        interval_ms = request.call_interval_ms,
+        calls_max = request.calls_max,
+        latest_ms = request.rate_limit_wait_ms_max
+    ));
+    transaction.add(query!(
+        "provider_events/put_off_look_up",
+        ids = ids,
+        due_only = due_only,
+        now = now,
+        look_up_at = request.look_up_at
+    ));
+    let results = transaction.run(database).await?;
+    let first_slot_at = results.one(&first_slot)?;
+    let wait = first_slot_at.saturating_sub(request.now.get());
+    Ok(LookUpPlan {
+        mails: results.all(&mails)?,
+        first_slot_at,
+        has_slots: wait <= request.rate_limit_wait_ms_max,
+    })
+}
+
+/// What a look-up found of one row.
+#[derive(Clone, Debug, Serialize)]
+pub struct Finding {
+    /// The row.
+    pub id: String,
+    /// The provider's id of its mail, where it was found.
+    pub message_id: Option<String>,
+    /// How often it was looked up now.
+    pub look_ups: u32,
+    /// When it is due again (Unix ms).
+    pub look_up_at: i64,
+}
+
+/// Slots of the pace that were taken and not used.
+#[derive(Clone, Copy, Debug)]
+pub struct UnusedSlots<'a> {
+    /// The provider.
+    pub provider: &'a str,
+    /// Where the slots that were taken end (Unix ms).
+    pub taken_until: i64,
+    /// Where those end that were used (Unix ms).
+    pub used_until: i64,
+}
+
+/// Where a row stands after a look-up.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
+pub struct LookedUp {
+    /// The row.
+    pub id: String,
+    /// Its state.
+    pub status: Status,
+    /// The provider's id, where it has one.
+    pub provider_message_id: Option<String>,
+}
+
+/// Writes the findings: a mail that was found becomes `sent`, and the others get the time of their next look-up.
+/// `by` is the operator who asked and the result, for the operator log.
+///
+/// Not repeated after a lost answer: the look-up itself is repeated, by whoever asked for it.
+pub async fn finish(
+    database: &impl Database,
+    now: Millis,
+    findings: &[Finding],
+    unused: &UnusedSlots<'_>,
+    by: Option<(&Attribution<'_>, &'static str)>,
+) -> Result<Vec<LookedUp>, DatabaseError> {
+    let list = json(&findings);
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!("provider_events/found", findings = &list, now = now));
+    transaction.add(query!("provider_events/look_again", findings = &list));
+    transaction.add(query!(
+        "provider_events/give_slots_back",
+        provider = unused.provider,
+        taken_until = unused.taken_until,
+        used_until = unused.used_until
+    ));
+    let looked_up = transaction.fetch(query!("provider_events/looked_up", findings = &list));
+    transaction.add_all(joined_by(&list, now));
+    if let (Some((by, result)), Some(finding)) = (by, findings.first()) {
+        // The line has the time of the change, by which it finds the mail's previous state.
+        let by = Attribution { now, ..*by };
+        transaction.add(line(&by, "unknown_look_up", &finding.id, result));
+    }
+    transaction.run(database).await?.all(&looked_up)
+}

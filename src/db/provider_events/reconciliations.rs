@@ -1,0 +1,143 @@
+//! The daily reconciliation compares the mails that were recorded with those that exist, and the mails that were sent
+//! with those that have events.
+
+use crate::db::operate::operator_log::Attribution;
+use crate::db::query::json;
+use crate::db::row::{derive_with, row};
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError, Statement};
+use crate::provider::without_reports;
+
+/// Milliseconds of a day.
+pub(in crate::db) const DAY_MS: i64 = 86_400_000;
+/// How long after its end a day is reconciled, in ms. Events about its last mails are still arriving.
+const GRACE_MS: i64 = 7_200_000;
+
+/// One day's figures. `heard` counts the sent mails that have an event, or whose provider has none. `counted` includes
+/// the mails that were deleted on purpose.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
+#[derive_with(row)]
+pub struct Reconciliation {
+    pub day: i64,
+    pub at: i64,
+    pub recorded: i64,
+    pub counted: i64,
+    pub sent: i64,
+    pub heard: i64,
+    pub strays: i64,
+    pub owed: i64,
+}
+
+/// The last day that is over: its beginning and its end.
+fn last_day(now: Millis) -> [i64; 2] {
+    let today = now
+        .get()
+        .saturating_sub(GRACE_MS)
+        .div_euclid(DAY_MS)
+        .saturating_mul(DAY_MS);
+    [today.saturating_sub(DAY_MS), today]
+}
+
+/// The statement that returns a row if a day is due for reconciliation. A day before the first mail is not.
+pub(in crate::db) fn due(now: Millis) -> Statement {
+    let [day, end] = last_day(now);
+    query!("provider_events/reconciliation_due", day = day, end = end)
+}
+
+/// Reconciles the last day, once. Counting reads every row, by the narrowest index, so it has a read transaction of its
+/// own and blocks no claim or settle. A second transaction stores the figures.
+///
+/// Repeatable: a day that is reconciled stays as it is.
+///
+/// # Errors
+/// [`DatabaseError`]; the next tick asks again.
+pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), DatabaseError> {
+    let [day, end] = last_day(now);
+    let counted = query!(
+        "provider_events/count_day",
+        without_reports = json(&without_reports()),
+        day = day,
+        end = end,
+        now = now
+    );
+    let day: Reconciliation = read_first(database, counted).await?.ok_or(DatabaseError::Shape)?;
+    let kept = query!(
+        "provider_events/keep_day",
+        day = day.day,
+        at = day.at,
+        recorded = day.recorded,
+        counted = day.counted,
+        sent = day.sent,
+        heard = day.heard,
+        strays = day.strays,
+        owed = day.owed
+    );
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(kept);
+    transaction.run(database).await?;
+    Ok(())
+}
+
+/// Records that an operator has accounted for a day's missing rows. Returns their number; `None` if all were accepted
+/// before, or the day is not reconciled.
+pub async fn accept(
+    database: &impl Database,
+    (day, name): (Millis, &str),
+    by: &Attribution<'_>,
+) -> Result<Option<i64>, DatabaseError> {
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "provider_events/accept_missing_line",
+        now = by.now,
+        operator = by.operator,
+        action = "missing_accepted",
+        subject = name,
+        result = "accepted",
+        note = by.note,
+        day = day
+    ));
+    let accepted = transaction.fetch(query!("provider_events/accept_missing", day = day));
+    transaction.run(database).await?.first(&accepted)
+}
+
+/// Lists the reconciliations, the newest day first.
+pub async fn days(database: &impl Database, rows_max: i64) -> Result<Vec<Reconciliation>, DatabaseError> {
+    read_all(database, query!("provider_events/days", rows_max = rows_max)).await
+}
+
+/// A mail that the provider accepted, and that has no final event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
+#[derive_with(row)]
+pub struct Undelivered {
+    pub id: String,
+    pub seq: i64,
+    pub family: String,
+    pub settled_at: i64,
+    pub delivery: Option<String>,
+    pub provider_message_id: Option<String>,
+}
+
+/// Lists the mails that were accepted until this time and are not known to have arrived, after the cursor, the oldest
+/// first.
+pub async fn undelivered(
+    database: &impl Database,
+    taken_until: Millis,
+    (after_at, after_seq): (i64, i64),
+    rows_max: i64,
+) -> Result<Vec<Undelivered>, DatabaseError> {
+    read_all(
+        database,
+        query!(
+            "provider_events/undelivered",
+            without_reports = json(&without_reports()),
+            taken_until = taken_until,
+            after_at = after_at,
+            after_seq = after_seq,
+            rows_max = rows_max
+        ),
+    )
+    .await
+}

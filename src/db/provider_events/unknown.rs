@@ -1,0 +1,230 @@
+//! Mails with an unknown outcome, and operators' verdicts about them.
+//!
+//! Each verdict is one transaction that checks that the mail is still unknown and unresolved, and writes the operator
+//! log. It is not repeated after a lost answer: the operator repeats the operation, which finds what the first one did.
+
+use super::events::{delivery, joined_by};
+use crate::db::operate::operator_log::{Attribution, line};
+use crate::db::query::json;
+use crate::db::row::{derive_with, row};
+use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError, Guard, Statement};
+
+/// A mail with an unknown outcome, without personal data. Times are Unix ms, and `doubts` counts its ambiguous
+/// attempts.
+#[derive(Clone, Debug)]
+#[allow(
+    missing_docs,
+    reason = "the fields are the columns of the outbox, documented in the migrations"
+)]
+#[derive_with(row)]
+pub struct UnknownRow {
+    pub id: String,
+    pub seq: i64,
+    pub family: String,
+    pub cause: String,
+    pub updated_at: i64,
+    pub attempt_count: u32,
+    pub doubts: u32,
+    pub window_anchor_at: Option<i64>,
+    pub look_ups: u32,
+    pub look_up_at: Option<i64>,
+    pub resend_of: Option<String>,
+}
+
+/// Lists the unresolved unknown mails after the sequence number `after`, in the order of their recording.
+pub async fn unknown(database: &impl Database, after: i64, rows_max: i64) -> Result<Vec<UnknownRow>, DatabaseError> {
+    read_all(
+        database,
+        query!("provider_events/unknown", after = after, rows_max = rows_max),
+    )
+    .await
+}
+
+/// What became of a verdict.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum VerdictResult {
+    /// It was carried out now.
+    Done,
+    /// The mail needs no verdict; [`verdict_state`] reads its state. Nothing was written.
+    NotUnknown,
+    /// The message id belongs to another row. Nothing was written.
+    MessageIdConflict,
+    /// There is no letter to send any more. Nothing was written.
+    ContentGone,
+    /// The provider has taken a mail of this row, under whatever id. Nothing was written.
+    ProofExists,
+    /// Somebody canceled the mail when it may already have been accepted. Nothing was written.
+    CalledOff,
+}
+
+/// Refuses a verdict about a mail that is not `unknown`, or is resolved already.
+const STILL_UNKNOWN: Guard = Guard("still_unknown");
+/// The unique index refuses a message id that another mail has.
+const MESSAGE_ID_FREE: Guard = Guard("message_id_free");
+/// Refuses `not_sent` if the provider is known to have accepted the mail.
+const NO_PROOF: Guard = Guard("no_proof");
+/// Refuses `send_again` if the letter is gone.
+const CONTENT_THERE: Guard = Guard("letter_there");
+/// Refuses `send_again` if somebody has canceled the mail.
+const NOT_CALLED_OFF: Guard = Guard("not_called_off");
+
+/// Where this program's mails go out.
+#[derive(Clone, Copy, Debug)]
+pub struct Account<'a> {
+    /// The provider.
+    pub provider: &'a str,
+    /// The account there.
+    pub scope: &'a str,
+}
+
+/// The verdict that the provider has the mail under this id: unknown -> sent. A mail that was never frozen gets
+/// `account`.
+///
+/// # Errors
+/// [`DatabaseError`]. After `Ambiguous`, repeating the operation shows whether it was carried out.
+pub async fn record_sent(
+    database: &impl Database,
+    id: &str,
+    message_id: &str,
+    account: &Account<'_>,
+    by: &Attribution<'_>,
+) -> Result<VerdictResult, DatabaseError> {
+    let mut transaction = while_unknown(id);
+    transaction.guard(
+        MESSAGE_ID_FREE,
+        query!(
+            "provider_events/verdict_sent",
+            id = id,
+            message_id = message_id,
+            now = by.now,
+            provider = account.provider,
+            provider_scope = account.scope
+        ),
+    );
+    transaction.add(line(by, "unknown_resolve", id, "sent"));
+    // Events about this mail may have arrived while its message id was not known.
+    let named = serde_json::json!([{ "id": id, "message_id": message_id }]);
+    transaction.add_all(joined_by(&json(&named), by.now));
+    // A mail server may have refused some of its recipients.
+    transaction.add(delivery(by.now, None, Some(id)));
+    transaction
+        .run(database)
+        .await
+        .map_or_else(refusal, |_| Ok(VerdictResult::Done))
+}
+
+/// The verdict that nothing went out: unknown -> failed. The ambiguous attempts are ruled out. Later proof still
+/// changes the mail to `sent`.
+pub async fn record_not_sent(
+    database: &impl Database,
+    id: &str,
+    by: &Attribution<'_>,
+) -> Result<VerdictResult, DatabaseError> {
+    let mut transaction = while_unknown(id);
+    transaction.guard(NO_PROOF, query!("provider_events/no_proof", id = id));
+    transaction.add(query!("provider_events/rule_out", id = id, now = by.now));
+    transaction.add(query!("provider_events/verdict_not_sent", id = id, now = by.now));
+    transaction.add(line(by, "unknown_resolve", id, "not_sent"));
+    transaction
+        .run(database)
+        .await
+        .map_or_else(refusal, |_| Ok(VerdictResult::Done))
+}
+
+/// The row that was made to be sent again.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
+pub struct Resend {
+    /// Its id.
+    pub id: String,
+    /// Its place in the order of publication.
+    pub seq: i64,
+    /// Its state.
+    pub status: Status,
+    /// Its publications; 0 where the relay makes the first one.
+    pub publish_count: i64,
+}
+
+/// The verdict to send the mail again although it may have arrived. It creates a `pending` mail with the id `new_id`
+/// under the next idempotency key; the old mail stays unknown and is resolved. The endpoint has until `relay_at` to
+/// publish the new mail. A bulk mail is left to the relay, which admits it at the pace.
+pub async fn record_send_again(
+    database: &impl Database,
+    id: &str,
+    new_id: &str,
+    relay_at: Millis,
+    by: &Attribution<'_>,
+) -> Result<(VerdictResult, Option<Resend>), DatabaseError> {
+    let mut transaction = while_unknown(id);
+    transaction.guard(CONTENT_THERE, query!("provider_events/content_there", id = id));
+    transaction.guard(NOT_CALLED_OFF, query!("provider_events/not_called_off", id = id));
+    transaction.add(query!(
+        "provider_events/send_again",
+        id = id,
+        new_id = new_id,
+        now = by.now,
+        relay_at = relay_at
+    ));
+    transaction.add(query!("provider_events/copy_content", id = id, new_id = new_id));
+    transaction.add(query!("provider_events/copy_recipients", id = id, new_id = new_id));
+    transaction.add(query!("provider_events/copy_secrets", id = id, new_id = new_id));
+    transaction.add(query!("provider_events/copy_attachments", id = id, new_id = new_id));
+    transaction.add(query!("provider_events/resolve", id = id, now = by.now));
+    transaction.add(line(by, "unknown_resolve", id, "send_again"));
+    let resend = transaction.fetch(resend_of(id));
+    match transaction.run(database).await {
+        Ok(results) => Ok((VerdictResult::Done, Some(results.one(&resend)?))),
+        Err(error) => Ok((refusal(error)?, None)),
+    }
+}
+
+/// Begins a verdict's transaction, which is refused unless the mail is `unknown` and unresolved.
+fn while_unknown(id: &str) -> TransactionBuilder {
+    let mut transaction = TransactionBuilder::write();
+    transaction.guard(STILL_UNKNOWN, query!("provider_events/still_unknown", id = id));
+    transaction
+}
+
+/// Says why a guard refused the verdict, and passes any other error on.
+fn refusal(error: DatabaseError) -> Result<VerdictResult, DatabaseError> {
+    match error.refused_by() {
+        Some(STILL_UNKNOWN) => Ok(VerdictResult::NotUnknown),
+        Some(MESSAGE_ID_FREE) => Ok(VerdictResult::MessageIdConflict),
+        Some(NO_PROOF) => Ok(VerdictResult::ProofExists),
+        Some(CONTENT_THERE) => Ok(VerdictResult::ContentGone),
+        Some(NOT_CALLED_OFF) => Ok(VerdictResult::CalledOff),
+        _ => Err(error),
+    }
+}
+
+/// The state of a mail that needs no verdict.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
+pub struct Verdict {
+    /// Its state.
+    pub status: Status,
+    /// Why.
+    pub cause: String,
+    /// The provider's id, where it has one.
+    pub provider_message_id: Option<String>,
+}
+
+/// Reads a mail's state and its resend. `None` if there is no such mail.
+pub async fn verdict_state(
+    database: &impl Database,
+    id: &str,
+) -> Result<Option<(Verdict, Option<Resend>)>, DatabaseError> {
+    let mut transaction = TransactionBuilder::read();
+    let verdict = transaction.fetch(query!("provider_events/verdict_state", id = id));
+    let resend = transaction.fetch(resend_of(id));
+    let results = transaction.run(database).await?;
+    let resend = results.first(&resend)?;
+    Ok(results.first(&verdict)?.map(|verdict| (verdict, resend)))
+}
+
+fn resend_of(id: &str) -> Statement {
+    query!("provider_events/resend_of", id = id)
+}

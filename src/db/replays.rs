@@ -1,0 +1,145 @@
+//! Replays of a backlog: their dry run, their recording and their totals.
+
+use crate::db::intake::former::{owners, sought};
+use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
+use crate::db::row::{derive_with, row};
+use crate::db::transaction::read_all;
+use crate::mail::intent::ReplayMode;
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError};
+
+/// The replay that a request belongs to.
+#[derive(Clone, Copy, Debug)]
+pub struct Replay<'a> {
+    /// The name of the replay.
+    pub batch: &'a str,
+    /// What it does with new facts.
+    pub mode: ReplayMode,
+}
+
+/// Records the intents that are new, and reports each one. Unlike in a plain intake, a known key with another meaning
+/// skips only its own intent.
+///
+/// Repeatable, as the intake is.
+pub async fn record_replay(
+    database: &impl Database,
+    intents: &[NewIntent],
+    now: Millis,
+    replay: &Replay<'_>,
+) -> Result<Vec<RecordedIntent>, DatabaseError> {
+    let is_backfill = replay.mode == ReplayMode::Backfill;
+    let options = Options {
+        replay_batch: Some(replay.batch),
+        // Facts that another system has sent are no mails that were held back, so they are not counted.
+        skips_counters: is_backfill,
+        ..Options::default()
+    };
+    let recording = Recording::new(intents, now, options);
+    let mut transaction = recording.begin();
+    recording.insert(&mut transaction);
+    if is_backfill {
+        transaction.add(query!(
+            "replays/call_off_backfilled",
+            intents = recording.identities(),
+            now = now,
+            also_claimed = false
+        ));
+        transaction.add(query!(
+            "replays/ended_elsewhere",
+            intents = recording.identities(),
+            now = now
+        ));
+    }
+    transaction.add(query!(
+        "replays/replay_line",
+        intents = recording.identities(),
+        batch = replay.batch,
+        mode = replay.mode.as_str(),
+        now = now
+    ));
+    let (recorded, _) = recording.commit(transaction, database).await?;
+    Ok(recorded)
+}
+
+/// What one intent of a replay would come to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
+pub struct Foreseen {
+    /// Its position in the list.
+    pub position: usize,
+    /// The row that its key, or its send's name, finds.
+    pub id: Option<String>,
+    /// That row's state.
+    pub status: Option<Status>,
+    /// True if the key is known with another meaning.
+    pub changed: bool,
+    /// True if a suppression of its recipient is in force, or they are over `max_per_recipient`.
+    pub suppressed: bool,
+}
+
+/// Predicts what recording these intents would do. It changes nothing.
+pub async fn foresee(
+    database: &impl Database,
+    intents: &[NewIntent],
+    now: Millis,
+) -> Result<Vec<Foreseen>, DatabaseError> {
+    let statement = query!(
+        "replays/foresee",
+        intents = sought(intents),
+        owners = owners(intents),
+        now = now
+    );
+    if intents.iter().all(|intent| intent.limit.is_none()) {
+        return read_all(database, statement).await;
+    }
+    // Only recording them tells which are over a limit.
+    let recording = Recording::new(intents, now, Options::default());
+    let mut transaction = recording.begin().rolled_back();
+    let foreseen = transaction.fetch::<Foreseen>(statement);
+    recording.insert(&mut transaction);
+    let (recorded, results) = recording.commit(transaction, database).await?;
+    let mut foreseen = results.all(&foreseen)?;
+    for one in &mut foreseen {
+        one.suppressed |= recorded
+            .iter()
+            .any(|row| row.position == one.position && row.status == Status::Suppressed);
+    }
+    Ok(foreseen)
+}
+
+/// What the requests of one replay came to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
+pub struct Totals {
+    /// The name of the replay.
+    pub batch: String,
+    /// `send` or `backfill`.
+    pub mode: String,
+    /// Requests.
+    pub requests: i64,
+    /// Facts that were new.
+    pub fresh: i64,
+    /// Facts that were known.
+    pub known: i64,
+    /// Facts that were known with another meaning.
+    pub changed: i64,
+    /// The first request (Unix ms).
+    pub first_at: i64,
+    /// The last one (Unix ms).
+    pub last_at: i64,
+}
+
+/// The totals of one replay, with an entry for each mode that it ran in.
+pub async fn totals(database: &impl Database, batch: &str) -> Result<Vec<Totals>, DatabaseError> {
+    read_all(database, query!("replays/replay_totals", batch = batch)).await
+}
+
+/// The totals of the replays in the last `REQUESTS_MAX` requests, the newest first, with an entry for each mode.
+pub async fn latest(database: &impl Database) -> Result<Vec<Totals>, DatabaseError> {
+    let statement = query!("replays/latest_replays", requests_max = REQUESTS_MAX);
+    read_all(database, statement).await
+}
+
+/// Requests that the list of replays looks back over: a backlog of half a million facts.
+const REQUESTS_MAX: i64 = 1_000;

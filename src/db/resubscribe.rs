@@ -1,0 +1,54 @@
+//! Resubscribing after an unsubscription.
+
+use crate::db::operate::suppressions::Subject;
+use crate::db::transaction::TransactionBuilder;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError};
+
+/// A recipient and a family. One of the two fields is enough.
+#[derive(Clone, Copy, Debug)]
+pub struct Subscriber<'a> {
+    /// The mail whose link was used.
+    pub outbox_id: Option<&'a str>,
+    /// What the link or the app names.
+    pub subject: Option<Subject<'a>>,
+}
+
+impl<'a> Subscriber<'a> {
+    /// The arguments of the fragment `subscriber`: the mail's id, the recipient's hash and the family.
+    pub(super) fn arguments(self) -> [Option<&'a str>; 3] {
+        let (hash, family) = self.subject.map(|named| (named.recipient_hash, named.family)).unzip();
+        [self.outbox_id, hash, family]
+    }
+}
+
+/// Lifts the recipient's own unsubscription and nothing else: a complaint or a permanent bounce still suppresses.
+/// Returns the reason of a suppression that still applies to this family, if there is one.
+///
+/// Repeatable: a second run finds nothing to lift.
+///
+/// # Errors
+/// [`DatabaseError`]; it is to be asked again.
+pub async fn resubscribe(
+    database: &impl Database,
+    subscriber: Subscriber<'_>,
+    now: Millis,
+) -> Result<Option<String>, DatabaseError> {
+    let [id, recipient_hash, family] = subscriber.arguments();
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!(
+        "subscriptions/resubscribe",
+        id = id,
+        recipient_hash = recipient_hash,
+        family = family,
+        now = now
+    ));
+    let reason = transaction.fetch(query!(
+        "subscriptions/still_suppressed",
+        id = id,
+        recipient_hash = recipient_hash,
+        family = family,
+        now = now
+    ));
+    transaction.run(database).await?.first(&reason)
+}

@@ -1,0 +1,80 @@
+//! A recipient unsubscribes from a family of mails.
+
+use super::resubscribe::Subscriber;
+use crate::db::row::{derive_with, row};
+use crate::db::transaction::{TransactionBuilder, read_first};
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError, Statement};
+
+/// The most mails that one click looks at, so that its transaction stays short. Older ones that wait meet the suppression
+/// when they are claimed.
+const ENDED_MAX: i64 = 1_000;
+
+/// What a click did.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Unsubscribed {
+    /// Waiting rows that it ended.
+    pub ended: usize,
+    /// Those among them that may have gone out. They are `unknown` now, and need an operator's verdict.
+    pub unknown: Vec<String>,
+}
+
+/// Unsubscribes a recipient from a family, and ends their waiting mails of that family. `None` if there is
+/// no such mail.
+///
+/// Repeatable: a second run writes the same suppression, and finds the waiting mails ended.
+///
+/// # Errors
+/// [`DatabaseError`]; the recipient is told to try again.
+pub async fn unsubscribe(
+    database: &impl Database,
+    subscriber: Subscriber<'_>,
+    now: Millis,
+) -> Result<Option<Unsubscribed>, DatabaseError> {
+    #[derive_with(row)]
+    struct Ended {
+        id: String,
+        status: Status,
+    }
+
+    let [id, hash, family] = subscriber.arguments();
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!(
+        "subscriptions/unsubscribe",
+        id = id,
+        recipient_hash = hash,
+        family = family,
+        now = now
+    ));
+    let ended = transaction.fetch::<Ended>(query!(
+        "subscriptions/end_waiting",
+        id = id,
+        recipient_hash = hash,
+        family = family,
+        now = now,
+        rows_max = ENDED_MAX
+    ));
+    let found = transaction.fetch(find(subscriber));
+    let results = transaction.run(database).await?;
+    let ended = results.all(&ended)?;
+    let found = results.count(&found)? > 0;
+    Ok(found.then(|| Unsubscribed {
+        ended: ended.len(),
+        unknown: ended
+            .into_iter()
+            .filter(|row| row.status == Status::Unknown)
+            .map(|row| row.id)
+            .collect(),
+    }))
+}
+
+/// The family that a link is for. `None` if there is no such mail.
+pub async fn family_of(database: &impl Database, subscriber: Subscriber<'_>) -> Result<Option<String>, DatabaseError> {
+    read_first(database, find(subscriber)).await
+}
+
+fn find(subscriber: Subscriber<'_>) -> Statement {
+    let [id, hash, family] = subscriber.arguments();
+    query!("subscriptions/find", id = id, recipient_hash = hash, family = family)
+}

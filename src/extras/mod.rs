@@ -1,4 +1,0 @@
-//! Optional features: flows of several mails, and replays of backlogs.
-
-pub mod flows;
-pub mod replay;

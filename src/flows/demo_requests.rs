@@ -1,0 +1,87 @@
+//! A demo request: the lead, the form, and a mail each to the form user and to the team.
+
+use serde_json::{Value, json};
+
+use super::request::{Form, Kind, Line, Message, flow_request};
+use super::{Done, intents_of, present, record_form, text};
+use crate::config::Config;
+use crate::db::flows::forms::{Fact, Submission};
+use crate::mail::id::request_id;
+use crate::mail::message::address::Address;
+use crate::mail::message::fields::{self, Member};
+use crate::mail::problem::Problems;
+use crate::pipeline::intake::IntakeError;
+use crate::ports::{Clock as _, World};
+
+/// When the team writes back, as the mail to the form user says.
+const REPLY_WITHIN: &str = "one working day";
+
+flow_request! {
+    /// Somebody asks for a demo.
+    #[schemars(example = json!({ "id": "demo-0001", "name": "Ada", "email": "ada@example.org" }))]
+    struct DemoRequest {
+        ..form: Form,
+        organisation: Option<Line>,
+        phone: Option<Line>,
+        message: Option<Message>,
+    }
+}
+
+/// Records a demo request. The form user's mail repeats only their name, because the address may belong to somebody who never saw the form.
+pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
+    let now = world.clock().now();
+    let request = DemoRequest::parse(form)?;
+    let Form { id, name, email, .. } = request.form;
+    let values = |line: fn(&str) -> String, submitted_at: Option<String>| {
+        present(json!({
+            "name": line(&name),
+            "email": email.email,
+            "organisation": request.organisation.as_deref().map(line),
+            "phone": request.phone.as_deref().map(line),
+            "message": request.message,
+            "submittedAt": submitted_at,
+        }))
+    };
+    let fields = values(text::compared, None).to_string();
+    let drafts = [
+        json!({
+            "family": "demo_request_visitor",
+            "key": { "submissionId": id },
+            "to": { "email": email.email, "name": name },
+            "data": { "name": name, "replyWithin": REPLY_WITHIN },
+        }),
+        json!({
+            "family": "demo_request_team",
+            "key": { "submissionId": id },
+            "to": config.forms.team,
+            "data": values(str::to_owned, Some(submitted_at(now))),
+        }),
+    ];
+    let submission = Submission {
+        id: &id,
+        email: &email,
+        name: &name,
+        fields: &fields,
+        request: &request_id(world.random()),
+    };
+    let fact = Fact::Lead {
+        organisation: request.organisation.as_deref(),
+        phone: request.phone.as_deref(),
+    };
+    let mut intents = intents_of(world, config, &drafts)?;
+    if let Some(to_team) = intents.last_mut() {
+        // The team's reply goes to the form user.
+        to_team.content.head.reply_to.push(Address {
+            name: Some(name.clone()),
+            ..email.clone()
+        });
+    }
+    record_form(world, config, &submission, &fact, &intents, now).await
+}
+
+/// The moment as the team reads it: `17 December 2026, 09:30 UTC`.
+fn submitted_at(now: crate::mail::time::Millis) -> String {
+    let clock = now.to_string();
+    let minute = clock.get(11..16).unwrap_or_default();
+    format!("{}, {minute} UTC", text::day(now))
+}

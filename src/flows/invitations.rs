@@ -1,0 +1,298 @@
+//! Invitations: a manager invites up to a hundred colleagues at once, and gets a result for each.
+
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use super::request::{Id, Kind, Line, Message, flow_request, kinds};
+use super::{intents_of, mails_of, present, text};
+use crate::config::{Config, Owners};
+use crate::db::flows::invitations::{FormerInvitation, Invited, Programme, ids_in_use, invite};
+use crate::db::intake::record::NewIntent;
+use crate::db::publish::Reservation;
+use crate::mail::codes::{FieldCode, RefusalCode};
+use crate::mail::intent::{self, Intent};
+use crate::mail::message::address::Address;
+use crate::mail::message::fields::{self, Member};
+use crate::mail::problem::{Fault, FieldError, Problem, Problems};
+use crate::mail::proof::identity::{Identity, KeyValue};
+use crate::mail::proof::keys::{business_keys, invitation_id};
+use crate::mail::time::Millis;
+use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_known};
+use crate::ports::database::DatabaseError;
+use crate::ports::{Clock as _, World};
+
+/// Colleagues in one request: as many as an intake records.
+pub const COLLEAGUES_MAX: usize = 100;
+
+const COLLEAGUES_EXPECTED: Fault = Fault::new(FieldCode::ColleaguesExpected, "Send a list of 1 to 100 addresses.");
+const PLACE_MISSING: Fault = Fault::new(
+    FieldCode::PlaceMissing,
+    "Put {invitation} into the address: it becomes the id of each invitation.",
+);
+const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 100.");
+
+/// The kind of mail that invites.
+const FAMILY: &str = "invitation";
+/// The only field of its key.
+const KEY_FIELD: &str = "invitationId";
+/// Where the id of an invitation goes in its link.
+const PLACE: &str = "{invitation}";
+/// A stand-in as long as an invitation's id, used while the link is checked.
+const SAMPLE_ID: &str = "00000000000000000000000000000000";
+/// How often one person may be reminded of one invitation.
+const REVISION_MAX: u32 = 100;
+
+/// What became of one colleague.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "Colleague"))]
+#[serde(tag = "result", rename_all = "snake_case")]
+pub enum Item {
+    /// The mail is owed.
+    Invited(Invitation),
+    /// They were invited before, or stand in the list twice: no second mail.
+    AlreadyInvited(Invitation),
+    /// The address is invalid.
+    Refused {
+        /// What has to change.
+        error: FieldError,
+    },
+}
+
+/// An invitation with its mail.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(
+    feature = "schemas",
+    derive(schemars::JsonSchema),
+    schemars(rename = "OwedInvitation")
+)]
+#[serde(rename_all = "camelCase")]
+pub struct Invitation {
+    /// The id in the link.
+    pub invitation_id: String,
+    /// As for an intake.
+    #[serde(flatten)]
+    pub accepted_intent: AcceptedIntent,
+}
+
+/// The result of a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Done {
+    /// One for each colleague, in the order of the request.
+    pub items: Vec<Item>,
+    /// To be published after the answer.
+    pub to_publish: Vec<Reservation>,
+}
+
+flow_request! {
+    /// Colleagues who are invited to one programme.
+    #[schemars(example = json!({
+        "programmeId": "programme-0001", "programme": "Tea", "inviterName": "Ada",
+        "acceptUrl": "https://example.org/invitations/{invitation}", "colleagues": ["bo@example.org"],
+    }))]
+    struct InvitationsRequest {
+        programme_id: Id,
+        programme: Line,
+        inviter_name: Line,
+        /// A link in which `{invitation}` becomes the id of each invitation.
+        accept_url: AcceptUrl,
+        note: Option<Message>,
+        expires_on: Option<Line>,
+        /// A higher one reminds those who were invited before.
+        revision: Option<Reminder>,
+        /// An invalid address is refused in the answer, and holds back no other.
+        colleagues: Colleagues,
+    }
+}
+
+kinds! {
+    AcceptUrl(String) -> String = |member, problems| member.required(problems, accept_url);
+    #[schemars(range(max = REVISION_MAX))]
+    Reminder(u32) -> u32 = |member, problems| member.required(problems, reminder), BLANK_IS_ABSENT = false;
+    #[schemars(length(min = 1, max = COLLEAGUES_MAX))]
+    Colleagues(Vec<Address>) -> Vec<Result<Address, FieldError>> =
+        |member, problems| Some(member.entries(COLLEAGUES_MAX, COLLEAGUES_EXPECTED, problems).map(address).collect());
+}
+
+/// A colleague who can be invited.
+struct Colleague {
+    invitation_id: String,
+    email: String,
+    name: Option<String>,
+    former: Vec<FormerInvitation>,
+}
+
+/// What is recorded for the colleagues, each list in their order.
+struct Rows {
+    intents: Vec<Intent>,
+    new: Vec<NewIntent>,
+    invited: Vec<Invited>,
+}
+
+impl Rows {
+    fn of<W: World>(
+        world: &W,
+        config: &Config,
+        request: &InvitationsRequest,
+        colleagues: &[Colleague],
+        now: Millis,
+    ) -> Result<Self, IntakeError> {
+        let drafts: Vec<Value> = colleagues.iter().map(|colleague| draft(request, colleague)).collect();
+        let intents = intents_of(world, config, &drafts)?;
+        let new = new_intents(world, config, &intents, now);
+        let invited = colleagues.iter().zip(&new).map(|(colleague, intent)| Invited {
+            id: colleague.invitation_id.clone(),
+            email: colleague.email.to_ascii_lowercase(),
+            name: colleague.name.clone(),
+            key: intent.key().to_owned(),
+            former: colleague.former.clone(),
+        });
+        Ok(Self {
+            invited: invited.collect(),
+            intents,
+            new,
+        })
+    }
+}
+
+/// Invites colleagues. An invalid address does not hold back the others.
+pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &Value) -> Result<Done, IntakeError> {
+    let now = world.clock().now();
+    let request = InvitationsRequest::parse(request)?;
+    let owners = Owners::of_caller(config);
+    let own_id = owners.key_spaces(&request.programme_id).current;
+    let mut colleagues: Vec<Colleague> = Vec::new();
+    // For each entry, the colleague's position and whether it is their first mention, or the error.
+    let mut named = Vec::with_capacity(request.colleagues.len());
+    for entry in &request.colleagues {
+        named.push(entry.clone().map(|address| {
+            let found = Colleague {
+                invitation_id: invitation_id(&config.recipient_secret, &own_id, &address),
+                former: former_invitations(config, &owners, &request, &address),
+                email: address.email,
+                name: address.name,
+            };
+            let known = colleagues
+                .iter()
+                .position(|other| other.invitation_id == found.invitation_id);
+            match known {
+                Some(position) => (position, false),
+                None => {
+                    colleagues.push(found);
+                    (colleagues.len().saturating_sub(1), true)
+                }
+            }
+        }));
+    }
+    let programme = Programme {
+        id: &request.programme_id,
+        own_id: &own_id,
+        name: &request.programme,
+        inviter: &request.inviter_name,
+    };
+    let database = world.database();
+    let mut rows = Rows::of(world, config, &request, &colleagues, now)?;
+    let mut recorded = rows.new.is_empty().then(Vec::new);
+    if recorded.is_none() && rows.intents.iter().all(|intent| intent.refusal.is_none()) {
+        recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;
+    }
+    if recorded.is_none() {
+        // A colleague keeps the id of an earlier invitation, which is in their link and in the key of their mail.
+        let ids = ids_in_use(database, programme, &rows.invited, &rows.new).await?;
+        colleagues
+            .iter_mut()
+            .zip(ids)
+            .for_each(|(colleague, id)| colleague.invitation_id = id);
+        rows = Rows::of(world, config, &request, &colleagues, now)?;
+        refuse_unless_known(world, &rows.intents, &rows.new).await?;
+        recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;
+    }
+    let recorded = recorded.ok_or(IntakeError::Database(DatabaseError::Busy))?;
+    let (mails, to_publish) = mails_of(&rows.new, &recorded, config, now)?;
+    let items = named
+        .into_iter()
+        .filter_map(|entry| {
+            let (position, first) = match entry {
+                Ok(found) => found,
+                Err(error) => return Some(Item::Refused { error }),
+            };
+            let accepted_intent = mails.get(position)?.accepted_intent.clone();
+            let is_new = first && !accepted_intent.duplicate;
+            let invitation = Invitation {
+                invitation_id: colleagues.get(position)?.invitation_id.clone(),
+                accepted_intent: AcceptedIntent {
+                    duplicate: !is_new,
+                    ..accepted_intent
+                },
+            };
+            Some(if is_new {
+                Item::Invited(invitation)
+            } else {
+                Item::AlreadyInvited(invitation)
+            })
+        })
+        .collect();
+    Ok(Done { items, to_publish })
+}
+
+/// The id of a colleague's invitation in each former key space, with the keys of its first mail and of the requested one.
+fn former_invitations(
+    config: &Config,
+    owners: &Owners,
+    request: &InvitationsRequest,
+    address: &Address,
+) -> Vec<FormerInvitation> {
+    let (programmes, families) = (owners.key_spaces(&request.programme_id), owners.key_spaces(FAMILY));
+    let in_spaces = |(programme, family)| {
+        let id = invitation_id(&config.recipient_secret, programme, address);
+        let identity = Identity::Tuple(vec![(KEY_FIELD.to_owned(), KeyValue::Text(id.clone()))]);
+        let mut keys = Vec::new();
+        for revision in request.revision.filter(|number| *number > 0).into_iter().chain([0]) {
+            let secrets = config.keys.accepted();
+            keys.extend(secrets.flat_map(|secret| business_keys(secret, family, &identity, revision)));
+        }
+        FormerInvitation { id, keys }
+    };
+    programmes.former().zip(families.former()).map(in_spaces).collect()
+}
+
+fn accept_url(value: &Value) -> Result<String, Fault> {
+    let url = fields::text(value)?;
+    if !url.contains(PLACE) {
+        return Err(PLACE_MISSING);
+    }
+    // The link is checked at the length that it will have in the mail.
+    text::link(&url.replace(PLACE, SAMPLE_ID).into()).map(|_| url.to_owned())
+}
+
+fn reminder(value: &Value) -> Result<u32, Fault> {
+    let revision = intent::revision(value).ok();
+    revision
+        .filter(|number| *number <= REVISION_MAX)
+        .ok_or(REVISION_INVALID)
+}
+
+/// One entry of the list, or the first thing that is wrong with it.
+fn address(entry: Member<'_>) -> Result<Address, FieldError> {
+    let mut problems = Problems::default();
+    let address = entry.address(&mut problems);
+    let address = problems.into_value(address, RefusalCode::FormInvalid);
+    let first = |problem: Problem| problem.errors.into_iter().next();
+    address.map_err(|problem| first(problem).unwrap_or_else(|| COLLEAGUES_EXPECTED.at(&entry.place)))
+}
+
+fn draft(request: &InvitationsRequest, colleague: &Colleague) -> Value {
+    json!({
+        "family": FAMILY,
+        "key": { KEY_FIELD: colleague.invitation_id },
+        "revision": request.revision.unwrap_or(0),
+        "to": { "email": colleague.email, "name": colleague.name.as_deref().unwrap_or_default() },
+        "data": present(json!({
+            "inviterName": request.inviter_name,
+            "programme": request.programme,
+            "acceptUrl": request.accept_url.replace(PLACE, &colleague.invitation_id),
+            "recipientName": colleague.name,
+            "note": request.note,
+            "expiresOn": request.expires_on,
+        })),
+    })
+}

@@ -1,0 +1,255 @@
+//! A pledge and its receipt.
+
+use serde_json::{Value, json};
+
+use super::request::{Form, Kind, Name, flow_request, kinds};
+use super::{Done, intents_of, record_form, text};
+use crate::config::Config;
+use crate::db::flows::forms::{Fact, Submission};
+use crate::mail::codes::FieldCode;
+use crate::mail::id::request_id;
+use crate::mail::message::fields::{self, Member};
+use crate::mail::money;
+use crate::mail::problem::{Fault, FieldError, Problems};
+use crate::pipeline::intake::IntakeError;
+use crate::ports::{Clock as _, World};
+
+/// Digits before the point of an amount: enough for the largest pledge in the weakest currency, and fewer than a telephone number has.
+const WHOLE_DIGITS_MAX: usize = 9;
+/// Digits after it: no currency has more.
+const FRACTION_DIGITS_MAX: usize = 3;
+
+const AMOUNT_INVALID: Fault = Fault::new(
+    FieldCode::AmountInvalid,
+    "Send an amount such as 50 or 49.90, greater than zero.",
+);
+const AMOUNT_AMBIGUOUS: Fault = Fault::new(
+    FieldCode::AmountAmbiguous,
+    "Write 1250 or 1.25: what was sent can be read as both.",
+);
+const CURRENCY_INVALID: Fault = Fault::new(
+    FieldCode::CurrencyInvalid,
+    "Send a currency as three capital letters, such as EUR.",
+);
+
+flow_request! {
+    /// Somebody pledges money.
+    #[schemars(example = json!({
+        "id": "pledge-0001", "name": "Ada", "email": "ada@example.org", "amount": "49.90", "currency": "EUR", "beneficiary": "The library",
+    }))]
+    struct PledgeRequest {
+        ..form: Form,
+        /// As it was typed, such as `50` or `1.250,50`.
+        amount: ClearAmount,
+        /// Three capital letters.
+        currency: Currency,
+        beneficiary: Name,
+    }
+}
+
+kinds! {
+    ClearAmount(String) -> String = clear_amount;
+    Currency(String) -> String = |member, problems| member.required(problems, currency);
+}
+
+/// Records a pledge and owes its receipt.
+pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
+    let now = world.clock().now();
+    let PledgeRequest {
+        form,
+        amount,
+        currency,
+        beneficiary,
+    } = PledgeRequest::parse(form)?;
+    let Form { id, name, email, .. } = form;
+    let fields = json!({
+        "name": text::compared(&name),
+        "email": email.email,
+        "amount": amount,
+        "currency": currency,
+        "beneficiary": text::compared(&beneficiary),
+    })
+    .to_string();
+    let request = request_id(world.random());
+    let draft = json!({
+        "family": "pledge_receipt",
+        "key": { "pledgeId": id },
+        "to": { "email": email.email, "name": name },
+        "data": {
+            "donorName": name,
+            "amount": money::written(&currency, &amount),
+            "beneficiary": beneficiary,
+            // The form's id is not used, because a page could put any text into it and have it mailed to any address.
+            "reference": request,
+            "pledgedOn": text::day(now),
+        },
+    });
+    let submission = Submission {
+        id: &id,
+        email: &email,
+        name: &name,
+        fields: &fields,
+        request: &request,
+    };
+    let fact = Fact::Pledge {
+        amount: &amount,
+        currency: &currency,
+        beneficiary: &beneficiary,
+    };
+    let intents = intents_of(world, config, &[draft])?;
+    record_form(world, config, &submission, &fact, &intents, now).await
+}
+
+fn clear_amount(member: &Member<'_>, problems: &mut Problems) -> Option<String> {
+    match member.required(problems, |value| value.as_str().and_then(amount).ok_or(AMOUNT_INVALID))? {
+        Amount::Clear(amount) => Some(amount),
+        Amount::Ambiguous([one, other]) => {
+            problems.add(FieldError {
+                detail: format!("Write {one} or {other}: what was sent can be read as both.").into(),
+                ..AMOUNT_AMBIGUOUS.at(&member.place)
+            });
+            None
+        }
+    }
+}
+
+/// An amount as somebody wrote it.
+#[derive(Debug, PartialEq, Eq)]
+enum Amount {
+    /// Digits with a point before the fraction, if there is one. Money is never a floating-point number.
+    Clear(String),
+    /// The separator may mark thousands or a fraction. Holds both readings, each in an unambiguous spelling.
+    Ambiguous([String; 2]),
+}
+
+/// Reads digits with the separators of any country: `1,250.50`, `1.250,50`, `1 250`, `1'250`. With one separator and three
+/// digits after it, nobody can tell thousands from a fraction.
+fn amount(text: &str) -> Option<Amount> {
+    let between_thousands = |c: char| c.is_whitespace() || matches!(c, '\'' | '\u{2019}');
+    let text = text.trim().replace(between_thousands, "");
+    let last = text.rfind(['.', ',']);
+    let (whole, fraction) = last.map_or((text.as_str(), None), |at| {
+        let (whole, rest) = text.split_at(at);
+        (whole, rest.get(1..))
+    });
+    let mark = last.and_then(|at| text.get(at..=at));
+    let groups = |text: &str| {
+        let mut parts = text.split(['.', ',']);
+        let first = parts.next().is_some_and(|first| (1..=3).contains(&first.len()));
+        first && parts.all(|part| part.len() == 3)
+    };
+    match (fraction, mark) {
+        (None, _) | (_, None) => clear(whole, None),
+        // A repeated separator marks thousands, so there is no fraction.
+        (Some(_), Some(mark)) if whole.contains(mark) => {
+            let one_mark = text.matches(['.', ',']).all(|other| other == mark);
+            (one_mark && groups(&text)).then(|| clear(&text.replace(mark, ""), None))?
+        }
+        (Some(fraction), _) if whole.contains(['.', ',']) => {
+            groups(whole).then(|| clear(&whole.replace(['.', ','], ""), Some(fraction)))?
+        }
+        (Some(fraction), _) if fraction.len() == 3 && (1..=3).contains(&whole.len()) && !whole.starts_with('0') => {
+            match (
+                clear(&format!("{whole}{fraction}"), None)?,
+                clear(whole, Some(fraction))?,
+            ) {
+                (Amount::Clear(thousands), Amount::Clear(fraction)) => {
+                    let short = fraction.strip_suffix('0').map(str::to_owned);
+                    Some(Amount::Ambiguous([thousands, short.unwrap_or(format!("{fraction}0"))]))
+                }
+                _ => None,
+            }
+        }
+        (Some(fraction), _) => clear(whole, Some(fraction)),
+    }
+}
+
+fn clear(whole: &str, fraction: Option<&str>) -> Option<Amount> {
+    // A trailing fourth zero makes a fraction of three digits unambiguous: `1.0050`.
+    let fraction = fraction.map(|digits| match digits.strip_suffix('0') {
+        Some(shorter) if shorter.len() == FRACTION_DIGITS_MAX => shorter,
+        _ => digits,
+    });
+    let digits =
+        |part: &str, most: usize| (1..=most).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_digit());
+    let short = whole.trim_start_matches('0');
+    let is_amount = digits(whole, usize::MAX)
+        && short.len() <= WHOLE_DIGITS_MAX
+        && fraction.is_none_or(|fraction| digits(fraction, FRACTION_DIGITS_MAX));
+    let is_something = !short.is_empty() || fraction.is_some_and(|fraction| fraction.contains(|c| c != '0'));
+    let whole = if short.is_empty() { "0" } else { short };
+    (is_amount && is_something).then(|| {
+        Amount::Clear(match fraction {
+            Some(fraction) => format!("{whole}.{fraction}"),
+            None => whole.to_owned(),
+        })
+    })
+}
+
+fn currency(value: &Value) -> Result<String, Fault> {
+    let text = fields::text(value)?.trim();
+    if text.len() == 3 && text.bytes().all(|byte| byte.is_ascii_uppercase()) {
+        Ok(text.to_owned())
+    } else {
+        Err(CURRENCY_INVALID)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_amount_is_read_as_its_country_writes_it() {
+        for (text, read) in [
+            ("50", "50"),
+            ("0050", "50"),
+            ("0.50", "0.50"),
+            ("49,90", "49.90"),
+            (" 1 250 ", "1250"),
+            ("1\u{a0}250,50", "1250.50"),
+            ("1'250.50", "1250.50"),
+            ("1,250.50", "1250.50"),
+            ("1.250,50", "1250.50"),
+            ("1.250.000", "1250000"),
+            ("12,34,567", ""),
+            ("0.125", "0.125"),
+            ("1250.125", "1250.125"),
+            ("999999999", "999999999"),
+        ] {
+            let wanted = (!read.is_empty()).then(|| Amount::Clear(read.to_owned()));
+            assert_eq!(amount(text), wanted, "{text}");
+        }
+        for (text, readings) in [
+            ("1.250", ["1250", "1.25"]),
+            ("100,000", ["100000", "100.00"]),
+            ("1.005", ["1005", "1.0050"]),
+        ] {
+            assert_eq!(amount(text), Some(Amount::Ambiguous(readings.map(str::to_owned))));
+            // Both suggested spellings are accepted.
+            assert!(
+                readings
+                    .iter()
+                    .all(|reading| matches!(amount(reading), Some(Amount::Clear(_))))
+            );
+        }
+        for wrong in [
+            "",
+            "0",
+            "0.00",
+            "-5",
+            "1e3",
+            ".5",
+            "5.",
+            "1.00000",
+            "1000000000",
+            "5 EUR",
+            "1.25.000",
+            "1,2.50",
+            ",",
+            "1,250,50",
+        ] {
+            assert_eq!(amount(wrong), None, "{wrong}");
+        }
+    }
+}

@@ -1,0 +1,219 @@
+//! Renewal notices, which are sent ahead of the charge, within the family's window.
+
+use serde_json::{Value, json};
+
+use super::request::{Kind, Line, Link, Person, flow_request, kinds};
+use super::{intents_of, present, text};
+use crate::config::{Config, Owners};
+use crate::db::intake::revisions::RevisionKey;
+use crate::mail::codes::FieldCode;
+use crate::mail::intent::{Intent, revision};
+use crate::mail::message::address::Address;
+use crate::mail::message::content::Body;
+use crate::mail::message::fields::{self, Member};
+use crate::mail::problem::{Fault, Problem, Problems};
+use crate::mail::proof::keys::{business_keys, facts_for};
+use crate::mail::time::{Millis, written_offset_ms};
+use crate::pipeline::intake::{Accepted, IntakeError, record_parsed};
+use crate::pipeline::quiet_hours::is_zone;
+use crate::ports::{World, Zones};
+
+/// Notices in one request: as many as an intake records.
+pub const NOTICES_MAX: usize = 100;
+
+/// The default `kind` of a notice, for apps that send only one in a period.
+const KIND: &str = "renewal";
+
+/// The member of the data that says the day.
+const RENEWS_ON: &str = "renewsOn";
+
+/// How many lower revisions a correction looks for by their business keys, beside revision 0. That finds notices without a fact
+/// key: those of `/v1/intents` and of earlier versions.
+const REVISIONS_BELOW_MAX: u32 = 16;
+
+const NOTICES_EXPECTED: Fault = Fault::new(FieldCode::NoticesExpected, "Send a list of 1 to 100 notices.");
+
+flow_request! {
+    /// Renewal notices that are recorded together, all or none.
+    #[schemars(example = json!({ "notices": [{
+        "subscriptionId": "sub-1", "periodStart": "2099-01-31", "email": "ada@example.org", "name": "Ada",
+        "chargeAt": "2099-01-31T09:00:00Z", "plan": "Tea", "amount": "EUR 12", "manageUrl": "https://example.org/account",
+    }] }))]
+    struct NoticesRequest {
+        notices: Notices,
+    }
+
+    /// The notice of one charge.
+    struct Notice {
+        subscription_id: Line,
+        period_start: Line,
+        /// Tells several notices of one period apart.
+        kind: Option<Line>,
+        /// A higher one corrects the notice.
+        revision: Option<Revision>,
+        email: Address,
+        name: Person,
+        charge_at: WrittenTime,
+        /// The recipient's zone, by its IANA name.
+        time_zone: Option<Line>,
+        plan: Line,
+        amount: Line,
+        manage_url: Link,
+        cancel_url: Option<Link>,
+        cancel_by: Option<Line>,
+        payment_method: Option<Line>,
+    }
+}
+
+kinds! {
+    #[schemars(length(min = 1, max = NOTICES_MAX))]
+    Notices(Vec<Notice>) -> Vec<Notice> = |member, problems| {
+        let entries = member.entries(NOTICES_MAX, NOTICES_EXPECTED, problems);
+        Some(entries.filter_map(|entry| Notice::check(&entry, problems)).collect())
+    };
+    #[schemars(range(max = u32::MAX))]
+    Revision(u32) -> u32 = |member, problems| member.required(problems, revision), BLANK_IS_ABSENT = false;
+    #[schemars(extend("format" = "date-time"))]
+    WrittenTime(String) -> (Millis, String) =
+        |member, problems| member.required(problems, |value| Ok((fields::time(value)?, fields::text(value)?.to_owned())));
+}
+
+/// Records renewal notices. A duplicate changes nothing. A known notice with other content refuses the whole request, because a
+/// correction needs a higher revision. Lower revisions of a notice that still wait are canceled.
+pub async fn owe_notices<W: World>(world: &W, config: &Config, request: &Value) -> Result<Accepted, IntakeError> {
+    let NoticesRequest { notices } = NoticesRequest::parse(request)?;
+    let mut intents = Vec::with_capacity(notices.len());
+    for (index, notice) in notices.iter().enumerate() {
+        let (at, written) = &notice.charge_at;
+        let day = text::day(on_their_clock(world.zones(), notice.time_zone.as_deref(), written, *at));
+        let read = intents_of(world, config, &[draft(notice)]);
+        let read = read.map_err(|problem| with_paths_of_notices(problem, Some(index)))?;
+        for mut intent in read {
+            intent.refusal = intent
+                .refusal
+                .map(|problem| with_paths_of_notices(problem, Some(index)));
+            intents.push(on_day(intent, &day));
+        }
+    }
+    match record_parsed(world, config, &intents, &revision_keys(config, &intents)).await {
+        Err(IntakeError::Request(problem)) => Err(with_paths_of_notices(problem, None).into()),
+        recorded => recorded,
+    }
+}
+
+/// The keys under which revisions of these notices may be recorded, in each key space that the app has had.
+fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
+    let owners = Owners::of_caller(config);
+    let mut keys = Vec::new();
+    let mut seen: Vec<Option<String>> = Vec::with_capacity(intents.len());
+    for Intent {
+        family,
+        identity,
+        revision,
+        ..
+    } in intents
+    {
+        let spaces = owners.key_spaces(family);
+        let name = facts_for(&config.keys, &spaces.current, identity).into_iter().next();
+        let fact = seen.iter().position(|other| *other == name).unwrap_or(seen.len());
+        seen.push(name);
+        let nearest = revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=*revision;
+        for space in spaces.former().chain([spaces.current.as_str()]) {
+            let is_stored = space == spaces.current || spaces.stored.iter().any(|stored| stored == space);
+            let is_shared = spaces.shared.as_deref() == Some(space);
+            let key_of = |key, secret_id| RevisionKey {
+                fact,
+                key,
+                secret_id,
+                is_shared,
+            };
+            // There is one fact key for each secret and spelling, in the order of the business keys.
+            let mut fact_keys = facts_for(&config.keys, space, identity).into_iter();
+            for secret in config.keys.accepted() {
+                for (first, fact_key) in business_keys(secret, space, identity, 0)
+                    .into_iter()
+                    .zip(&mut fact_keys)
+                {
+                    keys.extend([
+                        key_of(first, None),
+                        key_of(fact_key, is_stored.then(|| secret.id().to_owned())),
+                    ]);
+                }
+                let later = nearest
+                    .clone()
+                    .flat_map(|revision| business_keys(secret, space, identity, revision));
+                keys.extend(later.map(|key| key_of(key, None)));
+            }
+        }
+    }
+    keys
+}
+
+/// Rewrites the paths of errors from intents to notices; the last name is the same in both. Without `index`, the path already has
+/// the position in the list.
+fn with_paths_of_notices(mut problem: Problem, index: Option<usize>) -> Problem {
+    for wrong in &mut problem.errors {
+        wrong.path = match index {
+            Some(index) => {
+                let name = wrong.path.rsplit('/').next().unwrap_or_default();
+                format!("/notices/{index}/{name}")
+            }
+            None => wrong.path.replacen("/intents/", "/notices/", 1),
+        };
+    }
+    problem
+}
+
+/// Puts the recipient's local day into the notice. The fingerprint keeps the day in UTC and texts without invisible marks, so
+/// that every spelling of an instant or a text is a duplicate.
+fn on_day(mut intent: Intent, day: &str) -> Intent {
+    if let Body::Data(data) = &mut intent.content.body {
+        let mut meant = data.clone();
+        for value in meant.values_mut() {
+            if let Value::String(line) = value {
+                *line = text::compared(line);
+            }
+        }
+        data.insert(RENEWS_ON.to_owned(), json!(day));
+        intent.meant = Some(Body::Data(meant));
+    }
+    intent
+}
+
+/// Shifts an instant to the recipient's local time: by their zone, or else by the offset that it was written with.
+fn on_their_clock(zones: &impl Zones, zone: Option<&str>, written: &str, at: Millis) -> Millis {
+    let zone = zone.filter(|zone| is_zone(zones, zone));
+    let ahead_ms = zone
+        .and_then(|zone| zones.offset(zone, at))
+        .map(|seconds| i64::from(seconds).saturating_mul(1_000))
+        .or_else(|| written_offset_ms(written));
+    ahead_ms.and_then(|ms| at.shifted(ms)).unwrap_or(at)
+}
+
+/// Builds the intent of a notice.
+fn draft(notice: &Notice) -> Value {
+    let (charge_at, _) = notice.charge_at;
+    json!({
+        "family": "renewal_notice",
+        "key": {
+            "subscriptionId": text::compared(&notice.subscription_id),
+            "periodStart": text::compared(&notice.period_start),
+            "kind": text::compared(notice.kind.as_deref().unwrap_or(KIND)),
+        },
+        "revision": notice.revision.unwrap_or(0),
+        "to": { "email": notice.email.email, "name": text::compared(&notice.name) },
+        "businessAt": charge_at.to_string(),
+        "timeZone": notice.time_zone,
+        "data": present(json!({
+            "customerName": notice.name,
+            "plan": notice.plan,
+            "amount": notice.amount,
+            RENEWS_ON: text::day(charge_at),
+            "manageUrl": notice.manage_url,
+            "cancelBy": notice.cancel_by,
+            "paymentMethod": notice.payment_method,
+        })),
+        // A signed link that a corrected notice must repeat.
+        "secret": notice.cancel_url.as_ref().map(|url| json!({ "cancelUrl": url })),
+    })
+}

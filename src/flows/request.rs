@@ -1,0 +1,161 @@
+//! Declares the requests of flows. The type of a member is its check and its schema.
+
+use serde_json::Value;
+
+use super::text;
+use crate::mail::codes::RefusalCode;
+use crate::mail::message::address::Address;
+use crate::mail::message::fields::{self, Member};
+use crate::mail::problem::{Problem, Problems};
+
+/// What a member of a request may be.
+pub(crate) trait Kind {
+    type Checked;
+    /// Whether a blank text, as forms send it, counts as left out where the member is optional.
+    const BLANK_IS_ABSENT: bool = true;
+
+    /// Returns `None` only with an error in `problems`.
+    fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self::Checked>;
+
+    /// Checks a whole request, and returns it or all its errors.
+    fn parse(request: &Value) -> Result<Self::Checked, Problem> {
+        let mut problems = Problems::default();
+        let checked = Self::check(&Member::root(request), &mut problems);
+        problems.into_value(checked, RefusalCode::FormInvalid)
+    }
+}
+
+impl<K: Kind> Kind for Option<K> {
+    type Checked = Option<K::Checked>;
+
+    fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self::Checked> {
+        let is_blank = |value: &Value| K::BLANK_IS_ABSENT && value.as_str().is_some_and(|text| text.trim().is_empty());
+        let sent = member.get().filter(|value| !is_blank(value));
+        Some(sent.and_then(|_| K::check(member, problems)))
+    }
+}
+
+impl Kind for Address {
+    type Checked = Self;
+
+    fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self> {
+        member.address(problems)
+    }
+}
+
+/// Declares kinds of members, each as `Name(what is sent) -> what it becomes = its check;`.
+macro_rules! kinds {
+    ($(
+        $(#[$meta:meta])*
+        $name:ident($sent:ty) -> $checked:ty = $check:expr $(, BLANK_IS_ABSENT = $blank:literal)?;
+    )*) => {$(
+        pub(crate) enum $name {}
+
+        impl $crate::flows::request::Kind for $name {
+            type Checked = $checked;
+            $(const BLANK_IS_ABSENT: bool = $blank;)?
+
+            fn check(member: &Member<'_>, problems: &mut Problems) -> Option<$checked> {
+                let check: fn(&Member<'_>, &mut Problems) -> Option<$checked> = $check;
+                check(member, problems)
+            }
+        }
+
+        $crate::mail::message::fields::documented!(self::$name as #[schemars(inline)] struct $name($(#[$meta])* $sent););
+    )*};
+}
+pub(super) use kinds;
+
+/// Declares requests whose members are [`Kind`]s, and are checked in their order. Comments and `schemars` attributes go into the
+/// OpenAPI document. `..name: Type` stands for all members of another such struct. A member is sent in camel case, or by the
+/// name in quotation marks.
+macro_rules! flow_request {
+    ($(
+        $(#[$meta:meta])*
+        struct $name:ident {
+            $(..$group:ident: $group_type:ident,)*
+            $($(#[$member_meta:meta])* $member:ident $($sent_as:literal)?: $kind:ty,)*
+        }
+    )*) => {$(
+        pub(crate) struct $name {
+            $(pub(crate) $group: $group_type,)*
+            $(pub(crate) $member: <$kind as Kind>::Checked,)*
+        }
+
+        impl $name {
+            pub(crate) fn take(object: &mut fields::Object<'_>, problems: &mut Problems) -> Option<Self> {
+                $(let $group = $group_type::take(object, problems);)*
+                $(
+                    let name = None$(.or(Some($sent_as.to_owned())))?.unwrap_or_else(|| fields::camel_case(stringify!($member)));
+                    let $member = <$kind>::check(&object.take(&name), problems);
+                )*
+                Some(Self { $($group: $group?,)* $($member: $member?,)* })
+            }
+        }
+
+        impl Kind for $name {
+            type Checked = Self;
+
+            fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self> {
+                // Unknown members are reported first.
+                let mut of_members = Problems::default();
+                let checked = member.open(problems, |object| Self::take(object, &mut of_members));
+                problems.append(of_members);
+                checked?
+            }
+        }
+
+        fields::documented!(self::$name as #[schemars(rename_all = "camelCase", deny_unknown_fields)] $(#[$meta])* struct $name {
+            $(#[schemars(flatten)] $group: $group_type,)*
+            $($(#[$member_meta])* $(#[schemars(rename = $sent_as)])? $member: $kind,)*
+        });
+    )*};
+}
+pub(super) use flow_request;
+
+kinds! {
+    #[schemars(length(min = text::ID_CHARS_MIN, max = text::ID_CHARS_MAX), pattern("^[A-Za-z0-9_-]+$"))]
+    Id(String) -> String = |member, problems| member.required(problems, text::id);
+    #[schemars(length(max = text::NAME_CHARS_MAX))]
+    Line(String) -> String = |member, problems| member.required(problems, text::line);
+    #[schemars(length(max = text::NAME_CHARS_MAX))]
+    Person(String) -> String = |member, problems| member.required(problems, text::person);
+    #[schemars(length(max = text::NAME_CHARS_MAX))]
+    Name(String) -> String = |member, problems| member.required(problems, text::name);
+    #[schemars(length(max = text::MESSAGE_CHARS_MAX))]
+    Message(String) -> String = |member, problems| member.required(problems, text::message);
+    Link(String) -> String = |member, problems| member.required(problems, text::link);
+    TextOrIgnored(Value) -> String = |member, _| member.get()?.as_str().filter(|text| !text.is_empty()).map(str::to_owned),
+        BLANK_IS_ABSENT = false;
+}
+
+flow_request! {
+    struct PageMembers {
+        /// A hidden field. A form with a text in it is refused.
+        leave_empty: Option<TextOrIgnored>,
+        /// For a page without a script: where the browser goes afterwards, within `FORM_ORIGINS`.
+        redirect_to: Option<TextOrIgnored>,
+        /// The token of Turnstile, where it is set up.
+        turnstile_token: Option<TextOrIgnored>,
+        /// The same token, as its widget names it.
+        widget_token "cf-turnstile-response": Option<TextOrIgnored>,
+        /// The page's character set, as a browser fills it in.
+        _charset "_charset_": Option<TextOrIgnored>,
+    }
+
+    struct Form {
+        .._page: PageMembers,
+        /// Made by the page when it is shown. A form that is sent again under its id is recorded once.
+        id: Id,
+        name: Name,
+        email: Address,
+    }
+}
+
+impl PageMembers {
+    /// Reads the members by which `api::forms` admits and answers a form. None of them is ever refused.
+    pub(crate) fn of(form: &Value) -> Option<Self> {
+        let form = Member::<()>::root(form);
+        Self::take(&mut form.members(|_| false), &mut Problems::default())
+    }
+}

@@ -1,0 +1,256 @@
+//! The letter: the part of an intent that holds personal data, as it is stored.
+
+use core::fmt;
+use std::collections::BTreeMap;
+
+use serde_json::{Map, Value};
+
+use super::head::Head;
+use super::ready_content::ReadyContent;
+use super::recipients::{Recipients, Role};
+use super::tags::Spelling;
+use super::{locale, secrets, stored};
+use crate::mail::json;
+use crate::mail::proof::canonical::canonical;
+use crate::mail::sorting::Gather;
+
+/// Bytes of a letter with template data as it is stored (256 KiB). The intake renders each of them once.
+pub const CONTENT_BYTES_MAX: usize = 256 * 1024;
+
+/// Bytes of any letter as it is stored, together with the base64 of its files in the database. Its frozen request holds both, and
+/// the database takes 5 MB for a value.
+pub const STORED_BYTES_MAX: usize = 4_500_000;
+
+/// The version that is written. A reader refuses the versions that it does not know.
+pub const CONTENT_VERSION: u32 = 1;
+
+/// The member of a letter that holds its secret, and the name under which a template sees it.
+pub const SECRET: &str = "secret";
+
+/// Who gets a mail and what it says. Its `Debug` shows neither.
+#[derive(Clone, PartialEq, Eq)]
+pub struct MailContent {
+    /// Who gets it.
+    pub recipients: Recipients,
+    /// Sender, reply addresses and headers.
+    pub head: Head,
+    /// The subject that takes the place of the template's.
+    pub subject: Option<String>,
+    /// What the mail is made of.
+    pub body: Body,
+    /// The caller's tags as they were sent; they are fitted to the provider's character set when frozen.
+    pub tags: BTreeMap<String, String>,
+    /// How they are fitted.
+    pub tag_spelling: Spelling,
+    /// The recipient's time zone, as the caller named it. It is not part of the fingerprint.
+    pub time_zone: Option<String>,
+    /// The recipient's language, in its usual spelling. It is not part of the fingerprint.
+    pub locale: Option<String>,
+    /// One-time codes and links, which the template sees as `secret`. They are not part of the fingerprint, so a repeated intent
+    /// with fresh secrets is still a duplicate.
+    pub secret: BTreeMap<String, String>,
+    /// How many attachments it has. They are stored apart, and the mail is incomplete unless all of them are there.
+    pub attachments: usize,
+}
+
+/// What a mail is made of.
+#[derive(Clone, PartialEq, Eq)]
+pub enum Body {
+    /// What the family's template is filled with.
+    Data(Map<String, Value>),
+    /// Ready content.
+    Ready(Box<ReadyContent>),
+}
+
+/// Why a stored letter was not read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum ContentError {
+    /// Not the JSON of a letter.
+    #[error("letter_unreadable")]
+    Unreadable,
+    /// A letter of another version: a newer program wrote it.
+    #[error("letter_version_unknown")]
+    VersionUnknown,
+}
+
+impl MailContent {
+    /// The letter as it is stored: canonical JSON, so that equal letters are equal texts.
+    pub fn to_json(&self) -> String {
+        let Self {
+            recipients,
+            head,
+            subject: _in_further_members,
+            body,
+            tags,
+            tag_spelling,
+            time_zone,
+            locale,
+            secret,
+            attachments,
+        } = self;
+        let mut members = self.further_members();
+        members.extend(stored::object([
+            ("v", Some(CONTENT_VERSION.into())),
+            ("to", Some(stored::address(recipients.first()))),
+            (body.kind(), Some(body.to_value(head))),
+            ("tags", stored::texts(tags)),
+            ("plainTags", (*tag_spelling == Spelling::Plain).then_some(true.into())),
+            ("timeZone", time_zone.as_deref().map(Value::from)),
+            ("locale", locale.as_deref().map(Value::from)),
+            (SECRET, stored::texts(secret)),
+            ("attachments", (*attachments > 0).then(|| (*attachments).into())),
+        ]));
+        canonical(&Value::Object(members))
+    }
+
+    /// The members that say whom else it goes to and, for a template, its head and subject. A plain mail has none.
+    pub(crate) fn further_members(&self) -> Map<String, Value> {
+        let mut members = match self.body {
+            Body::Data(_) => self.head.to_members(),
+            Body::Ready(_) => Map::new(),
+        };
+        members.extend(
+            self.subject
+                .as_deref()
+                .map(|subject| ("subject".to_owned(), subject.into())),
+        );
+        for (name, role, skipped) in [("moreTo", Role::To, 1), ("cc", Role::Cc, 0), ("bcc", Role::Bcc, 0)] {
+            let list: Vec<Value> = self.recipients.of(role).skip(skipped).map(stored::address).collect();
+            members.extend((!list.is_empty()).then(|| (name.to_owned(), list.into())));
+        }
+        members
+    }
+
+    /// Parses what [`MailContent::to_json`] wrote. A text that would not be written back the same is unreadable.
+    ///
+    /// # Errors
+    /// [`ContentError`]. The caller then parks the row instead of guessing.
+    pub fn from_json(text: &str) -> Result<Self, ContentError> {
+        let value = json::read(text.as_bytes()).map_err(|_| ContentError::Unreadable)?;
+        let version = value.get("v").and_then(Value::as_u64).ok_or(ContentError::Unreadable)?;
+        if version != u64::from(CONTENT_VERSION) {
+            return Err(ContentError::VersionUnknown);
+        }
+        let says = canonical(&value);
+        let content = Self::of(value).filter(|content| content.to_json() == says);
+        content.ok_or(ContentError::Unreadable)
+    }
+
+    /// Converts a value of this version leniently. The caller checks that nothing was dropped.
+    fn of(mut value: Value) -> Option<Self> {
+        let (head, body) = match value.get_mut("data").map(Value::take) {
+            Some(Value::Object(data)) => (Head::of(&value), Body::Data(data)),
+            _ => {
+                let content = value.get("content")?;
+                (Head::of(content), Body::Ready(Box::new(ReadyContent::of(content)?)))
+            }
+        };
+        let [to, more_to, cc, bcc] = ["to", "moreTo", "cc", "bcc"].map(|name| stored::read_addresses(value.get(name)));
+        Some(Self {
+            recipients: Recipients::new([to, more_to].concat(), cc, bcc)?,
+            head,
+            subject: stored::read_text(value.get("subject")),
+            body,
+            tags: stored::read_texts(value.get("tags")),
+            tag_spelling: value.get("plainTags").map_or(Spelling::Escaped, |_| Spelling::Plain),
+            time_zone: stored::read_text(value.get("timeZone")),
+            // It goes into an attribute and a link as it is.
+            locale: value.get("locale").and_then(Value::as_str).and_then(locale::parse),
+            secret: stored::read_texts(value.get(SECRET)),
+            attachments: value
+                .get("attachments")
+                .and_then(Value::as_u64)
+                .unwrap_or(0)
+                .try_into()
+                .ok()?,
+        })
+    }
+
+    /// The secret as it stands in the stored letter; `None` where there is none.
+    pub fn secret_json(&self) -> Option<String> {
+        stored::texts(&self.secret).as_ref().map(canonical)
+    }
+
+    /// The letter with only its sender and its recipients.
+    pub(crate) fn without_content(&self) -> Self {
+        Self {
+            recipients: self.recipients.clone(),
+            head: Head {
+                from: self.head.from.clone(),
+                ..Head::default()
+            },
+            subject: None,
+            body: Body::Ready(Box::new(ReadyContent {
+                subject: secrets::HIDDEN_CODE.to_owned(),
+                html: None,
+                text: None,
+            })),
+            tags: BTreeMap::new(),
+            tag_spelling: self.tag_spelling,
+            time_zone: None,
+            locale: None,
+            secret: BTreeMap::new(),
+            attachments: self.attachments,
+        }
+    }
+
+    /// The member `secret` of its data, which a template prints like the field of that name.
+    pub(crate) fn secret_in_data(&self) -> Option<&Value> {
+        match &self.body {
+            Body::Data(data) => data.get(SECRET),
+            Body::Ready(_) => None,
+        }
+    }
+
+    /// All values that the app has called secret.
+    pub fn secrets(&self) -> Vec<String> {
+        let in_data = self.secret_in_data().into_iter().flat_map(secrets::values_in);
+        self.secret.values().cloned().chain(in_data).collect()
+    }
+
+    /// Returns what the template is filled with: the data and the secrets.
+    pub fn template_data(&self, data: &Map<String, Value>) -> Value {
+        let mut members = data.clone();
+        match (members.get_mut(SECRET), stored::texts(&self.secret)) {
+            (Some(Value::Object(in_data)), Some(Value::Object(secret))) => in_data.extend(secret),
+            (_, secret) => members.extend(secret.map(|secret| (SECRET.to_owned(), secret))),
+        }
+        Value::Object(members)
+    }
+}
+
+impl Body {
+    /// The member of a stored letter that holds this body.
+    pub(crate) const fn kind(&self) -> &'static str {
+        match self {
+            Self::Data(_) => "data",
+            Self::Ready(_) => "content",
+        }
+    }
+
+    /// The body as it is stored and fingerprinted. Ready content includes the head.
+    pub(crate) fn to_value(&self, head: &Head) -> Value {
+        match self {
+            Self::Data(data) => Value::Object(data.clone()),
+            Self::Ready(content) => Value::Object(content.to_members().into_iter().chain(head.to_members()).gather()),
+        }
+    }
+}
+
+impl fmt::Debug for MailContent {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "Letter({:?})", self.body)
+    }
+}
+
+impl fmt::Debug for Body {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(match self {
+            Self::Data(_) => "Data(..)",
+            Self::Ready(_) => "Content(..)",
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,122 @@
+//! The pace: schedules provider calls under several rate limits.
+
+use std::collections::{BTreeMap, VecDeque};
+
+/// A part of a provider's pace, with a bucket of its own. No second has more calls than the lanes allow together.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Lane {
+    /// For every call.
+    Ordinary,
+    /// For urgent mails alone.
+    Urgent,
+}
+
+impl Lane {
+    /// The name of its bucket for this provider.
+    pub fn bucket(self, provider: &str) -> String {
+        match self {
+            Self::Ordinary => provider.to_owned(),
+            Self::Urgent => format!("urgent:{provider}"),
+        }
+    }
+}
+
+/// Rate-limit buckets, each with the time at which it is free again.
+#[derive(Clone, Debug, Default)]
+pub struct Buckets {
+    names: BTreeMap<String, usize>,
+    free_at: Vec<i64>,
+}
+
+/// The buckets that one call uses, each with the milliseconds for which the call blocks it.
+pub type Takes = Vec<(usize, i64)>;
+
+impl Buckets {
+    /// Returns the index of the bucket of this name. A new one is free from `free_at` on.
+    pub fn named(&mut self, name: String, free_at: i64) -> usize {
+        let next = self.free_at.len();
+        let bucket = *self.names.entry(name).or_insert(next);
+        if bucket == next {
+            self.free_at.push(free_at);
+        }
+        bucket
+    }
+
+    /// Returns the start time of each call; `calls` is sorted by urgency. The call whose buckets are free first goes next, so
+    /// that a call that waits for its own bucket does not delay the others.
+    pub fn moments(&self, calls: &[Takes]) -> Vec<i64> {
+        let mut free_at = self.free_at.clone();
+        let mut moments = vec![0; calls.len()];
+        // Among calls that use the same buckets, the most urgent goes first.
+        let mut alike: BTreeMap<&Takes, VecDeque<usize>> = BTreeMap::new();
+        for (call, takes) in calls.iter().enumerate() {
+            alike.entry(takes).or_default().push_back(call);
+        }
+        loop {
+            let capacity = |takes: &Takes| {
+                let buckets = takes.iter().filter_map(|(bucket, _)| free_at.get(*bucket));
+                buckets.max().copied().unwrap_or(0)
+            };
+            let next = alike
+                .iter()
+                .filter_map(|(takes, waiting)| Some((capacity(takes), *waiting.front()?, *takes)));
+            let Some((at, call, takes)) = next.min() else {
+                return moments;
+            };
+            if let Some(moment) = moments.get_mut(call) {
+                *moment = at;
+            }
+            for (bucket, ms) in takes {
+                if let Some(free) = free_at.get_mut(*bucket) {
+                    *free = at.saturating_add(*ms);
+                }
+            }
+            let is_last = alike.get_mut(takes).is_none_or(|waiting| {
+                waiting.pop_front();
+                waiting.is_empty()
+            });
+            if is_last {
+                alike.remove(takes);
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The moments of calls, each of which takes so much from these buckets.
+    fn moments(free_at: &[(&str, i64)], calls: &[&[(&str, i64)]]) -> Vec<i64> {
+        let mut buckets = Buckets::default();
+        for (name, at) in free_at {
+            buckets.named((*name).to_owned(), *at);
+        }
+        let takes = calls.iter().map(|takes| {
+            let takes = takes
+                .iter()
+                .map(|(name, ms)| (buckets.named((*name).to_owned(), 0), *ms));
+            takes.collect()
+        });
+        let takes: Vec<Takes> = takes.collect();
+        buckets.moments(&takes)
+    }
+
+    #[test]
+    fn without_a_rate_limit_all_go_at_once() {
+        assert_eq!(moments(&[], &[&[], &[]]), [0, 0]);
+    }
+
+    #[test]
+    fn calls_keep_their_distance_and_begin_when_there_is_room() {
+        let provider: &[(&str, i64)] = &[("provider", 10)];
+        assert_eq!(moments(&[("provider", 120)], &[provider; 3]), [120, 130, 140]);
+    }
+
+    #[test]
+    fn one_that_waits_for_its_own_bucket_keeps_no_slot_from_the_others() {
+        let slow: &[(&str, i64)] = &[("provider", 10), ("slow", 100)];
+        let fast: &[(&str, i64)] = &[("provider", 10)];
+        assert_eq!(moments(&[], &[slow, slow, fast, fast]), [0, 100, 10, 20]);
+    }
+}

@@ -1,0 +1,303 @@
+//! What each cause means for a person, and what to do next.
+
+use super::Class;
+use crate::db::monitoring::causes::Kept;
+use crate::mail::codes::provider::{ACCOUNT_CODES, ProviderCode, ends_by_itself};
+use crate::mail::explain::{INVALID_DATA_CAUSES, May, REFUSES_ALL, REFUSES_ONE};
+use crate::mail::providers::{PAUSE_PREFIX, Providers};
+use crate::mail::rates::PAUSED_FOR_RATE;
+use crate::provider;
+
+/// The scope of a pause of everything.
+pub(super) const EVERYTHING: &str = "*";
+
+/// The advice where the family's provider has none for the cause, as after a change of `PROVIDER`.
+const FIX_THE_SET_UP: &str = "Mend that at the provider, and then lift the pause.";
+
+/// What a cause means for a person.
+pub(super) struct Explanation {
+    pub(super) class: Class,
+    pub(super) title: &'static str,
+    /// What it means, and what to do next.
+    pub(super) text: &'static str,
+    pub(super) may: &'static [May],
+}
+
+pub(super) const fn means(class: Class, title: &'static str, text: &'static str, may: &'static [May]) -> Explanation {
+    Explanation {
+        class,
+        title,
+        text,
+        may,
+    }
+}
+
+pub(super) fn explanation(kept: &Kept, providers: &Providers) -> Explanation {
+    let cause = kept.cause.as_str();
+    // With two providers, the last answer may be the other one's.
+    let last_response_tells = !providers.are_several();
+    let family = kept.family.as_deref().or(kept.scope.as_deref()).unwrap_or_default();
+    let paused_alone = family.strip_prefix(PAUSE_PREFIX);
+    let is_unexplained = kept.reason.as_deref() == Some(ProviderCode::RefusalUnexplained.as_str());
+    let remedy = provider::named(paused_alone.unwrap_or(providers.of_family(family)))
+        .and_then(|provider| provider.remedy(kept.reason.as_deref().unwrap_or(cause)))
+        .or(is_unexplained.then_some(REFUSES_ALL));
+    match kept.category.as_str() {
+        "failing" if last_response_tells && kept.responds_again == Some(true) => means(
+            Class::Recovering,
+            "The provider answers again",
+            "It has answered to another mail since these failed. They go out with their next try, which may be an hour away: to spare them the wait, try them now.",
+            &[May::TryNow],
+        ),
+        "failing" => means(
+            Class::Provider,
+            "The provider fails",
+            "It gives errors, or no answer. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
+            &[May::TryNow],
+        ),
+        // A fault that needs a person keeps its advice: the pause runs out before each health check.
+        "paused" if paused_alone.is_some() && kept.has_run_out && remedy.is_none() => means(
+            Class::Provider,
+            "A paused provider has yet to show that it works",
+            "Its pause has run out, and ends when a health check or a mail gets through. Until then the other provider takes over, which can last long if you send few mails. If you know that it works, lift the pause.",
+            &[May::LiftPause],
+        ),
+        "paused" if paused_alone.is_some() => means(
+            Class::Provider,
+            "A provider is paused, and the other one takes over",
+            remedy.unwrap_or("Mails that it has certainly not taken go through the other provider, unless that is paused too. Sealpost checks by itself whether it works again."),
+            &[May::LiftPause],
+        ),
+        "paused" => paused(kept, remedy),
+        "held" => means(
+            Class::OnPurpose,
+            "A family is on hold",
+            "Its mode is hold or shadow, or this version does not know it. The mails go out when a version runs in which the family is live.",
+            &[],
+        ),
+        "limited" => means(Class::OnPurpose, "Mails wait for their app's daily limit", "They go out in their turn after 00:00 UTC, or when per_day is raised. The alarm app_limit names the app, and purge cancels its mails.", &[]),
+        "unknown" => means(
+            Class::Unknown,
+            "Nobody knows whether these mails went out",
+            "Nothing sends them again by itself. Look each up at the provider, and decide.",
+            &[May::LookUp, May::Resolve],
+        ),
+        "webhook" => means(
+            Class::App,
+            "The app does not accept events",
+            "The mails are not affected, but the app has not heard what became of them. Each event is tried for a day, with growing waits. Look at the undelivered events for the reason, and retry them when the endpoint works again.",
+            &[May::RetryEvents],
+        ),
+        "pipeline" => unsendable(cause),
+        "recipient" if cause == "suppressed_recipient_unclear" => means(
+            Class::Ours,
+            "The provider suppresses one of several recipients",
+            "It does not say which, and nothing went out. Look for the mail's recipients in the provider's suppression list. Remove the address there, or suppress it here so that it is left out. Then retry the mails.",
+            &[May::RetryDead],
+        ),
+        "recipient" => means(
+            Class::Ours,
+            "The provider declined these mails",
+            "It did so until their tries were used up, and nothing went out. Look at one: its page has the provider's answer. Then retry or cancel them.",
+            &[May::RetryDead],
+        ),
+        _ if cause == "testing_recipient" => means(
+            Class::Ours,
+            "The provider does not let us write to these recipients",
+            remedy.unwrap_or(FIX_THE_SET_UP),
+            &[May::TryNow],
+        ),
+        _ => late(cause),
+    }
+}
+
+/// What a pause means, by its reason. `remedy` is what the provider says of that reason.
+fn paused(kept: &Kept, remedy: Option<&'static str>) -> Explanation {
+    let remedy = remedy.unwrap_or(FIX_THE_SET_UP);
+    let mut class = Class::Paused;
+    let (title, text) = match kept.reason.as_deref().unwrap_or_default() {
+        "provider_day_quota" | "provider_month_quota" => (
+            "Sending is paused: the provider's quota is used up",
+            "The mails go out by themselves when the quota is renewed. To send them sooner, raise the quota or change PROVIDER, and then lift the pause.",
+        ),
+        "provider_rate_limited" => (
+            "Sending is paused: the provider asked for a break",
+            "It goes on by itself when the break is over. If this comes again and again, lower PACE_PER_SECOND.",
+        ),
+        "missing_api_key" | "invalid_api_key" | "restricted_api_key" | "suspended_api_key" | "unauthorized" => {
+            ("Sending is paused: the provider refuses our key", remedy)
+        }
+        "domain_not_verified" => ("Sending is paused: the sender's domain is not verified", remedy),
+        "sending_not_ready" => ("Sending is paused: the sender's domain is not ready yet", remedy),
+        "testing_recipient" => (
+            "Bulk mails and retries are paused: the provider lets us write to some recipients only",
+            remedy,
+        ),
+        "account_suspended" => ("Sending is paused: the provider has suspended our account", remedy),
+        "payment_required" => (
+            "Sending is paused: the provider asks for payment",
+            "Settle the account's bill at the provider, and then lift the pause.",
+        ),
+        "tls_failed" => (
+            "Sending is paused: the connection to the mail server is not secure",
+            remedy,
+        ),
+        "forbidden" | "endpoint_wrong" => ("Sending is paused: the provider refuses our requests", remedy),
+        "bounces_high" => ("A family is paused: too many of its mails bounce", PAUSED_FOR_RATE),
+        "complaints_high" => (
+            "A family is paused: too many of its mails are marked as spam",
+            PAUSED_FOR_RATE,
+        ),
+        "restored" => (
+            "Sending is paused: the database was restored from a backup",
+            "It lacks what happened since: mails, cancellations and suppressions. Make up for those that you know of, and then lift the pause.",
+        ),
+        reason if ends_by_itself(reason) => (
+            "Sending is paused: the provider fails",
+            "Its last answer was an error, or was lost. One mail at a time tries whether it works again, and the others wait.",
+        ),
+        reason if is_a_response(reason) || reason == "provider_refuses" => (
+            "Bulk mails and retries are paused: the provider refuses our mails",
+            REFUSES_ALL,
+        ),
+        _ => {
+            if kept.scope.as_deref() != Some(EVERYTHING) {
+                class = Class::OnPurpose;
+            }
+            (
+                "An operator has paused sending",
+                "The operator log says who, and why. The mails go out when the pause ends. If its reason is over, lift it.",
+            )
+        }
+    };
+    means(class, title, text, &[May::LiftPause])
+}
+
+/// Whether the cause is a provider's refusal of all our requests. A family's current provider would be paused for it instead,
+/// unless it is about a mail's own sender.
+fn is_refusal(cause: &str) -> bool {
+    cause.ends_with("_quota") || ACCOUNT_CODES.contains(&cause)
+}
+
+/// Whether the code stands for a provider's answer.
+fn is_a_response(code: &str) -> bool {
+    ProviderCode::ALL.iter().any(|known| known.as_str() == code)
+}
+
+/// Explains late mails that have met no outage of the provider.
+fn late(cause: &str) -> Explanation {
+    match cause {
+        "published" => means(
+            Class::Queue,
+            "Mails are late in the queue",
+            "The queue has them, and no worker has taken them. If they do not become fewer, look at the queue's consumer in the Cloudflare dashboard.",
+            &[],
+        ),
+        "claimed" => means(
+            Class::Queue,
+            "Mails are late at a worker",
+            "A worker holds them. If it died, the relay takes them up when its claim has ended: look for its last lines in the log.",
+            &[],
+        ),
+        "paced" | "provider_rate_limited" | "provider_braked" | "invocation_full" | "lease_too_short" => means(
+            Class::Queue,
+            "More mails are due than the pace lets out",
+            "They go out in their turn. If they do not become fewer, raise PACE_PER_SECOND, as far as the provider's limit allows.",
+            &[],
+        ),
+        "answer_without_id" | "conflict_unknown" | "provider_in_progress" | "security_error" | "deferred_by_server" => {
+            means(
+                Class::Provider,
+                "The provider does not take these mails",
+                "It has answered, and has neither taken them nor refused them for good. They are tried again by themselves. Look at one to see its answers.",
+                &[May::TryNow],
+            )
+        }
+        "provider_down" | "fallback_refused" => means(
+            Class::Provider,
+            "Mails wait for a paused provider",
+            "The fallback is paused too, or cannot take them. They go out when their own provider works again.",
+            &[May::TryNow],
+        ),
+        "files_unavailable" => means(
+            Class::Ours,
+            "The files of these mails cannot be read",
+            "R2 fails, or the Worker has lost the binding FILES. Look at Cloudflare's status page and at wrangler.toml. When it works again, try them now.",
+            &[May::TryNow],
+        ),
+        "worker_busy" => means(
+            Class::Ours,
+            "Mails with large files wait for memory",
+            "Other large files hold the Worker's memory. These mails go out in turn by themselves, and mails without files do not wait for them.",
+            &[],
+        ),
+        "provider_scope_changed" => means(
+            Class::Ours,
+            "Mails wait for a former provider or account",
+            "It may have taken them, so that no other may send them. They go on when its settings are there again (PROVIDER_SCOPE, its key); otherwise they become unknown.",
+            &[],
+        ),
+        "domain_not_verified" | "sending_not_ready" => means(
+            Class::Ours,
+            "The provider refuses the sender of these mails",
+            "Look at one to see its sender and the answer. Verify that domain at the provider and try them now, or cancel them.",
+            &[May::TryNow],
+        ),
+        cause if is_refusal(cause) => means(
+            Class::Ours,
+            "A former provider refuses our requests",
+            "It may have taken these mails, so that no other may send them. Mend its key, account or quota; otherwise they become unknown.",
+            &[],
+        ),
+        "provider_refuses" => means(
+            Class::Provider,
+            "Mails wait because the provider has refused several",
+            REFUSES_ALL,
+            &[],
+        ),
+        cause if is_a_response(cause) => means(
+            Class::Provider,
+            "The provider refuses these mails",
+            REFUSES_ONE,
+            &[May::TryNow],
+        ),
+        _ => means(
+            Class::Queue,
+            "Mails have not reached the queue",
+            "They are due, and the relay has not handed them to the queue. Look for relay_tick and publish_refused in the log.",
+            &[],
+        ),
+    }
+}
+
+/// Explains a dead letter of the class `pipeline`.
+fn unsendable(cause: &str) -> Explanation {
+    const TITLE: &str = "Mails cannot be sent as they are";
+    let (text, may): (_, &[May]) = match cause {
+        "template_missing" | "template_failed" | "outbox_id_unclaimed" => (
+            "This version lacks their family or template, or the template is broken. Deploy one that can write them: it sends them by itself.",
+            &[May::RetryDead],
+        ),
+        "not_carried" => (
+            "Since they were recorded, their family has got a provider that cannot carry them, or an unsubscribe link although they have several recipients. Undo that, and retry them.",
+            &[May::RetryDead],
+        ),
+        "partly_sent_again" => (
+            "Some of their recipients have got a copy, so a retry would mail those twice. Send them again to each of the others.",
+            &[],
+        ),
+        "claims_exhausted" => (
+            "Each ended the worker that ran it, several times. Look for its last lines in the log before you retry it.",
+            &[May::RetryDead],
+        ),
+        cause if INVALID_DATA_CAUSES.contains(&cause) => (
+            "Their data do not fit their template, and no try mends that. Let the producer send them again with a higher revision, and cancel these.",
+            &[],
+        ),
+        _ => (
+            "What is stored of them cannot be read, or lacks something. Look at one, mend what its cause says, and retry them.",
+            &[May::RetryDead],
+        ),
+    };
+    means(Class::Ours, TITLE, text, may)
+}

@@ -1,0 +1,98 @@
+//! Hides one-time codes, links and sensitive mail in unreadable input before an operator sees it.
+
+use serde_json::Value;
+
+use crate::config::Config;
+use crate::db::stored_mail::named_by;
+use crate::mail::envelope::Envelope;
+use crate::mail::id::is_message_id;
+use crate::mail::message::content::SECRET;
+use crate::mail::message::secrets::{HIDDEN_CODE, Secrets, values_in};
+use crate::pipeline::view::MailView;
+use crate::ports::database::{Database, DatabaseError};
+
+/// The texts of an event that are tried as ids. A real event has about fifty.
+const IDS_MAX: usize = 500;
+
+/// The body of a parking entry from this source, as it may be shown.
+pub(super) async fn without_secrets(
+    database: &impl Database,
+    config: &Config,
+    source: &str,
+    body: &str,
+) -> Result<String, DatabaseError> {
+    if body.is_empty() || source == "outbox" || Envelope::read(Some(body)).is_ok() {
+        return Ok(of_intent(body));
+    }
+    // What names no family and no mail may belong to any.
+    let may_be_sensitive = config.policy.families().any(|family| family.sensitive);
+    if source != "receipts" {
+        let intent: Value = serde_json::from_str(body).unwrap_or_default();
+        let family = intent.get("family").and_then(Value::as_str);
+        let is_sensitive = family.map_or(may_be_sensitive, |family| config.policy.is_sensitive(family));
+        return Ok(if is_sensitive { outline(body) } else { of_intent(body) });
+    }
+    // The event was not understood, so any of its texts may be what names its mail.
+    // A message id is stored with `_` for `@`.
+    let ids = body.split(['"', '\\', '<', '>']).map(|text| text.replace('@', "_"));
+    let ids: Vec<String> = ids.filter(|text| is_message_id(text)).take(IDS_MAX).collect();
+    Ok(match named_by(database, &ids).await? {
+        Some(mail) => match MailView::of(&mail, config) {
+            Some(view) if !view.is_withheld() => view.hide_in_report(body),
+            Some(_) | None => outline(body),
+        },
+        None if may_be_sensitive => outline(body),
+        None => config.credentials.secrets.hide(body),
+    })
+}
+
+/// The names of an object's members, and the values that say what it is and for whom.
+fn outline(body: &str) -> String {
+    let Ok(Value::Object(mut members)) = serde_json::from_str(body) else {
+        return HIDDEN_CODE.to_owned();
+    };
+    for (name, value) in &mut members {
+        if !value.is_string() || !["family", "to", "type", "eventType", "created_at"].contains(&name.as_str()) {
+            *value = HIDDEN_CODE.into();
+        }
+    }
+    Value::Object(members).to_string()
+}
+
+/// A refused intent brings its own secrets, perhaps as numbers or without names. One that is no JSON is cut off before them.
+fn of_intent(body: &str) -> String {
+    let Some((before, _)) = body.split_once(&format!("\"{SECRET}\"")) else {
+        return body.to_owned();
+    };
+    let intent: Value = serde_json::from_str(body).unwrap_or_default();
+    let found = [intent.get(SECRET), intent.pointer("/data/secret")];
+    if found == [None, None] {
+        return format!("{before}\"{SECRET}\"{HIDDEN_CODE}");
+    }
+    let values: Vec<String> = found.into_iter().flatten().flat_map(values_in).collect();
+    Secrets::of(values.iter().map(String::as_str)).hide(body)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_refused_intent_shows_all_but_its_secrets() {
+        for (body, wanted) in [
+            (r#"{"to":"482913"}"#, r#"{"to":"482913"}"#),
+            (
+                r#"{"secret":{"a":482913},"b":"482913"}"#,
+                r#"{"secret":{"a":******},"b":"******"}"#,
+            ),
+            (r#"{"secret":"482913","to":1}"#, r#"{"secret":"******","to":1}"#),
+            (
+                r#"{"a":"4829","data":{"secret":["4829"]}}"#,
+                r#"{"a":"******","data":{"secret":["******"]}}"#,
+            ),
+            (r#"{"to":1,"secret":{"a":"482913"#, r#"{"to":1,"secret"******"#),
+        ] {
+            assert_eq!(of_intent(body), wanted);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! Finds the mail of an event that has only the provider's message id, when the answer that carried this id was lost.
+//!
+//! The event is matched by recipient and subject, if exactly one ambiguous mail has both and no running call may be
+//! about to bring the id. The only possible mismatch is a mail that another program sends from the same domain, with
+//! the same subject and recipient.
+
+use core::time::Duration;
+
+use crate::db::provider_events::look_up::AmbiguousMail;
+use crate::mail::status::Phase;
+use crate::mail::time::Millis;
+
+/// The longest time from a mail's first call to an event about it that has been observed.
+const LATE_MAX: Duration = Duration::from_secs(7 * 86_400);
+
+/// Which mail an event is about.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum MailMatch {
+    /// The mail with this id.
+    Found(String),
+    /// A call for a matching mail is running, and its answer will tell.
+    CallRunning,
+    /// No mail matches for certain.
+    Undecidable,
+}
+
+/// Compares an event that happened `at` with the ambiguous mails to its recipient. A mail that an operator has declared
+/// not sent has no subject any more, so it could be meant too, and prevents a match.
+pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Millis, skew: Duration) -> MailMatch {
+    if let Some(known) = candidates.iter().find(|candidate| candidate.has_the_id) {
+        return MailMatch::Found(known.id.clone());
+    }
+    let is_alike = |candidate: &AmbiguousMail| match (&candidate.subject, candidate.first_call_at.map(Millis::new)) {
+        (Some(own), Some(first)) => own.trim() == subject.trim() && first <= at.plus(skew),
+        (None, Some(first)) => first <= at.plus(skew) && at.since(first) <= LATE_MAX,
+        (_, None) => false,
+    };
+    let mut alike: Vec<AmbiguousMail> = candidates.into_iter().filter(is_alike).collect();
+    if alike.iter().any(|candidate| candidate.status.phase() == Phase::Open) {
+        return MailMatch::CallRunning;
+    }
+    match (alike.pop(), alike.is_empty()) {
+        (Some(mail), true) if mail.subject.is_some() => MailMatch::Found(mail.id),
+        (Some(_), _) | (None, _) => MailMatch::Undecidable,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::mail::status::Status;
+
+    fn mail(id: &str, status: Status, subject: &str) -> AmbiguousMail {
+        AmbiguousMail {
+            id: id.to_owned(),
+            status,
+            first_call_at: Some(1_000),
+            has_the_id: false,
+            subject: Some(subject.to_owned()),
+        }
+    }
+
+    fn matched(candidates: Vec<AmbiguousMail>) -> MailMatch {
+        match_mail(candidates, "Hello", Millis::new(2_000), Duration::ZERO)
+    }
+
+    #[test]
+    fn only_one_mail_of_its_kind_is_named() {
+        let (one, other) = (mail("a", Status::Unknown, "Hello"), mail("b", Status::Unknown, "Hello"));
+        let elsewhere = mail("c", Status::Processing, "Bye");
+        assert_eq!(
+            matched(vec![one.clone(), elsewhere.clone()]),
+            MailMatch::Found("a".to_owned())
+        );
+        assert_eq!(matched(vec![one.clone(), other]), MailMatch::Undecidable);
+        assert_eq!(matched(vec![elsewhere]), MailMatch::Undecidable);
+        assert_eq!(
+            matched(vec![one, mail("d", Status::Processing, "Hello")]),
+            MailMatch::CallRunning
+        );
+    }
+
+    #[test]
+    fn a_mail_that_an_operator_called_not_sent_may_be_meant_as_well() {
+        let one = mail("a", Status::Unknown, "Hello");
+        let called_not_sent = AmbiguousMail {
+            subject: None,
+            ..mail("b", Status::Failed, "")
+        };
+        assert_eq!(matched(vec![called_not_sent.clone()]), MailMatch::Undecidable);
+        assert_eq!(
+            matched(vec![one.clone(), called_not_sent.clone()]),
+            MailMatch::Undecidable
+        );
+        let days_later = Millis::new(8 * 86_400_000);
+        let matched = match_mail(vec![one, called_not_sent], "Hello", days_later, Duration::ZERO);
+        assert_eq!(matched, MailMatch::Found("a".to_owned()));
+    }
+
+    #[test]
+    fn what_happened_before_the_first_call_is_about_another_mail() {
+        let one = mail("a", Status::Unknown, "Hello");
+        assert_eq!(
+            match_mail(vec![one], "Hello", Millis::new(999), Duration::ZERO),
+            MailMatch::Undecidable
+        );
+    }
+}

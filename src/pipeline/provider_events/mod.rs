@@ -1,0 +1,255 @@
+//! Records the provider's events about mails, which are called receipts. Acceptance does not mean delivery, and the
+//! lack of an event does not mean failure.
+//!
+//! The IO steps, and what a crash right after each leaves behind:
+//!
+//! 0. *Match* (one read), only if an event carries no id of ours: read the ambiguous mails to its recipient.
+//! 1. *Record* (one transaction): the event, the acceptance that it proves, the delivery state and the suppression.
+//!    After a crash the provider sends the event again, and it is known. An event that cannot be understood is *parked*
+//!    under its hash instead, with the same result after a crash.
+//! 2. *Answer*. Only a failure of the database, or of forwarding, makes the provider send the event again. Repeating
+//!    mends nothing else, and providers switch off an endpoint that keeps failing.
+//!
+//! An event that belongs to no mail yet is stored and waits. The settle that writes its message id attaches it in the
+//! same transaction, and the relay does so if the id came another way.
+
+mod match_mail;
+mod queue;
+
+use core::time::Duration;
+
+pub use queue::consume_events;
+
+use self::match_mail::{MailMatch, match_mail};
+use crate::config::Config;
+use crate::db::provider_events::events::{About, NewProviderEvent, StoredEvent, store_event};
+use crate::db::provider_events::look_up::ambiguous_mails;
+use crate::mail::codes::LogCode;
+use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Named, Reading};
+use crate::mail::proof::keys::recipient_hash;
+use crate::pipeline::unreadable::quarantine_provider_event;
+use crate::pipeline::view::MailView;
+use crate::ports::database::DatabaseError;
+use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::provider::Provider;
+use crate::provider::webhook::Verified;
+
+/// How far ahead of our clock an event may have happened: more than any two clocks differ.
+const AHEAD_MAX: Duration = Duration::from_secs(24 * 3_600);
+
+/// What became of an event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EventOutcome {
+    /// It was recorded and applied to its mail.
+    Recorded,
+    /// It was known already.
+    Known,
+    /// It was known already, and still no mail has its message id.
+    StillUnmatched,
+    /// It was recorded, and no mail has its message id yet.
+    Unmatched,
+    /// It belongs to another environment, or is not about a mail.
+    Skipped,
+    /// It may be about a mail whose call is still running, so it should be sent again later.
+    TooEarly,
+    /// It cannot be understood, for this reason, and is parked for an operator.
+    Unreadable(&'static str),
+}
+
+impl EventOutcome {
+    /// Whether it belongs to no mail that Sealpost is known to have sent.
+    pub const fn is_without_mail(self) -> bool {
+        matches!(self, Self::Unmatched | Self::StillUnmatched | Self::Skipped)
+    }
+
+    /// The stable code, for answers.
+    pub const fn code(self) -> &'static str {
+        match self {
+            Self::Recorded => "heard",
+            Self::Known | Self::StillUnmatched => "known",
+            Self::Unmatched => "waits",
+            Self::Skipped => "skipped",
+            Self::TooEarly => "too_early",
+            Self::Unreadable(_) => "parked",
+        }
+    }
+}
+
+/// Records an event whose sender is verified, or parks it.
+///
+/// # Errors
+/// [`DatabaseError`]: the provider has to send it again.
+pub async fn receive<W: World>(
+    world: &W,
+    config: &Config,
+    provider: &dyn Provider,
+    event: &Verified<'_>,
+    body: &[u8],
+) -> Result<EventOutcome, DatabaseError> {
+    let reception = record_event(world, config, provider, event.event_id(), body).await?;
+    if let EventOutcome::Unreadable(reason) = reception {
+        quarantine_provider_event(world, reason, event.event_id(), body).await?;
+    }
+    Ok(reception)
+}
+
+/// Parses and records an event. It does not park: [`EventOutcome::Unreadable`] tells the caller to.
+///
+/// # Errors
+/// [`DatabaseError`]; nothing was written, unless it is `Ambiguous`.
+pub async fn record_event<W: World>(
+    world: &W,
+    config: &Config,
+    provider: &dyn Provider,
+    event_id: &str,
+    body: &[u8],
+) -> Result<EventOutcome, DatabaseError> {
+    let provider_event = match provider.event(body, &config.sender.environment) {
+        Reading::About(provider_event) => provider_event,
+        Reading::OtherEnvironment => return Ok(skipped(world, "other_environment")),
+        Reading::NotAboutAMail => return Ok(skipped(world, "not_about_a_mail")),
+        Reading::NotUnderstood(reason) => return Ok(EventOutcome::Unreadable(reason)),
+    };
+    let Named::Each(addresses) = &provider_event.named else {
+        return record(world, config, provider, provider_event, (event_id, body)).await;
+    };
+    // After a crash in between, the event comes again, and those who were recorded are known.
+    let mut outcome = EventOutcome::Skipped;
+    for (place, address) in addresses.iter().enumerate() {
+        let of_one = DeliveryEvent {
+            named: Named::One(address.clone()),
+            event_id: Some(format!("{event_id}.{place}")),
+            ..provider_event.clone()
+        };
+        outcome = record(world, config, provider, of_one, (event_id, body)).await?;
+        if matches!(outcome, EventOutcome::Unreadable(_)) {
+            break;
+        }
+    }
+    Ok(outcome)
+}
+
+async fn record<W: World>(
+    world: &W,
+    config: &Config,
+    provider: &dyn Provider,
+    mut provider_event: DeliveryEvent,
+    (event_id, body): (&str, &[u8]),
+) -> Result<EventOutcome, DatabaseError> {
+    let now = world.clock().now();
+    if provider_event.at > now.plus(AHEAD_MAX) {
+        // An event from the future would outrank every later one.
+        return Ok(EventOutcome::Unreadable("receipt_time_invalid"));
+    }
+    let hash = match &provider_event.named {
+        Named::One(address) => Some(recipient_hash(&config.recipient_secret, address)),
+        Named::Each(_) | Named::Several | Named::Nobody => None,
+    };
+    // A complaint can come so late that its mail is deleted, and must not prove a newer one with the same subject.
+    let may_be_deleted = config.timing.delete_after.is_some() && provider_event.event_type == EventKind::Complained;
+    if let (Some(subject), Some(hash), false) = (&provider_event.subject, &hash, may_be_deleted) {
+        let candidates = ambiguous_mails(world.database(), provider, hash, &provider_event.message_id, |mail| {
+            MailView::of(mail, config)?.sent_subject()
+        })
+        .await?;
+        match match_mail(candidates, subject, provider_event.at, config.timing.skew) {
+            MailMatch::Found(id) => provider_event.tagged_id = Some(id),
+            MailMatch::CallRunning => return Ok(EventOutcome::TooEarly),
+            MailMatch::Undecidable => {}
+        }
+    }
+    let details = provider.event_details(body, provider_event.event_type);
+    let new = NewProviderEvent {
+        details: &details,
+        event_id: provider_event.event_id.as_deref().unwrap_or(event_id),
+        event_type: provider_event.event_type,
+        bounce: provider_event.bounce,
+        is_refusal: provider_event.is_refusal,
+        at: provider_event.at,
+        provider: provider.name(),
+        provider_scope: &config.provider_scope,
+        message_id: &provider_event.message_id,
+        tagged_id: provider_event.tagged_id.as_deref(),
+        about: match (&provider_event.named, &hash) {
+            (Named::One(_), Some(hash)) => About::Recipient(hash),
+            (Named::Nobody, _) => About::TheRow,
+            (Named::Each(_) | Named::Several, _) | (Named::One(_), None) => About::Unclear,
+        },
+        is_exact: hash.is_some() && provider.events_name_their_recipient(),
+    };
+    match store_event(world, &new, now).await {
+        Ok(recorded) => {
+            log_event(world, &provider_event, &recorded);
+            Ok(match (recorded.known, recorded.outbox_id) {
+                (true, Some(_)) => EventOutcome::Known,
+                (true, None) => EventOutcome::StillUnmatched,
+                (_, Some(_)) => EventOutcome::Recorded,
+                (_, None) => EventOutcome::Unmatched,
+            })
+        }
+        // The database refuses this very event, and would refuse it again.
+        Err(DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } | DatabaseError::Shape) => {
+            Ok(EventOutcome::Unreadable("receipt_refused"))
+        }
+        Err(
+            error @ (DatabaseError::Busy
+            | DatabaseError::Refused { .. }
+            | DatabaseError::Full
+            | DatabaseError::SchemaMismatch
+            | DatabaseError::Closed
+            | DatabaseError::Ambiguous),
+        ) => Err(error),
+    }
+}
+
+fn skipped<W: World>(world: &W, reason: &'static str) -> EventOutcome {
+    world.log().write(
+        Level::Info,
+        LogCode::ProviderEventSkipped,
+        &[("reason", Field::Code(reason))],
+    );
+    EventOutcome::Skipped
+}
+
+fn log_event<W: World>(world: &W, provider_event: &DeliveryEvent, recorded: &StoredEvent) {
+    let log = world.log();
+    let event_type = ("news", Field::Code(provider_event.event_type.as_str()));
+    if recorded.known {
+        log.write(Level::Info, LogCode::ProviderEventKnown, &[event_type]);
+        return;
+    }
+    let Some(id) = recorded.outbox_id.as_deref() else {
+        // It may be about another program's mail on the same account. A bounce or a complaint is logged as a warning,
+        // so that it is not overlooked.
+        let level = if suppresses(provider_event) {
+            Level::Warn
+        } else {
+            Level::Info
+        };
+        log.write(level, LogCode::ProviderEventWaits, &[event_type]);
+        return;
+    };
+    let id = ("outboxId", Field::Id(id));
+    log.write(Level::Info, LogCode::ProviderEventRecorded, &[event_type, id]);
+    if recorded.proved {
+        log.write(Level::Warn, LogCode::SentByProviderEvent, &[id]);
+    }
+    if recorded.second_mail {
+        log.write(Level::Alarm, LogCode::DuplicateSeen, &[id]);
+    }
+    if recorded.conflict {
+        log.write(Level::Alarm, LogCode::MessageIdConflict, &[id]);
+    }
+    if suppresses(provider_event) && (recorded.recipient_unclear || provider_event.named == Named::Several) {
+        log.write(Level::Alarm, LogCode::ProviderEventRecipientUnclear, &[id]);
+    }
+    if provider_event.bounce == Some(BounceKind::Undetermined) {
+        log.write(Level::Warn, LogCode::BounceUndetermined, &[id]);
+    }
+}
+
+/// Whether the event suppresses its recipient.
+fn suppresses(provider_event: &DeliveryEvent) -> bool {
+    provider_event.event_type == EventKind::Complained
+        || (provider_event.event_type == EventKind::Bounced && provider_event.bounce == Some(BounceKind::Permanent))
+}

@@ -1,0 +1,65 @@
+//! Consumes events that come through a queue, as those of Cloudflare Email Service do. Only the provider writes to that
+//! queue, so they are not signed.
+
+use sha2::{Digest as _, Sha256};
+
+use super::{EventOutcome, record_event};
+use crate::config::Config;
+use crate::mail::envelope::NOT_TEXT_MARK;
+use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
+use crate::pipeline::unreadable::quarantine_provider_event;
+use crate::ports::World;
+use crate::ports::subrequests::EVENT;
+use crate::provider::Provider;
+
+/// The retry delay of the events for which the invocation has no subrequests left.
+const NEXT_INVOCATION_DELAY_S: u32 = 1;
+/// The retry delay of an event whose mail may still be in a call: longer than most calls.
+const CALL_RUNNING_DELAY_S: u32 = 60;
+
+/// Handles a queue batch and returns one decision for each message, in their order. It never fails: an event that
+/// cannot be recorded is retried.
+pub async fn consume_events<W: World>(
+    world: &W,
+    config: &Config,
+    provider: &dyn Provider,
+    messages: &[ReceivedMessage],
+) -> Vec<AckOrRetry> {
+    let mut subrequests = config.timing.subrequests();
+    let mut decisions = Vec::with_capacity(messages.len());
+    for message in messages {
+        decisions.push(if subrequests.try_take(EVENT) {
+            record_message(world, config, provider, message).await
+        } else {
+            AckOrRetry::Retry {
+                delay_seconds: NEXT_INVOCATION_DELAY_S,
+            }
+        });
+    }
+    decisions
+}
+
+async fn record_message<W: World>(
+    world: &W,
+    config: &Config,
+    provider: &dyn Provider,
+    message: &ReceivedMessage,
+) -> AckOrRetry {
+    let text = message.body.as_deref().unwrap_or_default();
+    // Events are objects, which the platform hands over as such.
+    let body = text.strip_prefix(NOT_TEXT_MARK).unwrap_or(text).as_bytes();
+    let id: String = hex::encode(Sha256::digest(body));
+    let recorded = match record_event(world, config, provider, &id, body).await {
+        Ok(EventOutcome::Unreadable(reason)) => quarantine_provider_event(world, reason, &id, body)
+            .await
+            .map(|()| EventOutcome::Skipped),
+        recorded => recorded,
+    };
+    match recorded {
+        Ok(EventOutcome::TooEarly) => AckOrRetry::Retry {
+            delay_seconds: CALL_RUNNING_DELAY_S,
+        },
+        Ok(_) => AckOrRetry::Acknowledge,
+        Err(_) => redelivery_delay(message.attempts),
+    }
+}

@@ -1,0 +1,394 @@
+//! Replays: an operator submits a backlog again, and mails that are already recorded are not repeated.
+//!
+//! A replay is an ordinary producer. Its name goes into logs, the new rows and their first events, but never into a key. IO
+//! steps, and what a crash right after each leaves behind:
+//!
+//! 1. *Record* (one transaction): the intake's own, plus the request's line in the list of replays. An intent that conflicts with
+//!    a recorded one is reported and does not hold back the others. After a crash the same request finds its rows and counts them
+//!    all as known; the relay publishes. A dry run only counts instead, and leaves nothing.
+//! 2. *Answer*; then *publish*, as after an intake (see [`crate::pipeline::publish`]). Backfilled mails are not published.
+
+use std::sync::Arc;
+
+use serde::Serialize;
+
+use crate::config::{Config, Owners};
+use crate::db::intake::record::{NewIntent, RecordedIntent};
+use crate::db::publish::Reservation;
+use crate::db::replays::{Foreseen, Replay, foresee, record_replay};
+use crate::mail::codes::LogCode;
+use crate::mail::id::outbox_id;
+use crate::mail::intent::{Fact, ReplayMode, ReplayRequest, Replayed, parse_replay};
+use crate::mail::message::attachment::Upload;
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::pipeline::files;
+use crate::pipeline::intake::{
+    Accepted, Families, Hashes, IntakeError, build_response, distinct_intents, first_positions, hashed, mark_as_bulk,
+    new_intents, refuse_unless_known,
+};
+use crate::ports::database::DatabaseError;
+use crate::ports::{Clock as _, Field, Level, Log as _, World};
+
+/// Positions that a dry run names of each kind: enough to look at, few enough to read.
+pub const SAMPLES_MAX: usize = 10;
+
+/// The fingerprint version of backfilled mails. Their content is unknown, so no later intent conflicts with them.
+const NO_FINGERPRINT_VERSION: u32 = 0;
+
+/// The schema requires a letter's length, even where no letter is stored.
+const NO_CONTENT_BYTES: usize = 1;
+
+/// A backfilled row is never sent, so it gets the lowest priority.
+const PRIORITY_LAST: u8 = 9;
+
+/// The result for one intent of a replay.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(
+    feature = "schemas",
+    derive(schemars::JsonSchema),
+    schemars(rename = "ReplayOutcome")
+)]
+#[serde(rename_all = "snake_case")]
+pub enum Outcome {
+    /// Recorded now.
+    New,
+    /// Recorded before, or earlier in the same request.
+    Known,
+    /// Recorded before with another meaning, or earlier in the same request; nothing was written for it.
+    Changed,
+}
+
+/// The answer for one intent.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(
+    feature = "schemas",
+    derive(schemars::JsonSchema),
+    schemars(rename = "ReplayedIntent")
+)]
+pub struct Item {
+    /// Its result.
+    pub outcome: Outcome,
+    /// The row, new or known.
+    pub id: String,
+    /// Its place in the order of publication.
+    pub seq: i64,
+    /// Its state.
+    pub status: Status,
+    /// As for an intake.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cause: Option<String>,
+    /// For a known intent, whether its key or only its send's name matched, as for an intake.
+    #[serde(rename = "duplicateOf", skip_serializing_if = "Option::is_none")]
+    pub duplicate_of: Option<&'static str>,
+    /// As for an intake.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub secret: Option<&'static str>,
+}
+
+/// The result of one request of a replay.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Done {
+    /// One for each intent, in the order of the request.
+    pub items: Vec<Item>,
+    /// To be published after the answer.
+    pub to_publish: Vec<Reservation>,
+}
+
+impl Done {
+    /// Counts the intents with this result.
+    pub fn count(&self, outcome: Outcome) -> usize {
+        self.items.iter().filter(|item| item.outcome == outcome).count()
+    }
+}
+
+/// One intent that a dry run names.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+pub struct Sample {
+    /// Its position in the request.
+    pub position: usize,
+    /// The row that is there already.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
+    /// Its state.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub status: Option<Status>,
+}
+
+/// How many intents are of one kind, and the first of them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+pub struct OutcomeGroup {
+    /// How many.
+    pub count: usize,
+    /// The first few of them.
+    pub samples: Vec<Sample>,
+}
+
+/// The result of a dry run. Intents outside their window and suppressed ones also count as new.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct Forecast {
+    /// Would be recorded.
+    pub new: OutcomeGroup,
+    /// Are recorded already, or stand in the request before.
+    pub known: OutcomeGroup,
+    /// Are recorded already with another meaning, or stand so in the request before.
+    pub changed: OutcomeGroup,
+    /// Would be recorded outside their window.
+    pub outside_window: OutsideWindow,
+    /// Would be recorded and suppressed: their recipient must not be written to, or is over `max_per_recipient`.
+    pub suppressed: OutcomeGroup,
+}
+
+/// On which side of its window an intent is.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct OutsideWindow {
+    /// Would expire.
+    pub closed: OutcomeGroup,
+    /// Would wait.
+    pub not_yet_open: OutcomeGroup,
+}
+
+/// What a request is answered with.
+#[derive(Clone, Debug)]
+pub enum Responded {
+    /// A dry run: nothing was written.
+    Forecast(Box<Forecast>),
+    /// The replay itself.
+    Done(Done),
+}
+
+/// Answers one request of a replay, with its name and its mode.
+pub async fn replay<W: World>(
+    world: &W,
+    config: &Config,
+    body: &[u8],
+    uploads: &[Upload],
+) -> Result<(String, ReplayMode, Responded), IntakeError> {
+    let ReplayRequest {
+        batch,
+        dry_run,
+        replayed,
+    } = parse_replay(body, uploads, &Families::of(world, config))?;
+    let now = world.clock().now();
+    let (mode, new) = match &replayed {
+        Replayed::Intents(intents) => {
+            let new = new_intents(world, config, intents, now);
+            refuse_unless_known(world, intents, &new).await?;
+            (ReplayMode::Send, mark_as_bulk(new, now))
+        }
+        Replayed::Facts(facts) => (ReplayMode::Backfill, new_facts(world, config, facts)),
+    };
+    let work = Work::of(new, now);
+    let responded = if dry_run {
+        let foreseen = foresee(world.database(), &work.unique, now).await?;
+        Responded::Forecast(Box::new(work.forecast(mode, &foreseen)))
+    } else {
+        Responded::Done(record(world, config, &work, &batch, mode).await?)
+    };
+    Ok((batch, mode, responded))
+}
+
+async fn record<W: World>(
+    world: &W,
+    config: &Config,
+    work: &Work,
+    batch: &str,
+    mode: ReplayMode,
+) -> Result<Done, IntakeError> {
+    let replay = Replay { batch, mode };
+    files::write(world, &work.unique).await?;
+    let recorded = record_replay(world.database(), &work.unique, work.now, &replay).await?;
+    files::delete_duplicates(world, &work.unique, &recorded).await;
+    let done = work
+        .done(config, &recorded)
+        .ok_or(IntakeError::Database(DatabaseError::Shape))?;
+    let count = |outcome| Field::count(done.count(outcome));
+    let fields = [
+        ("batch", Field::Id(batch)),
+        ("mode", Field::Code(mode.as_str())),
+        ("new", count(Outcome::New)),
+        ("known", count(Outcome::Known)),
+        ("changed", count(Outcome::Changed)),
+    ];
+    world.log().write(Level::Info, LogCode::ReplayRecorded, &fields);
+    Ok(done)
+}
+
+/// Builds the rows of a backfill: settled, with their keys, and without a letter.
+fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewIntent> {
+    let owners = Arc::new(Owners::of_caller(config));
+    facts
+        .iter()
+        .map(|fact| {
+            let spaces = owners.key_spaces(&fact.family);
+            let hashes = Hashes::of_key(config, &owners, &spaces, &fact.identity, fact.revision, &|_| {
+                String::new()
+            });
+            let recipients = hashed(config, &fact.recipients);
+            let first = recipients
+                .first()
+                .map(|first| (first.hash.clone(), first.domain_hash.clone()));
+            let (recipient_hash, domain_hash) = first.unwrap_or_default();
+            NewIntent {
+                id: outbox_id(&fact.prefix, world.clock().now(), world.random()),
+                family: fact.family.clone(),
+                template: config.policy.family(&fact.family).and_then(|family| family.template),
+                revision: fact.revision,
+                fingerprint: String::new(),
+                fingerprint_version: NO_FINGERPRINT_VERSION,
+                fingerprint_secret_id: config.keys.mint().id().to_owned(),
+                to_hashes: vec![recipient_hash.clone()],
+                recipient_hash,
+                domain_hash,
+                recipients: if fact.recipients.are_several() {
+                    recipients
+                } else {
+                    Vec::new()
+                },
+                requested: false,
+                limit: None,
+                app: config.caller.as_ref().map(|app| app.name.clone()),
+                app_tokens: config.caller_tokens(),
+                daily_limit: None,
+                via_emails: false,
+                batch_of: None,
+                search_text: None,
+                priority: PRIORITY_LAST,
+                bulk: false,
+                idempotency_key: format!("sealpost-{}-0", hashes.minted().key),
+                former: hashes.former,
+                status: Status::External,
+                cause: "backfilled",
+                relay_at: None,
+                publish_count: 0,
+                not_before: None,
+                not_after: None,
+                content: "".into(),
+                attachments: [].into(),
+                content_bytes: NO_CONTENT_BYTES,
+                keys: hashes.keys,
+                send_id: None,
+                facts: Vec::new(),
+                secret: None,
+                copies: 0,
+                again: false,
+                contradicts: false,
+            }
+        })
+        .collect()
+}
+
+/// The intents of a request, and which of them repeat each other.
+struct Work {
+    new: Vec<NewIntent>,
+    /// For each intent, the position of the first identical one.
+    first_of: Vec<usize>,
+    /// The intents without identical repetitions. Two versions of one fact both stay, so that each is compared with what is stored.
+    unique: Vec<NewIntent>,
+    now: Millis,
+}
+
+impl Work {
+    fn of(new: Vec<NewIntent>, now: Millis) -> Self {
+        let first_of = first_positions(&new);
+        let unique = distinct_intents(&new, &first_of);
+        Self {
+            new,
+            first_of,
+            unique,
+            now,
+        }
+    }
+
+    /// Returns the index in `unique` of the intent at `position`.
+    fn place(&self, position: usize) -> Option<usize> {
+        let first = self.new.get(*self.first_of.get(position)?)?;
+        self.unique.iter().position(|other| other.id == first.id)
+    }
+
+    /// `None` where the database did not answer for every intent.
+    fn done(&self, config: &Config, recorded: &[RecordedIntent]) -> Option<Done> {
+        let Accepted {
+            provider_events,
+            to_publish,
+        } = build_response(&self.new, &self.unique, &self.first_of, recorded, config, self.now)?;
+        let items = provider_events
+            .into_iter()
+            .enumerate()
+            .map(|(position, accepted_intent)| {
+                let place = self.place(position);
+                let is_changed = recorded.iter().any(|row| row.changed && Some(row.position) == place);
+                let outcome = match (is_changed, accepted_intent.duplicate) {
+                    (true, _) => Outcome::Changed,
+                    (false, true) => Outcome::Known,
+                    (false, false) => Outcome::New,
+                };
+                Item {
+                    outcome,
+                    id: accepted_intent.id,
+                    seq: accepted_intent.seq,
+                    status: accepted_intent.status,
+                    cause: accepted_intent.cause,
+                    duplicate_of: accepted_intent.duplicate_of.filter(|_| outcome == Outcome::Known),
+                    secret: accepted_intent.secret,
+                }
+            });
+        Some(Done {
+            items: items.collect(),
+            to_publish,
+        })
+    }
+
+    fn forecast(&self, mode: ReplayMode, foreseen: &[Foreseen]) -> Forecast {
+        let mut forecast = Forecast::default();
+        // An expired mail does not hold the name of a send.
+        let mut named: Vec<(&str, bool)> = Vec::new();
+        for (position, intent) in self.new.iter().enumerate() {
+            let place = self.place(position);
+            let row = foreseen.iter().find(|row| Some(row.position) == place);
+            let sample = Sample {
+                position,
+                id: row.and_then(|row| row.id.clone()),
+                status: row.and_then(|row| row.status),
+            };
+            let is_first = self.first_of.get(position) == Some(&position)
+                && place.and_then(|at| self.unique.get(at)).is_some_and(|own| !own.again);
+            let name = intent.send_id.as_deref().map(|name| (name, intent.relay_at.is_none()));
+            if row.is_some_and(|row| row.changed) {
+                forecast.changed.add(sample);
+            } else if sample.id.is_some() || !is_first || name.is_some_and(|name| named.contains(&name)) {
+                forecast.known.add(sample);
+            } else {
+                named.extend(name);
+                if mode == ReplayMode::Send {
+                    let closed = intent.not_after.is_some_and(|at| at <= self.now.get());
+                    if closed || intent.status == Status::Expired {
+                        forecast.outside_window.closed.add(sample.clone());
+                    } else if intent.not_before.is_some_and(|at| at > self.now.get()) {
+                        forecast.outside_window.not_yet_open.add(sample.clone());
+                    }
+                    if row.is_some_and(|row| row.suppressed) {
+                        forecast.suppressed.add(sample.clone());
+                    }
+                }
+                forecast.new.add(sample);
+            }
+        }
+        forecast
+    }
+}
+
+impl OutcomeGroup {
+    fn add(&mut self, sample: Sample) {
+        self.count = self.count.saturating_add(1);
+        if self.samples.len() < SAMPLES_MAX {
+            self.samples.push(sample);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! What the binding gives or throws.
+
+use core::time::Duration;
+
+use serde_json::Value as Json;
+
+use crate::mail::codes::provider::ProviderCode as Code;
+use crate::mail::id::stored_message_id;
+use crate::ports::CallResult;
+use crate::provider::BINDING_MISSING;
+use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
+use crate::provider::words::Words;
+
+/// The wait after a rate limit, which names none.
+const RATE_WAIT: Duration = Duration::from_secs(5);
+
+/// Classifies one answer.
+pub(super) fn classify(response: &CallResult) -> ProviderResponse {
+    let body = match response {
+        CallResult::TimedOut => return ambiguous(Code::TimedOut),
+        CallResult::Disconnected => return ambiguous(Code::Disconnected),
+        CallResult::Response { body, .. } => body.as_deref(),
+    };
+    let json = body.and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok());
+    let text = |name: &str| json.as_ref()?.get(name)?.as_str();
+    let code = text("code").or_else(|| text("message").and_then(code_of));
+    let words = Words::of(text("message").unwrap_or_default());
+    match (text("messageId").and_then(stored_message_id), code) {
+        (Some(message_id), _) => ProviderResponse::Accepted { message_id },
+        // The other codes name the fault themselves.
+        (None, Some("E_VALIDATION_ERROR")) if words.may_be_about_us() && !words.blame_the_size() => {
+            ProviderResponse::Unexplained {
+                code: Code::RefusalUnexplained,
+            }
+        }
+        (None, Some(code)) => thrown(code),
+        (None, None) if text("message").is_some() => ambiguous(Code::Disconnected),
+        (None, None) => ambiguous(Code::ResponseWithoutId),
+    }
+}
+
+/// The code for an error that has none, where its sentence proves that nothing was taken. Miniflare refuses so what the binding's
+/// own lists of addresses exclude, and the runtime a service binding that has no `send`.
+fn code_of(message: &str) -> Option<&'static str> {
+    let is_not_allowed = |beginning| message.starts_with(beginning) && message.ends_with(" not allowed");
+    if is_not_allowed("email to ") {
+        Some("E_RECIPIENT_NOT_ALLOWED")
+    } else if is_not_allowed("email from ") {
+        Some("E_SENDER_NOT_VERIFIED")
+    } else {
+        message
+            .contains("does not implement the method \"send\"")
+            .then_some(BINDING_MISSING)
+    }
+}
+
+/// What an error means. Source: "Error codes" on the page that the parent module cites. Five codes that older copies of
+/// the page lack are known from public projects that met them.
+fn thrown(code: &str) -> ProviderResponse {
+    let refused = |code| ProviderResponse::Refused { code };
+    let misconfigured = |code| ProviderResponse::Misconfigured { code };
+    match code {
+        "E_VALIDATION_ERROR" => refused(Code::ValidationError),
+        "E_FIELD_MISSING" => refused(Code::MissingRequiredField),
+        "E_TOO_MANY_RECIPIENTS" => refused(Code::InvalidParameter),
+        "E_CONTENT_TOO_LARGE" => refused(Code::RequestTooLarge),
+        "E_RECIPIENT_SUPPRESSED" => refused(Code::SuppressedByProvider),
+        "E_TOO_MANY_ATTACHMENTS" => refused(Code::InvalidAttachment),
+        // Until a domain is onboarded, and on the free plan, every recipient that is not verified gets one of these.
+        "E_RECIPIENT_NOT_ALLOWED" | "E_RECIPIENT_PLAN_RESTRICTED" => misconfigured(Code::TestingRecipient),
+        "E_EMAIL_SENDING_NOT_READY" => misconfigured(Code::SendingNotReady),
+        "E_ACCOUNT_SUSPENDED" => misconfigured(Code::AccountSuspended),
+        BINDING_MISSING => misconfigured(Code::EndpointWrong),
+        "E_SENDER_NOT_VERIFIED" | "E_SENDER_DOMAIN_NOT_AVAILABLE" | "E_SENDER_DOMAIN_NOT_CONFIGURED" => {
+            misconfigured(Code::DomainNotVerified)
+        }
+        "E_RATE_LIMIT_EXCEEDED" => ProviderResponse::Throttled {
+            kind: ThrottleKind::Rate,
+            wait: RATE_WAIT,
+        },
+        "E_DAILY_LIMIT_EXCEEDED" => ProviderResponse::Throttled {
+            kind: ThrottleKind::Day,
+            wait: QUOTA_WAIT,
+        },
+        "E_INTERNAL_SERVER_ERROR" => ambiguous(Code::InternalServerError),
+        // It is about this mail's recipients, but nothing says whether it was taken before it failed.
+        "E_DELIVERY_FAILED" => ambiguous(Code::UnclearDelivery),
+        _ if code.starts_with("E_HEADER") => refused(Code::InvalidParameter),
+        _ => ambiguous(Code::StatusUnexpected),
+    }
+}
+
+fn ambiguous(code: Code) -> ProviderResponse {
+    ProviderResponse::Ambiguous { code, wait: None }
+}

@@ -1,0 +1,77 @@
+//! What an answer of SES means. Only an error that AWS has named proves that the mail was not taken.
+
+use core::time::Duration;
+
+use serde_json::Value as Json;
+
+use crate::mail::codes::provider::ProviderCode as Code;
+use crate::mail::id::is_message_id;
+use crate::ports::CallResult;
+use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
+use crate::provider::words::Words;
+
+/// The wait after too many calls a second.
+const RATE_WAIT: Duration = Duration::from_secs(1);
+
+/// Classifies one answer.
+pub(super) fn classify(response: &CallResult) -> ProviderResponse {
+    let ambiguous = |code| ProviderResponse::Ambiguous { code, wait: None };
+    let (status, body) = match response {
+        CallResult::TimedOut => return ambiguous(Code::TimedOut),
+        CallResult::Disconnected => return ambiguous(Code::Disconnected),
+        CallResult::Response { status, body, .. } => (*status, body.as_deref().unwrap_or_default()),
+    };
+    let json: Json = serde_json::from_slice(body).unwrap_or_default();
+    let text = |name: &str| json.get(name)?.as_str();
+    // The name may come as `namespace#Name:address`.
+    let name = response.header("x-amzn-errortype").or_else(|| text("__type"));
+    let name = name.and_then(|name| name.split(':').next()?.rsplit('#').next());
+    let message = text("message")
+        .or_else(|| text("Message"))
+        .unwrap_or_default()
+        .to_ascii_lowercase();
+    let (misconfigured, refused) = (
+        |code| ProviderResponse::Misconfigured { code },
+        |code| ProviderResponse::Refused { code },
+    );
+    let is_the_mail = Words::of(&message).blame_the_mail();
+    match (status, name.unwrap_or_default()) {
+        (200..=299, _) => match text("MessageId").filter(|id| is_message_id(id)) {
+            Some(id) => ProviderResponse::Accepted {
+                message_id: id.to_owned(),
+            },
+            None => ambiguous(Code::ResponseWithoutId),
+        },
+        (503, _) => ambiguous(Code::ServiceUnavailable),
+        (500.., _) => ambiguous(Code::ServerError),
+        (408, _) | (_, "RequestTimeoutException" | "RequestAbortedException") => ambiguous(Code::RequestInterrupted),
+        (429, _)
+        | (_, "TooManyRequestsException" | "ThrottlingException" | "Throttling" | "LimitExceededException") => {
+            let (kind, wait) = if message.contains("daily") {
+                (ThrottleKind::Day, QUOTA_WAIT)
+            } else {
+                (ThrottleKind::Rate, RATE_WAIT)
+            };
+            ProviderResponse::Throttled { kind, wait }
+        }
+        (_, "AccountSuspendedException" | "SendingPausedException") => misconfigured(Code::AccountSuspended),
+        (_, "MailFromDomainNotVerifiedException") => misconfigured(Code::DomainNotVerified),
+        (_, "MessageRejected") if message.contains("not verified") => misconfigured(Code::TestingRecipient),
+        // A policy may allow some senders or recipients only.
+        (_, "AccessDeniedException") if message.contains("identity/") => misconfigured(Code::TestingRecipient),
+        (401 | 403, _)
+        | (_, "AccessDeniedException" | "ExpiredTokenException" | "IncompleteSignatureException" | "RequestExpired") => {
+            misconfigured(Code::Unauthorized)
+        }
+        (300..=399 | 404 | 405, _) => misconfigured(Code::EndpointWrong),
+        (_, "BadRequestException") if message.contains("configuration set") => misconfigured(Code::EndpointWrong),
+        (413, _) => refused(Code::RequestTooLarge),
+        (_, "MessageRejected") if is_the_mail => refused(Code::RequestRefused),
+        (_, "BadRequestException") if is_the_mail => refused(Code::BadRequest),
+        (400..=499, "") => ambiguous(Code::ResponseUnreadable),
+        (400..=499, _) => ProviderResponse::Unexplained {
+            code: Code::RefusalUnexplained,
+        },
+        _ => ambiguous(Code::StatusUnexpected),
+    }
+}

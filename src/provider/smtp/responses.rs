@@ -1,0 +1,175 @@
+//! What the end of a dialogue means for the mail.
+
+use serde::{Deserialize, Serialize};
+
+use super::refusal::{self, BUSY, denies_the_recipient, is_final_for_the_recipient};
+use super::reply::Reply;
+use crate::mail::codes::provider::ProviderCode as Code;
+use crate::mail::message::address;
+use crate::ports::CallResult;
+use crate::provider::mime::HEALTH_CHECK_ID;
+use crate::provider::response::{ProviderResponse, RefusedRecipient};
+
+/// Characters of the server's own name for a mail that become part of the message id.
+const QUEUE_ID_CHARS_MAX: usize = 60;
+
+/// A step of the dialogue.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum Step {
+    /// The connection, the greeting and EHLO.
+    #[default]
+    Greeting,
+    Tls,
+    Login,
+    Sender,
+    Recipient,
+    /// DATA, and the message up to the final dot.
+    Content,
+    /// The final dot may have been written.
+    End,
+}
+
+/// Where and how a dialogue has ended. It is the body of the answer.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(super) struct Report {
+    /// The mail's id.
+    pub(super) id: String,
+    pub(super) step: Step,
+    /// The reply at that step; without a code if there was none.
+    pub(super) reply: Reply,
+    /// The recipients that were not accepted, each with its reply.
+    pub(super) refused: Vec<(String, Reply)>,
+    #[serde(default)]
+    pub(super) has_timed_out: bool,
+    /// Whether a part of the mail's time went into waiting for a connection.
+    #[serde(default)]
+    pub(super) has_waited: bool,
+    /// Whether the server has accepted somebody in `to`.
+    #[serde(default)]
+    pub(super) reaches_to: bool,
+}
+
+impl Report {
+    /// Whether the server has given a reply that fits, and waits for the next command.
+    pub(super) fn is_in_step(&self) -> bool {
+        matches!((self.step, self.reply.code), (Step::Sender | Step::End, 200..=299) | (_, 400..=420 | 422..))
+    }
+
+    pub(super) fn into_response(self) -> CallResult {
+        CallResult::Response {
+            status: self.reply.code,
+            headers: Vec::new(),
+            body: serde_json::to_vec(&self).ok(),
+        }
+    }
+
+    pub(super) fn of(response: &CallResult) -> Option<Self> {
+        let CallResult::Response { body, .. } = response else {
+            return None;
+        };
+        serde_json::from_slice(body.as_deref()?).ok()
+    }
+}
+
+/// Classifies one answer.
+pub(super) fn classify(response: &CallResult) -> ProviderResponse {
+    let ambiguous = |code| ProviderResponse::Ambiguous { code, wait: None };
+    let Some(Report {
+        id,
+        step,
+        reply,
+        refused,
+        has_timed_out,
+        has_waited,
+        reaches_to,
+    }) = Report::of(response)
+    else {
+        return ambiguous(Code::Disconnected);
+    };
+    let each_refusal = |holds: fn(&Reply) -> bool| !refused.is_empty() && refused.iter().all(|(_, reply)| holds(reply));
+    let response = match (step, reply.code) {
+        (Step::End, 200..=299) => ProviderResponse::Accepted {
+            message_id: message_id(&id, &reply),
+        },
+        (Step::End, 0) if has_timed_out => ambiguous(Code::TimedOut),
+        (Step::End, 0) => ambiguous(Code::Disconnected),
+        (Step::End, ..400) => ambiguous(Code::StatusUnexpected),
+        _ if has_timed_out && has_waited => BUSY,
+        (Step::Tls, _) => ProviderResponse::Misconfigured { code: Code::TlsFailed },
+        (Step::Login, 200..=399) => ProviderResponse::Misconfigured {
+            code: Code::Unauthorized,
+        },
+        // The good end of a health check.
+        (Step::Sender, 200..=299) => ProviderResponse::Refused {
+            code: Code::MissingRequiredField,
+        },
+        // It may be this mail's recipient or size that ends each connection.
+        (Step::Recipient | Step::Content, ..400) => ProviderResponse::Unexplained {
+            code: Code::Unreachable,
+        },
+        (_, ..400) => ProviderResponse::Unavailable {
+            code: Code::Unreachable,
+        },
+        (Step::Recipient, 500..) if each_refusal(denies_the_recipient) => ProviderResponse::Refused {
+            code: Code::RecipientUnknown,
+        },
+        _ => refusal::classification(step, &reply),
+    };
+    match (&response, step) {
+        // A health check has no mail that could be at fault.
+        (&ProviderResponse::Unexplained { code }, Step::Sender) if id == HEALTH_CHECK_ID => {
+            ProviderResponse::Unavailable { code }
+        }
+        // The account works, so one address that stands in every mail pauses nothing, and fails the mail for nobody else.
+        (ProviderResponse::Unexplained { .. } | ProviderResponse::Refused { .. }, Step::Recipient)
+            if reaches_to && reply.code >= 400 && refusal::about_us(step, &reply).is_none() =>
+        {
+            ProviderResponse::Declined {
+                code: Code::DeferredByServer,
+            }
+        }
+        _ => response,
+    }
+}
+
+/// Those without whom the mail may have gone out. If it has not, those who are refused for good.
+pub(super) fn refused_recipients(response: &CallResult) -> Vec<RefusedRecipient> {
+    let report = Report::of(response).unwrap_or_default();
+    let may_be_taken = report.step == Step::End && report.reply.code < 400;
+    let refused = report
+        .refused
+        .into_iter()
+        .filter(|(_, reply)| may_be_taken || is_final_for_the_recipient(reply));
+    let each = refused.filter_map(|(email, reply)| {
+        Some(RefusedRecipient {
+            address: address::parse(&email).ok()?,
+            is_unknown: denies_the_recipient(&reply),
+            reply: format!("{} {}", reply.code, reply.text),
+        })
+    });
+    each.collect()
+}
+
+/// The replies that refuse the mail or one of its recipients, each on a line. One to the login is left out: it may quote the password.
+pub(super) fn refusing_replies(response: &CallResult) -> Option<String> {
+    let Report {
+        step, reply, refused, ..
+    } = Report::of(response)?;
+    let line = |reply: &Reply| format!("{} {}", reply.code, reply.text);
+    let mut lines = Vec::from_iter(refused.iter().map(|(email, reply)| format!("{email}: {}", line(reply))));
+    if reply.code >= 400 && step != Step::Login && refused.iter().all(|(_, other)| *other != reply) {
+        lines.push(line(&reply));
+    }
+    (!lines.is_empty()).then(|| lines.join("\n"))
+}
+
+/// Our id, and the server's if its reply ends with one. A server's own ids repeat, so they are not enough.
+fn message_id(id: &str, reply: &Reply) -> String {
+    let word = reply.text.split([' ', '=', '\n']).next_back().unwrap_or_default();
+    let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || b"_-".contains(&byte);
+    if (1..=QUEUE_ID_CHARS_MAX).contains(&word.len()) && word.bytes().all(is_legal) {
+        format!("{id}.{word}")
+    } else {
+        id.to_owned()
+    }
+}

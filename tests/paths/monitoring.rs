@@ -1,0 +1,259 @@
+//! Alarms, and the daily count of what was recorded, sent and heard of.
+
+use std::time::Duration;
+
+use sealpost::ports::CallResult;
+use serde_json::json;
+
+use crate::pauses::{dashboard, sign_in};
+use sealpost_testkit::{
+    DAY, HOUR, MINUTE, TestWorld, config_with, items, look, notice_with_key, one_sent, order, policy_with,
+    post_provider_event, unknown_row,
+};
+
+async fn alarms(world: &TestWorld) -> Vec<String> {
+    let items = items(world, "/v1/alarms").await;
+    items
+        .iter()
+        .map(|item| item["alarm"].as_str().unwrap_or_default().to_owned())
+        .collect()
+}
+
+#[tokio::test]
+async fn an_alarm_is_said_once_a_day_and_carried_until_it_is_taken_and_ends_with_its_reason() {
+    let world = TestWorld::with(config_with(&[("ALARM_URL", "https://pager.example/hook")])).await;
+    let id = unknown_row(&world).await;
+    let tick_after = async |time: Duration| {
+        world.clock.advance(time);
+        world.tick().await;
+        (world.notes.count("alarm_raised"), world.notes.carried.borrow().len())
+    };
+    world.notes.refuses.set(true);
+    assert_eq!(tick_after(MINUTE).await, (1, 1));
+    world.notes.refuses.set(false);
+    assert_eq!(tick_after(HOUR).await, (1, 2), "it was refused");
+    assert_eq!(tick_after(HOUR).await, (1, 2), "it was taken");
+    assert_eq!(tick_after(DAY).await, (2, 3), "once more a day later");
+    assert_eq!(alarms(&world).await, ["outcomes_unknown"]);
+    assert!(!format!("{:?}", world.notes.carried.borrow()).contains("example.com"));
+    let verdict = json!({ "verdict": "not_sent", "note": "the provider's support says so" });
+    assert_eq!(
+        order(&world, &format!("/v1/unknown/{id}/resolve"), &verdict)
+            .await
+            .status,
+        200
+    );
+    tick_after(HOUR).await;
+    assert_eq!((alarms(&world).await.len(), world.notes.count("alarm_over")), (0, 1));
+}
+
+#[tokio::test]
+async fn an_alarm_that_reached_nobody_is_not_told_and_shows_until_it_is_taken() {
+    let mut world = TestWorld::new().await;
+    unknown_row(&world).await;
+    let after_a_tick = async |world: &TestWorld| {
+        world.clock.advance(MINUTE);
+        world.tick().await;
+        let alarm = items(world, "/v1/alarms").await.remove(0);
+        let causes = items(world, "/v1/causes").await;
+        let in_overview = causes.iter().any(|cause| cause["cause"] == "alarms_unheard");
+        let troubles = look(world, "/health").await.body["troubles"].clone();
+        json!([alarm["toldAt"], alarm["unheard"], in_overview, troubles])
+    };
+    let told = |world: &TestWorld| json!([world.clock.now().to_string(), false, false, []]);
+    assert_eq!(
+        after_a_tick(&world).await,
+        told(&world),
+        "without an address, the log is told"
+    );
+    world.config = config_with(&[("ALARM_URL", "https://pager.example/hook")]);
+    world.notes.refuses.set(true);
+    for _ in 0..2 {
+        assert_eq!(
+            after_a_tick(&world).await,
+            json!([null, true, true, ["alarms_unheard"]])
+        );
+    }
+    let overview = dashboard(&world, &sign_in(&world).await, "/dashboard", None).await;
+    assert_eq!(overview.matches("An alarm has reached nobody").count(), 1);
+    world.notes.refuses.set(false);
+    assert_eq!(after_a_tick(&world).await, told(&world));
+    assert_eq!(
+        (world.notes.count("alarm_raised"), world.notes.carried.borrow().len()),
+        (1, 3)
+    );
+}
+
+#[tokio::test]
+async fn chats_take_the_alarm_of_a_wrong_key_before_any_tick() {
+    for url in [
+        "https://slack.example/services/T0/B0/x",
+        "https://discord.example/api/webhooks/1/x",
+        "https://google-chat.example/v1/spaces/AAAA/messages?key=k&token=t",
+        "https://teams.example/workflows/1/triggers/manual/paths/invoke?api-version=1&sig=s",
+    ] {
+        let world = TestWorld::with(config_with(&[("ALARM_URL", url)])).await;
+        world.notices(2).await;
+        world.mailer.fault("invalid_key", -1);
+        world.deliver().await;
+        let alarm = items(&world, "/v1/alarms").await.remove(0);
+        assert_eq!(alarm["alarm"], "sending_paused");
+        assert!(alarm["toldAt"].is_string(), "{url}");
+        world.run_for(5 * MINUTE, MINUTE).await;
+        let posted = world.notes.carried.take();
+        assert_eq!((posted.len(), world.notes.count("alarm_raised")), (1, 1), "{url}");
+        assert!(posted[0].1.contains("invalid_api_key"), "{}", posted[0].1);
+    }
+}
+
+#[tokio::test]
+async fn a_missing_queue_is_an_alarm_at_once_and_a_pause_that_passes_is_none() {
+    let world = TestWorld::new().await;
+    world.notices(1).await;
+    world.mailer.rule(&json!({ "kind": "rate_limit", "retryAfter": 300 }));
+    world.deliver().await;
+    world.broker.is_missing.set(true);
+    world.record(&[notice_with_key("next")]).await;
+    world.clock.advance(MINUTE);
+    world.tick().await;
+    assert_eq!(alarms(&world).await, ["queue_refuses"]);
+    assert_eq!(world.notes.count("alarm_raised"), 1);
+}
+
+#[tokio::test]
+async fn a_new_incident_does_not_hide_behind_an_old_alarm() {
+    let world = TestWorld::new().await;
+    let arrive = async |from: usize, to: usize| {
+        let bodies: Vec<String> = (from..to).map(|n| format!("what {n}?")).collect();
+        world.deliver_bodies(&bodies).await;
+        world.clock.advance(MINUTE);
+        world.tick().await;
+        world.notes.count("alarm_raised")
+    };
+    assert_eq!(arrive(0, 10).await, 1);
+    assert_eq!(arrive(10, 19).await, 1, "more of the same");
+    assert_eq!(arrive(19, 20).await, 2, "twice as many");
+    // Most of it was decided about; what comes then is new.
+    let decided = json!({ "source": "queue", "limit": 15, "note": "a test" });
+    assert_eq!(order(&world, "/v1/parking/discard", &decided).await.status, 200);
+    assert_eq!(arrive(20, 20).await, 2);
+    assert_eq!(arrive(20, 25).await, 3);
+}
+
+#[tokio::test]
+async fn a_wrong_key_is_an_alarm_while_every_mail_waits() {
+    let world = TestWorld::new().await;
+    world.notices(3).await;
+    world.mailer.fault("invalid_key", -1);
+    world.deliver_all_due().await;
+    world.run_queue_for(2 * HOUR, 10 * MINUTE).await;
+    assert_eq!(alarms(&world).await, ["sending_paused"]);
+    world.mailer.clear_faults();
+    world.run_queue_for(2 * HOUR, 10 * MINUTE).await;
+    assert_eq!((world.count("sent").await, alarms(&world).await.len()), (3, 0));
+}
+
+#[tokio::test]
+async fn a_provider_that_fails_is_an_alarm_before_mails_are_late() {
+    let world = TestWorld::new().await;
+    world.notices(1).await;
+    world.run_for(MINUTE, MINUTE).await;
+    world.mailer.fault("service_unavailable", -1);
+    world.record(&[notice_with_key("outage")]).await;
+    world.run_for(4 * MINUTE, MINUTE / 4).await;
+    assert_eq!(alarms(&world).await, ["provider_fails"]);
+    world.mailer.clear_faults();
+    world.run_for(HOUR, MINUTE).await;
+    assert_eq!((world.count("sent").await, alarms(&world).await.len()), (2, 0));
+}
+
+#[tokio::test]
+async fn a_queue_that_refuses_for_long_is_an_alarm_and_one_refusal_is_none() {
+    let world = TestWorld::new().await;
+    world.broker.refuse(true);
+    world.notices(1).await;
+    world.clock.advance(MINUTE);
+    world.tick().await;
+    assert_eq!(world.notes.count("alarm_raised"), 0, "it may pass");
+    world.clock.advance(HOUR);
+    world.tick().await;
+    assert_eq!(alarms(&world).await, ["queue_refuses", "rows_late"]);
+    world.broker.refuse(false);
+    world.run_for(2 * HOUR, HOUR).await;
+    assert_eq!((world.count("sent").await, alarms(&world).await.len()), (1, 0));
+}
+
+/// The provider gave a message id, and took it back by an event: the mail is `sent`, and nobody would look.
+#[tokio::test]
+async fn mails_that_the_provider_took_and_dropped_are_an_alarm_for_a_day() {
+    let (world, _, message_id) = one_sent().await;
+    post_provider_event(&world, "evt_1", &message_id, "email.failed", json!({})).await;
+    world.tick().await;
+    assert_eq!(alarms(&world).await, ["mails_dropped"]);
+    world.clock.advance(DAY);
+    world.tick().await;
+    assert_eq!(alarms(&world).await.len(), 0);
+}
+
+#[tokio::test]
+async fn a_mail_that_expires_is_an_alarm_only_after_a_failed_try() {
+    for (code, text) in [(554, "5.7.1 not today"), (451, "service failure")] {
+        let mut world = TestWorld::with(config_with(crate::smtp::SETTINGS)).await;
+        world.config.policy = policy_with(|family| family.expires_after_s = Some(600));
+        world.record(&[notice_with_key("untried")]).await;
+        world.clock.advance(HOUR);
+        world.run_for(2 * MINUTE, MINUTE).await;
+        assert_eq!((world.count("expired").await, alarms(&world).await.len()), (1, 0));
+        let report = json!({ "id": "m", "step": "End", "reply": { "code": code, "text": text }, "refused": [] });
+        world
+            .mailer
+            .responses
+            .borrow_mut()
+            .extend((0..20).map(|_| CallResult::Response {
+                status: code,
+                headers: Vec::new(),
+                body: Some(report.to_string().into_bytes()),
+            }));
+        world.record(&[notice_with_key("refused")]).await;
+        world.run_for(30 * MINUTE, 2 * MINUTE).await;
+        assert_eq!(world.count("expired").await, 2);
+        assert_eq!(alarms(&world).await, ["mails_expired"]);
+    }
+}
+
+#[tokio::test]
+async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_person_accepts_it() {
+    let (world, _, message_id) = one_sent().await;
+    let silent = world.record(&[notice_with_key("silent")]).await.remove(0);
+    world.deliver().await;
+    post_provider_event(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
+    world.clock.advance(3 * HOUR);
+    let lost = async |mails: i64| {
+        world.lose_mails(mails).await;
+        world.clock.advance(DAY);
+        world.tick().await;
+        // The day is counted at the end of a tick, and missed at the next.
+        world.tick().await;
+        alarms(&world).await.contains(&"rows_missing".to_owned())
+    };
+    assert!(!lost(0).await);
+    let day = items(&world, "/v1/reconciliation").await.remove(0);
+    let told = ["missing", "sent", "notHeardOf"].map(|name| day[name].as_i64());
+    assert_eq!(
+        (day["day"].as_str(), told),
+        (Some("2026-01-01"), [Some(0), Some(2), Some(1)])
+    );
+    assert_eq!(items(&world, "/v1/undelivered").await[0]["id"], json!(silent));
+
+    assert!(lost(1).await);
+    assert!(lost(0).await, "it does not end by itself");
+    let accept = json!({ "note": "removed by hand" });
+    assert_eq!(
+        order(&world, "/v1/reconciliation/2026-01-03/accept", &accept)
+            .await
+            .body["accepted"],
+        1
+    );
+    assert!(!lost(0).await);
+    assert!(lost(1).await, "another one");
+}

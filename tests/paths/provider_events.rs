@@ -1,0 +1,342 @@
+//! What the provider's events prove, and what they say of people, however late and in whatever order they come.
+
+use serde_json::{Value as Json, json};
+
+use sealpost_testkit::{
+    HOUR, MINUTE, TestWorld, die_when, event, look, message_ids, notice_to, notice_with_key, one_sent, order,
+    post_event, post_provider_event, refusal, resolve, state, unknown_row, unknown_rows,
+};
+
+/// An event that does not say whose mail it is about.
+fn nameless() -> Json {
+    json!({ "tags": null, "headers": null })
+}
+
+async fn judge(world: &TestWorld, id: &str, verdict: Json) -> (u16, String) {
+    let response = resolve(world, id, &verdict).await;
+    let (status, code) = refusal(&response);
+    (status, code.to_owned())
+}
+
+/// What becomes of another mail to the recipient of the first one.
+async fn writes_again(world: &TestWorld, key: &str) -> String {
+    let intent = notice_to(key, "n0@example.com");
+    let id = world.record(&[intent]).await.remove(0);
+    world.deliver_ids(&[&id]).await;
+    world.status(&id).await
+}
+
+#[tokio::test]
+async fn an_event_proves_a_mail_whatever_was_thought_of_it_before() {
+    for case in ["about to be repeated", "unknown", "judged not to have gone out"] {
+        let world = TestWorld::new().await;
+        let id = if case == "about to be repeated" {
+            let id = world.notices(1).await.remove(0);
+            world.mailer.fault("accept_then_drop", 1);
+            world.deliver().await;
+            id
+        } else {
+            unknown_row(&world).await
+        };
+        if case == "judged not to have gone out" {
+            let verdict = json!({ "verdict": "not_sent", "note": "it is not in their list" });
+            assert_eq!(judge(&world, &id, verdict).await.0, 200);
+        }
+        assert_ne!(world.status(&id).await, "sent");
+        post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
+        assert_eq!(world.state(&id).await, state("sent", "proved_by_receipt"), "{case}");
+        world.deliver_ids(&[&id]).await;
+        world.run_for(10 * MINUTE, 5 * MINUTE).await;
+        assert_eq!(world.mailer.accepted(), 1, "{case}");
+    }
+}
+
+#[tokio::test]
+async fn an_event_that_comes_before_the_response_is_the_usual_course() {
+    let world = TestWorld::new().await;
+    let id = world.notices(1).await.remove(0);
+    world.mailer.hold_next.set(true);
+    let early = async {
+        while world.mailer.accepted() == 0 {
+            tokio::task::yield_now().await;
+        }
+        post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
+        assert_eq!(world.status(&id).await, "sent");
+        world.mailer.let_go.set(true);
+    };
+    tokio::join!(world.deliver(), early);
+    let intent = world.intent(&id).await;
+    assert_eq!(
+        (&intent["cause"], &intent["attemptCount"]),
+        (&json!("accepted"), &json!(1))
+    );
+    assert_eq!(intent["attempts"][0]["outcome"], "accepted");
+    assert_eq!(
+        ["sent_by_receipt", "claim_lost"].map(|code| world.notes.count(code)),
+        [0, 0]
+    );
+}
+
+#[tokio::test]
+async fn an_event_is_proof_where_the_claim_has_ended_or_an_earlier_response_was_lost() {
+    for is_a_repetition in [false, true] {
+        let world = TestWorld::new().await;
+        let id = world.notices(1).await.remove(0);
+        if is_a_repetition {
+            world.mailer.fault("accept_then_drop", 1);
+            world.deliver().await;
+            world.clock.advance(MINUTE);
+        }
+        let calls = world.mailer.calls();
+        world.mailer.hold_next.set(true);
+        die_when(|| world.mailer.calls() > calls, world.deliver_ids(&[&id])).await;
+        if !is_a_repetition {
+            world.clock.advance(HOUR);
+        }
+        assert_eq!(world.status(&id).await, "processing");
+        post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
+        assert_eq!(world.state(&id).await.1, "proved_by_receipt");
+        assert_eq!(world.notes.count("sent_by_receipt"), 1);
+    }
+}
+
+#[tokio::test]
+async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_order() {
+    // Events, and kinds of bounces, in the order in which they happened.
+    for (kinds, wanted) in [
+        (["delivered", "Transient", "opened"], "delivered"),
+        (["sent", "delivered", "Transient"], "delivered"),
+        (["sent", "Transient", "clicked"], "delivered"),
+        (["delivered", "Undetermined", "opened"], "delivered"),
+        (["sent", "delivered", "Undetermined"], "bounced"),
+        (["sent", "Transient", "delivery_delayed"], "bounced"),
+        (["Permanent", "Transient", "opened"], "bounced"),
+        (["failed", "Transient", "delivered"], "failed"),
+        (["sent", "delivered", "MailboxFull"], "bounced"),
+        (["delivered", "Smtp", "Transient"], "bounced"),
+        (["delivered", "MailboxFull", "opened"], "delivered"),
+    ] {
+        let orders = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
+        let world = TestWorld::new().await;
+        let ids = world.notices(orders.len()).await;
+        world.deliver().await;
+        for (arrival, id) in orders.into_iter().zip(&ids) {
+            let intent = world.intent(id).await;
+            let message_id = intent["providerMessageId"].as_str().expect("an id");
+            let events = kinds.map(|kind| {
+                world.clock.advance(MINUTE);
+                if kind.starts_with(char::is_uppercase) {
+                    let bounce = match kind {
+                        "MailboxFull" => json!({ "type": "Transient", "subType": kind }),
+                        "Smtp" => json!({ "type": "Transient", "subType": "General", "diagnosticCode": ["smtp; 452"] }),
+                        _ => json!({ "type": kind }),
+                    };
+                    event(&world, message_id, "email.bounced", &json!({ "bounce": bounce }))
+                } else {
+                    event(&world, message_id, &format!("email.{kind}"), &json!({}))
+                }
+            });
+            for at in arrival {
+                post_event(&world, &format!("evt_{id}_{at}"), &events[at]).await;
+            }
+            assert_eq!(world.intent(id).await["delivery"], wanted, "{kinds:?} as {arrival:?}");
+        }
+        let (why, unreached) = if wanted == "delivered" {
+            ("delivered", 0)
+        } else {
+            ("not_delivered", ids.len())
+        };
+        assert_eq!(look(&world, &format!("/v1/explain/{}", ids[0])).await.body["why"], why);
+        let list = look(&world, "/v1/mails?which=unreached").await.body;
+        assert_eq!(list["items"].as_array().expect("a list").len(), unreached, "{kinds:?}");
+    }
+}
+
+#[tokio::test]
+async fn an_event_without_our_id_finds_the_mail_of_a_former_account() {
+    for kind in ["email.complained", "email.bounced"] {
+        let (mut world, _, message_id) = one_sent().await;
+        // One account whose name sorts before that of the mail has sent, too.
+        "another".clone_into(&mut world.config.provider_scope);
+        assert_eq!(writes_again(&world, "between").await, "sent");
+        "third".clone_into(&mut world.config.provider_scope);
+        assert_eq!(
+            post_provider_event(&world, "evt_1", &message_id, kind, nameless()).await,
+            "heard"
+        );
+        assert_eq!(writes_again(&world, "after it").await, "suppressed", "{kind}");
+    }
+}
+
+#[tokio::test]
+async fn an_event_that_waits_under_a_new_account_finds_its_mail_of_the_former_one() {
+    let mut world = TestWorld::new().await;
+    let id = unknown_row(&world).await;
+    let message_id = message_ids(&world).remove(0);
+    "second".clone_into(&mut world.config.provider_scope);
+    assert_eq!(
+        post_provider_event(&world, "evt_1", &message_id, "email.complained", nameless()).await,
+        "waits"
+    );
+    let verdict = json!({ "verdict": "sent", "messageId": message_id, "note": "seen there" });
+    assert_eq!(judge(&world, &id, verdict).await.0, 200);
+    assert_eq!(writes_again(&world, "after it").await, "suppressed");
+}
+
+#[tokio::test]
+async fn the_later_event_counts_and_a_bad_end_stays_in_whatever_order_they_come() {
+    // What is said, in the order in which it happened, and what must be known in the end.
+    let cases: [(&[&str], &str); 5] = [
+        (
+            &["email.sent", "email.delivery_delayed", "email.delivered"],
+            "delivered",
+        ),
+        (&["email.delivered", "email.bounced", "email.delivered"], "bounced"),
+        (&["email.complained", "email.delivered", "email.opened"], "complained"),
+        (&["email.bounced", "email.complained", "email.bounced"], "complained"),
+        (&["email.delivered", "email.delivery_delayed"], "delayed"),
+    ];
+    for backwards in [false, true] {
+        let world = TestWorld::new().await;
+        let ids = world.notices(cases.len()).await;
+        world.deliver().await;
+        for (number, ((kinds, wanted), id)) in cases.iter().zip(&ids).enumerate() {
+            let message_id = world.intent(id).await["providerMessageId"]
+                .as_str()
+                .expect("an id")
+                .to_owned();
+            let mut events = Vec::new();
+            for kind in *kinds {
+                world.clock.advance(MINUTE);
+                events.push(event(&world, &message_id, kind, &json!({})));
+            }
+            if backwards {
+                events.reverse();
+            }
+            for (part, body) in events.iter().enumerate() {
+                post_event(&world, &format!("evt_{number}_{part}"), body).await;
+            }
+            assert_eq!(
+                world.intent(id).await["delivery"],
+                *wanted,
+                "{kinds:?}, backwards: {backwards}"
+            );
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_complaint_outlasts_what_was_ordered_before_anybody_had_heard_it() {
+    for (path, body) in [
+        (
+            "/v1/suppressions",
+            json!({ "address": "n0@example.com", "until": "2026-01-01T01:00:00Z" }),
+        ),
+        ("/v1/suppressions/lift", json!({ "address": "n0@example.com" })),
+    ] {
+        let (world, _, message_id) = one_sent().await;
+        post_provider_event(&world, "evt_1", &message_id, "email.bounced", json!({})).await;
+        if path == "/v1/suppressions" {
+            assert_eq!(
+                order(&world, "/v1/suppressions/lift", &json!({ "address": "n0@example.com" }))
+                    .await
+                    .status,
+                200
+            );
+        }
+        world.clock.advance(MINUTE);
+        let complaint = event(&world, &message_id, "email.complained", &json!({}));
+        world.clock.advance(MINUTE);
+        assert_eq!(order(&world, path, &body).await.status, 200);
+        world.clock.advance(MINUTE);
+        post_event(&world, "evt_2", &complaint).await;
+        world.clock.advance(2 * HOUR);
+        assert_eq!(writes_again(&world, "after it").await, "suppressed", "{path}");
+        // Lifted once more, the same complaint says nothing new.
+        assert_eq!(
+            order(&world, "/v1/suppressions/lift", &json!({ "address": "n0@example.com" }))
+                .await
+                .status,
+            200
+        );
+        post_event(&world, "evt_3", &complaint).await;
+        assert_eq!(writes_again(&world, "after the lift").await, "sent", "{path}");
+    }
+}
+
+#[tokio::test]
+async fn a_complaint_waits_for_its_mail_longer_than_anything_else_is_kept() {
+    let world = TestWorld::new().await;
+    let id = unknown_row(&world).await;
+    let message_id = message_ids(&world).remove(0);
+    assert_eq!(
+        post_provider_event(&world, "evt_1", &message_id, "email.complained", nameless()).await,
+        "waits"
+    );
+    world.clock.advance(8 * 24 * HOUR);
+    world.tick().await;
+    let verdict = json!({ "verdict": "sent", "messageId": message_id, "note": "seen there" });
+    assert_eq!(judge(&world, &id, verdict).await.0, 200);
+    assert_eq!(world.intent(&id).await["delivery"], "complained");
+    assert_eq!(writes_again(&world, "again").await, "suppressed");
+}
+
+/// A person took the message id of one mail for that of another.
+#[tokio::test]
+async fn a_wrong_verdict_gives_way_to_an_event() {
+    let world = TestWorld::new().await;
+    let ids = unknown_rows(&world, 2).await;
+    let message_id = |to: &str| {
+        let model = world.mailer.model.borrow();
+        let sent = model.ledger().sent().iter().find(|sent| sent.mail.to[0].contains(to));
+        sent.expect("it was accepted").id.clone()
+    };
+    let (first, second) = (message_id("n0@"), message_id("n1@"));
+    let verdict = json!({ "verdict": "sent", "messageId": second, "note": "pasted from the wrong line" });
+    assert_eq!(judge(&world, &ids[0], verdict).await.0, 200);
+    post_provider_event(&world, "evt_1", &second, "email.bounced", json!({})).await;
+    assert_eq!(world.state(&ids[0]).await, state("unknown", "verdict_disproved"));
+    assert_eq!(world.intent(&ids[1]).await["delivery"], "bounced");
+    post_provider_event(&world, "evt_2", &first, "email.delivered", json!({})).await;
+    assert_eq!((world.count("sent").await, world.mailer.accepted()), (2, 2));
+}
+
+/// The provider answers with the message id of another mail: accepted, and nobody knows which mail it was.
+#[tokio::test]
+async fn a_message_id_that_another_mail_has_proves_nothing() {
+    let (world, first, message_id) = one_sent().await;
+    world.mailer.next_id.replace(Some(message_id));
+    let id = world.record(&[notice_with_key("n1")]).await.remove(0);
+    world.deliver().await;
+    world.run_for(HOUR, 20 * MINUTE).await;
+    assert_eq!(world.state(&id).await, state("unknown", "message_id_conflict"));
+    assert!(world.notes.alarms().contains(&"message_id_conflict"));
+    assert_eq!((world.status(&first).await.as_str(), world.mailer.calls()), ("sent", 2));
+    let verdict = json!({ "verdict": "not_sent", "note": "it is not there" });
+    assert_eq!(judge(&world, &id, verdict).await, (409, "proof_exists".to_owned()));
+}
+
+#[tokio::test]
+async fn an_event_with_another_message_id_tells_of_a_second_mail_and_takes_nothing_back() {
+    let (world, id, message_id) = one_sent().await;
+    for event_id in ["evt_1", "evt_2"] {
+        world.clock.advance(MINUTE);
+        post_provider_event(
+            &world,
+            event_id,
+            &message_id,
+            "email.delivered",
+            json!({ "email_id": "another" }),
+        )
+        .await;
+    }
+    assert_eq!(
+        (world.status(&id).await.as_str(), world.notes.count("duplicate_seen")),
+        ("sent", 1)
+    );
+    assert_eq!(
+        world.intent(&id).await["delivery"],
+        Json::Null,
+        "that was the other mail"
+    );
+}

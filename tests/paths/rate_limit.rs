@@ -1,0 +1,79 @@
+//! Pace: what one domain must wait for, nobody else waits for, and nobody waits until it is too late.
+
+use std::time::Duration;
+
+use serde_json::{Value as Json, json};
+
+use sealpost_testkit::{ONE_BY_ONE, SECOND, TestWorld, calls_by_domain, config_with, notice_to};
+
+async fn rate_limited(settings: &[(&'static str, &'static str)]) -> TestWorld {
+    let world = TestWorld::with(config_with(&[settings, ONE_BY_ONE].concat())).await;
+    world.mailer.latency.set(Duration::ZERO);
+    world
+}
+
+fn to(key: &str, domain: &str) -> Json {
+    notice_to(key, format!("{key}@{domain}"))
+}
+
+#[tokio::test]
+async fn ninety_mails_to_one_slow_domain_hold_back_no_other_of_their_batch() {
+    let world = rate_limited(&[
+        ("PACE_PER_SECOND", "5"),
+        ("PACE_PER_DOMAIN_PER_MINUTE", "30"),
+        ("PACE_WAIT_MS", "10100"),
+    ])
+    .await;
+    let mut intents: Vec<Json> = (0..90).map(|n| to(&format!("s{n}"), "slow.example")).collect();
+    intents.extend((0..10).map(|n| to(&format!("f{n}"), &format!("fast{n}.example"))));
+    world.record(&intents).await;
+    world.deliver_due().await;
+    let mut calls = calls_by_domain(&world);
+    assert_eq!(
+        calls.remove("slow.example").expect("calls"),
+        [0, 2_040, 4_040, 6_040, 8_040, 10_040]
+    );
+    let mut fast: Vec<i64> = calls.into_values().flatten().collect();
+    fast.sort_unstable();
+    // At the provider's own pace; the slot at 2,040 is the slow domain's.
+    let expected: Vec<i64> = (1..=9).chain([11]).map(|n| n * 204).collect();
+    assert_eq!(fast, expected);
+    world.run_queue_for(400 * SECOND, 10 * SECOND).await;
+    assert_eq!((world.count("sent").await, world.mailer.calls()), (100, 100));
+    let slow = &calls_by_domain(&world)["slow.example"];
+    assert!(slow.windows(2).all(|pair| pair[1] - pair[0] >= 2_000), "{slow:?}");
+}
+
+#[tokio::test]
+async fn a_mail_with_an_end_leaves_before_it_though_its_domain_was_busy_for_long() {
+    let world = rate_limited(&[("PACE_PER_DOMAIN_PER_MINUTE", "1")]).await;
+    let crowd: Vec<Json> = (0..9).map(|n| to(&format!("s{n}"), "slow.example")).collect();
+    world.record(&crowd).await;
+    let mut ends = to("ends", "slow.example");
+    ends["notAfter"] = json!("2026-01-01T00:20:00Z");
+    let id = world.record(&[ends]).await.remove(0);
+    world.run_queue_for(1_500 * SECOND, 60 * SECOND).await;
+    assert_eq!(world.status(&id).await, "sent");
+}
+
+/// A call is planned after the next round trip, and must not be planned later than `PACE_WAIT_MS` from now.
+#[tokio::test]
+async fn a_mail_leaves_although_a_round_trip_takes_longer_than_a_call_may_wait() {
+    let world = rate_limited(&[("PACE_PER_SECOND", "5"), ("PACE_WAIT_MS", "10")]).await;
+    world.record(&[to("a", "a.example")]).await;
+    let slow_database = async {
+        let mut executed = world.transport.executed();
+        loop {
+            tokio::task::yield_now().await;
+            if executed != world.transport.executed() {
+                executed = world.transport.executed();
+                world.clock.advance(Duration::from_millis(50));
+            }
+        }
+    };
+    tokio::select! {
+        delivered = world.deliver_due() => assert_eq!(delivered, 1),
+        () = slow_database => {}
+    }
+    assert_eq!(world.count("sent").await, 1);
+}

@@ -1,0 +1,123 @@
+//! What the provider's answers do to a mail: repeated with the same bytes, ended, or put off without using up a try; and
+//! never called sent without a message id.
+
+use serde_json::json;
+
+use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, look};
+
+/// Answers that prove nothing: the fault, whether the mail goes out all the same, outcome and HTTP status of the attempt.
+const NO_PROOF: &[(&str, Option<bool>, &str, i64)] = &[
+    ("ok_without_id", Some(true), "ambiguous", 200),
+    ("ok_without_id", Some(false), "ambiguous", 200),
+    ("ok_null_id", Some(true), "ambiguous", 200),
+    ("ok_html", Some(true), "ambiguous", 200),
+    ("ok_html", Some(false), "ambiguous", 200),
+    ("truncated_json", None, "ambiguous", 200),
+    ("no_content", Some(true), "ambiguous", 204),
+    ("internal_error", Some(true), "ambiguous", 500),
+    ("internal_error", Some(false), "ambiguous", 500),
+    ("service_unavailable", None, "ambiguous", 503),
+    ("bad_gateway_html", Some(true), "ambiguous", 502),
+    ("accept_then_drop", None, "ambiguous", 0),
+    ("refuse_connection", None, "ambiguous", 0),
+    ("accept_then_stall", None, "ambiguous", 0),
+    ("stall", None, "ambiguous", 0),
+    ("stall_body_accepted", None, "ambiguous", 200),
+    ("stall_after_headers", None, "ambiguous", 200),
+    ("conflict_html", None, "ambiguous", 409),
+    ("in_progress", None, "in_progress", 409),
+];
+
+#[tokio::test]
+async fn a_response_that_proves_nothing_is_repeated_with_the_same_bytes_and_finds_the_first_mail() {
+    let world = TestWorld::new().await;
+    let ids = world.notices(NO_PROOF.len()).await;
+    for (number, (kind, accepts, ..)) in NO_PROOF.iter().enumerate() {
+        let to = format!("n{number}@");
+        let rule = json!({ "kind": kind, "accepts": accepts, "match": { "to": to } });
+        world.mailer.rule(&rule);
+    }
+    world.deliver_due().await;
+    for (id, (kind, accepts, outcome, status)) in ids.iter().zip(NO_PROOF) {
+        assert_eq!(world.status(id).await, "retry", "{kind} {accepts:?}");
+        let attempts = world.attempts(id).await;
+        assert_eq!(attempts, [((*outcome).to_owned(), *status)], "{kind} {accepts:?}");
+    }
+    world.run_queue_for(3 * MINUTE, 10 * SECOND).await;
+    for (id, (kind, accepts, ..)) in ids.iter().zip(NO_PROOF) {
+        assert_eq!(world.status(id).await, "sent", "{kind} {accepts:?}");
+    }
+    assert_eq!(world.mailer.accepted(), ids.len(), "one mail each");
+    let seen = world.mailer.hashes_by_key();
+    assert_eq!(seen.len(), ids.len(), "one key each");
+    assert!(seen.values().all(|bodies| bodies.len() == 2 && bodies[0] == bodies[1]));
+}
+
+#[tokio::test]
+async fn a_refusal_ends_its_own_mail_and_no_other() {
+    let world = TestWorld::new().await;
+    let ids = world.notices(5).await;
+    for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
+        world.mailer.rule(&json!({ "kind": kind, "match": { "to": to } }));
+    }
+    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 5]);
+    world.run_for(2 * HOUR, 10 * MINUTE).await;
+    assert_eq!(
+        world.statuses(&ids).await,
+        ["failed", "failed", "unknown", "sent", "sent"]
+    );
+    assert_eq!(world.state(&ids[2]).await.1, "payload_conflict");
+    assert_eq!(world.mailer.calls(), 5, "nobody tries another key");
+    assert_eq!(world.notes.count("payload_conflict"), 1);
+    assert_eq!(look(&world, "/v1/pauses").await.body["items"], json!([]));
+    let refused = world.intent(&ids[0]).await;
+    assert!(
+        !refused.to_string().contains("example"),
+        "a code, not the provider's text: {refused}"
+    );
+    assert!(!world.notes.text().contains("example.com"), "no address in the log");
+}
+
+#[tokio::test]
+async fn a_fault_of_the_account_uses_up_no_try_and_everything_leaves_afterwards() {
+    for (kind, alarm, calls_max) in [
+        ("rate_limit", "alarm_raised", 1_000),
+        ("daily_quota", "sending_paused", 10),
+        ("unverified_domain", "sending_paused", 11),
+        ("invalid_key", "sending_paused", 11),
+    ] {
+        let world = TestWorld::new().await;
+        let ids = world.notices(20).await;
+        world.mailer.fault(kind, -1);
+        world.deliver_all_due().await;
+        world.run_queue_for(HOUR / 2, 3 * MINUTE).await;
+        let calls = world.mailer.calls();
+        assert!(calls <= calls_max, "{kind}: {calls} calls");
+        for id in &ids {
+            assert_eq!(world.intent(id).await["attemptCount"], 0, "{kind}");
+        }
+        world.mailer.clear_faults();
+        world.run_queue_for(HOUR, 3 * MINUTE).await;
+        assert_eq!(
+            world.statuses(&ids).await,
+            ["sent"; 20],
+            "{kind}: {}",
+            world.notes.text()
+        );
+        assert_eq!(world.mailer.accepted(), 20, "{kind}");
+        assert_eq!(world.notes.alarms(), [alarm], "{kind}: one alarm");
+    }
+}
+
+#[tokio::test]
+async fn a_rate_limit_in_a_batch_holds_back_its_other_calls() {
+    let world = TestWorld::with(config_with(&[("CALLS_AT_ONCE", "1"), ("SUBREQUEST_BUDGET", "28")])).await;
+    let ids = world.notices(20).await;
+    let rule = json!({ "kind": "rate_limit", "skip": 3, "retryAfter": 30 });
+    world.mailer.rule(&rule);
+    world.deliver_due().await;
+    world.run_queue_for(25 * SECOND, 5 * SECOND).await;
+    assert_eq!(world.mailer.calls(), 4, "nobody calls within half a minute");
+    world.run_queue_for(2 * MINUTE, 5 * SECOND).await;
+    assert_eq!(world.statuses(&ids).await, ["sent"; 20]);
+}
