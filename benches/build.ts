@@ -25,8 +25,13 @@ export interface Build {
 
 /** Copies the Worker of a checkout into `home`. */
 export async function loadBuild(checkout: string, home: string, isProfiled: boolean): Promise<Build> {
-  const missing = [...WORKER_FILES.map((file) => join('build', file)), join('npm', 'wasm')].find((path) => !existsSync(join(checkout, path)));
-  if (missing) throw new Failure(`${checkout} has no ${missing}: --build takes a checkout of Sealpost in which \`npm run build\` has run.`);
+  const missing = [...WORKER_FILES.map((file) => join('build', file)), join('npm', 'wasm')].find(
+    (path) => !existsSync(join(checkout, path)),
+  );
+  if (missing)
+    throw new Failure(
+      `${checkout} has no ${missing}: --build takes a checkout of Sealpost in which \`npm run build\` has run.`,
+    );
   // Only the last step of a release build removes the names of functions.
   if (!isProfiled && readFileSync(join(checkout, 'build', 'index_bg.wasm')).includes('drop_in_place<')) {
     throw new Failure(`${checkout} has no release build of the Worker: run \`npm run build\` there.`);
@@ -48,7 +53,10 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
       compile(lines.filter((other) => other === line || !isOptional(other)).join('\n'));
       return true;
     } catch (error) {
-      sayPart('bench', `measured without \`${line.replace(/ *#.*/, '')}\`: ${(error as Error).message.split('\n')[0]?.slice(0, 100)}`);
+      sayPart(
+        'bench',
+        `measured without \`${line.replace(/ *#.*/, '')}\`: ${(error as Error).message.split('\n')[0]?.slice(0, 100)}`,
+      );
       return false;
     }
   };
@@ -78,7 +86,9 @@ function statementNames(folder: string): Map<string, string> {
     readFileSync(join(folder, path), 'utf8')
       .replace(/^(--.*\n)*/, '')
       .replace(/\{(\w+)\}/g, (_, name) => text(`fragments/${name}.sql`).trimEnd());
-  const files = readdirSync(join(folder, 'queries'), { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.sql'));
+  const files = readdirSync(join(folder, 'queries'), { recursive: true, encoding: 'utf8' }).filter((file) =>
+    file.endsWith('.sql'),
+  );
   return new Map(files.map((file) => [squeezed(text(`queries/${file}`)), file.replace(/\.sql$/, '')]));
 }
 

@@ -13,7 +13,8 @@ export const PAST_RETENTION_MS = 8 * 86_400_000;
 const LONE_MAILS = 100;
 const LISTED_MAILS = 2_000;
 
-export const sum = (statements: Statement[], count: 'written' | 'read' | 'ms'): number => statements.reduce((total, each) => total + each[count], 0);
+export const sum = (statements: Statement[], count: 'written' | 'read' | 'ms'): number =>
+  statements.reduce((total, each) => total + each[count], 0);
 export const flat = (requests: Recorded[]): Statement[] => requests.flatMap(({ statements }) => statements);
 export const isBracket = ({ stmt }: Statement): boolean => /^(BEGIN|COMMIT|ROLLBACK)/.test(stmt.sql);
 
@@ -54,12 +55,21 @@ export async function rows(stack: Stack): Promise<Line[]> {
     sayStatements(stack, requests, await indexEntries(twin, requests));
     await playBack(twin, requests);
     earlier.push(requests);
-    lines.push({ what: `Rows written for ${what} with two events`, unit: '', sealpost: sum(flat(requests), 'written') });
-    if (family === 'ordinary') lines.push({ what: `Rows read for ${what} with two events`, unit: '', sealpost: sum(flat(requests), 'read') });
+    lines.push({
+      what: `Rows written for ${what} with two events`,
+      unit: '',
+      sealpost: sum(flat(requests), 'written'),
+    });
+    if (family === 'ordinary')
+      lines.push({ what: `Rows read for ${what} with two events`, unit: '', sealpost: sum(flat(requests), 'read') });
   }
   return [
     ...lines,
-    { what: 'Rows written for one mail when its retention ends', unit: '', sealpost: (await prunedRows(outbox, recorder.requests)) / earlier.length },
+    {
+      what: 'Rows written for one mail when its retention ends',
+      unit: '',
+      sealpost: (await prunedRows(outbox, recorder.requests)) / earlier.length,
+    },
   ];
 }
 
@@ -79,11 +89,13 @@ export async function prunedRows(outbox: Outbox, requests: Recorded[]): Promise<
 }
 
 function sayStatements({ run }: Stack, requests: Recorded[], entries: Map<Statement, string[]>): void {
-  const counts = (statements: Statement[]): string => `${String(sum(statements, 'written')).padStart(5)}${String(sum(statements, 'read')).padStart(6)}`;
+  const counts = (statements: Statement[]): string =>
+    `${String(sum(statements, 'written')).padStart(5)}${String(sum(statements, 'read')).padStart(6)}`;
   for (const [place, { body, statements: all }] of requests.entries()) {
     const statements = all.filter((each) => !isBracket(each));
     say(`${counts(statements)}  transaction ${place + 1}: ${statements.length} statements, ${body.length} bytes`);
-    for (const each of statements) say(`${counts([each])}    ${run.build.nameOf(each.stmt.sql)}  ${entries.get(each)?.join(', ') ?? ''}`.trimEnd());
+    for (const each of statements)
+      say(`${counts([each])}    ${run.build.nameOf(each.stmt.sql)}  ${entries.get(each)?.join(', ') ?? ''}`.trimEnd());
   }
 }
 
@@ -99,7 +111,12 @@ async function indexEntries(sqldUrl: string, requests: Recorded[]): Promise<Map<
     FROM sqlite_schema s WHERE type = 'index'`);
   const entries = new Map(statements.map((each): [Statement, string[]] => [each, []]));
   for (const { name, definition } of indexes) {
-    const stmts = [{ sql: 'BEGIN' }, { sql: `CREATE INDEX copy ${definition}` }, ...statements.map(({ stmt }) => stmt), { sql: 'ROLLBACK' }];
+    const stmts = [
+      { sql: 'BEGIN' },
+      { sql: `CREATE INDEX copy ${definition}` },
+      ...statements.map(({ stmt }) => stmt),
+      { sql: 'ROLLBACK' },
+    ];
     const body = JSON.stringify({ requests: [...stmts.map((stmt) => ({ type: 'execute', stmt })), { type: 'close' }] });
     const again = statementsOf(body, await pipeline(sqldUrl, body)).slice(2);
     for (const [place, each] of statements.entries()) {
@@ -117,7 +134,8 @@ export async function playBack(sqldUrl: string, requests: Recorded[]): Promise<n
   for (const { body } of requests) answers.push(await pipeline(sqldUrl, body));
   const ms = performance.now() - began;
   const again = requests.flatMap(({ body }, place) => statementsOf(body, answers[place] ?? ''));
-  if (sum(again, 'written') !== sum(flat(requests), 'written')) throw new Error('the requests wrote other rows when they were played back');
+  if (sum(again, 'written') !== sum(flat(requests), 'written'))
+    throw new Error('the requests wrote other rows when they were played back');
   return ms;
 }
 
@@ -134,5 +152,8 @@ export async function databaseEnd(stack: Stack): Promise<Line[]> {
     unit: '',
     sealpost: (mails * 1_000) / (await playBack(sqldUrl, requests)),
   });
-  return [await line('one in a request, with two events', LONE_MAILS, lone), await line('100 in a request, no events', LISTED_MAILS, listed)];
+  return [
+    await line('one in a request, with two events', LONE_MAILS, lone),
+    await line('100 in a request, no events', LISTED_MAILS, listed),
+  ];
 }

@@ -1,11 +1,14 @@
 // The HTML of an ordinary mail: nested tables with inline styles, as mail frameworks write them, around prose and tracked links.
 
-const WORDS = `the of and to in you your we our for is are with on at this that it from by have will can now new more all order account
+const WORDS =
+  `the of and to in you your we our for is are with on at this that it from by have will can now new more all order account
   delivery week month today team thanks please help price offer free shipping return within days product collection winter summer cotton
   leather kitchen garden travel reading update feature release report invoice payment receipt plan member discount available limited
   customer support question answer address arrive tomorrow morning evening favourite recommend discover handmade quality design small
   large light warm simple better faster together because before after while every other first last next between community workshop
-  event ticket schedule project dashboard settings security review share invite download learn started change choose keep find made`.split(/\s+/);
+  event ticket schedule project dashboard settings security review share invite download learn started change choose keep find made`.split(
+    /\s+/,
+  );
 
 const FONT = "font-family:-apple-system,BlinkMacSystemFont,'Segoe UI',Roboto,Helvetica,Arial,sans-serif";
 
@@ -30,7 +33,8 @@ export function mailHtml(seed: number, bytes = 30_000): string {
   };
   const words = (count: number): string => Array.from({ length: count }, () => WORDS[below(WORDS.length)]).join(' ');
   const token = (length: number): string => Array.from({ length }, () => below(36).toString(36)).join('');
-  const section = (): string => `<table role="presentation" align="center" width="100%" border="0" cellpadding="0" cellspacing="0" style="max-width:600px"><tr>
+  const section =
+    (): string => `<table role="presentation" align="center" width="100%" border="0" cellpadding="0" cellspacing="0" style="max-width:600px"><tr>
   <td class="column" valign="top" style="padding:${8 + below(24)}px 24px;background-color:#ffffff">
     <img src="https://cdn.shop.example/${token(16)}.jpg" alt="${words(3)}" width="552" style="display:block;border:0;outline:none;max-width:100%">
     <h2 style="${FONT};font-size:20px;line-height:28px;font-weight:600;color:#1f2328;margin:16px 0 8px">${words(5)}</h2>

@@ -27,8 +27,18 @@ export async function first(stack: Stack): Promise<Line[]> {
   const own = await stack.both(provider, { variables: { PACE_PER_SECOND: '0' } });
   const all = [...own, await stack.peer(provider)];
   const kinds = [
-    { name: 'request', what: 'a request for one mail', outboxes: all, invoke: (outbox: Outbox) => outbox.post(provider.mails(1, 'ordinary')) },
-    { name: 'code', what: 'a request for a sign-in code', outboxes: own, invoke: (outbox: Outbox) => outbox.post(provider.mails(1, 'sign_in')) },
+    {
+      name: 'request',
+      what: 'a request for one mail',
+      outboxes: all,
+      invoke: (outbox: Outbox) => outbox.post(provider.mails(1, 'ordinary')),
+    },
+    {
+      name: 'code',
+      what: 'a request for a sign-in code',
+      outboxes: own,
+      invoke: (outbox: Outbox) => outbox.post(provider.mails(1, 'sign_in')),
+    },
     {
       name: 'delivery',
       what: `a delivery of ${FREE_PLAN_BATCH} mails`,
@@ -70,9 +80,20 @@ export async function first(stack: Stack): Promise<Line[]> {
     const line = (when: string, times: number[][]): Line => {
       const of = (outbox: Outbox | undefined): number | undefined =>
         outbox && outboxes.includes(outbox) ? median(times[outboxes.indexOf(outbox)] ?? []) : undefined;
-      return { what: `CPU time for ${what}: ${when}`, unit: 'ms', sealpost: of(own[0]) ?? Number.NaN, object: of(own[1]), peer: of(all.at(-1)) };
+      return {
+        what: `CPU time for ${what}: ${when}`,
+        unit: 'ms',
+        sealpost: of(own[0]) ?? Number.NaN,
+        object: of(own[1]),
+        peer: of(all.at(-1)),
+      };
     };
-    lines.push(line("an isolate's first invocation", await inTurns(ISOLATES, outboxes, (outbox) => once(outbox, { isFirst: true }))));
+    lines.push(
+      line(
+        "an isolate's first invocation",
+        await inTurns(ISOLATES, outboxes, (outbox) => once(outbox, { isFirst: true })),
+      ),
+    );
     lines.push(line('a later one', await inTurns(LATER, outboxes, once)));
   }
   await provider.untilAll();
@@ -87,7 +108,9 @@ export async function start(stack: Stack): Promise<Line[]> {
     ['a new project', 0],
     [`${LARGE_TEMPLATES} more templates in ${LANGUAGES.length + 2} languages`, LARGE_TEMPLATES],
   ] as const) {
-    const outbox = await stack.sealpost(provider, { main: stack.run.build.forProject(project(stack.run.home, templates)) });
+    const outbox = await stack.sealpost(provider, {
+      main: stack.run.build.forProject(project(stack.run.home, templates)),
+    });
     const starts = await inTurns(ISOLATES, [outbox], async () => {
       await outbox.restart();
       await outbox.knock();
@@ -100,8 +123,16 @@ export async function start(stack: Stack): Promise<Line[]> {
       await outbox.knock();
       return outbox.cpuMs() - before - emptyMs;
     });
-    lines.push({ what: `CPU time until the first answer, workerd's own start included: ${what}`, unit: 'ms', sealpost: median(starts.flat()) });
-    lines.push({ what: `CPU time for a new Wasm instance after a CPU kill: ${what}`, unit: 'ms', sealpost: median(recoveries.flat()) });
+    lines.push({
+      what: `CPU time until the first answer, workerd's own start included: ${what}`,
+      unit: 'ms',
+      sealpost: median(starts.flat()),
+    });
+    lines.push({
+      what: `CPU time for a new Wasm instance after a CPU kill: ${what}`,
+      unit: 'ms',
+      sealpost: median(recoveries.flat()),
+    });
   }
   return lines;
 }
@@ -117,7 +148,10 @@ function project(home: string, copies: number): string {
       for (const language of LANGUAGES) cpSync(join(copy, name), join(copy, name.replace('.de.', `.${language}.`)));
     }
     const prefix = `rc${String.fromCharCode(97 + (number % 26), 97 + Math.floor(number / 26))}`;
-    appendFileSync(join(folder, 'families.toml'), `\n[family.receipt_${number}]\nprefix = "${prefix}"\nkey = ["orderId"]\ntemplate = "receipt_${number}"\n`);
+    appendFileSync(
+      join(folder, 'families.toml'),
+      `\n[family.receipt_${number}]\nprefix = "${prefix}"\nkey = ["orderId"]\ntemplate = "receipt_${number}"\n`,
+    );
   }
   return folder;
 }

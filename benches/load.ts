@@ -42,7 +42,10 @@ export async function load(stack: Stack, isolates: number): Promise<Line[]> {
   const { url: databaseUrl, requests } = await stack.ending(startRecorder(await stack.sqld()));
   const first = await stack.sealpost(provider, { databaseUrl, variables: UNPACED });
   const outboxes = [first];
-  while (outboxes.length < isolates) outboxes.push(await stack.sealpost(provider, { databaseUrl, variables: { ...UNPACED, QUEUE_URL: first.queueUrl } }));
+  while (outboxes.length < isolates)
+    outboxes.push(
+      await stack.sealpost(provider, { databaseUrl, variables: { ...UNPACED, QUEUE_URL: first.queueUrl } }),
+    );
   const earlier = provider.mails(ROUND_MAILS, 'ordinary');
   await atOnce(outboxes, earlier.map(posting));
   const eventsOf = async (mails: Mail[]): Promise<Call[]> =>
@@ -67,13 +70,21 @@ export async function load(stack: Stack, isolates: number): Promise<Line[]> {
   if (isolates === 1) sayStatements(stack, measured);
   const statements = flat(measured).filter((each) => !isBracket(each));
   const where = `${CALLERS} requests at once${isolates > 1 ? ` in ${isolates} isolates` : ''}`;
-  const line = (what: string, sealpost: number, unit: Line['unit'] = ''): Line => ({ what: `${where}: ${what}`, unit, sealpost });
+  const line = (what: string, sealpost: number, unit: Line['unit'] = ''): Line => ({
+    what: `${where}: ${what}`,
+    unit,
+    sealpost,
+  });
   return [
     line('mails a second at which one database ends', (ROUND_MAILS * 1_000) / median(times)),
     line('mails a second with everything on this machine', (ROUND_MAILS * 1_000) / wallMs),
     line('requests to the database for a mail', measured.length / ROUND_MAILS),
     line('statements for a mail', statements.length / ROUND_MAILS),
-    line('SQL for a mail', statements.reduce((bytes, { stmt }) => bytes + stmt.sql.length, 0) / 1_000 / ROUND_MAILS, 'kB'),
+    line(
+      'SQL for a mail',
+      statements.reduce((bytes, { stmt }) => bytes + stmt.sql.length, 0) / 1_000 / ROUND_MAILS,
+      'kB',
+    ),
     line('rows written for a mail, pruning included', (sum(statements, 'written') + pruned) / ROUND_MAILS),
   ];
 }
@@ -105,6 +116,11 @@ export async function codeBesideEvents(stack: Stack): Promise<Line[]> {
   const times = (await provider.accepted(codes)).map(({ at }, place) => at - began - place * CODE_INTERVAL_MS);
   say(`${times.length} codes, median ${rounded(median(times))} ms`);
   return [
-    { what: `A sign-in code beside ${EVENTS_PER_SECOND} events a second, 99th percentile`, unit: 'ms', sealpost: Number.NaN, object: quantile(times, 0.99) },
+    {
+      what: `A sign-in code beside ${EVENTS_PER_SECOND} events a second, 99th percentile`,
+      unit: 'ms',
+      sealpost: Number.NaN,
+      object: quantile(times, 0.99),
+    },
   ];
 }

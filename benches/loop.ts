@@ -20,7 +20,10 @@ export async function loop(stack: Stack): Promise<Line[]> {
   if (!stack.run.build.hasLimits) return [];
   const project = mkdtempSync(join(stack.run.home, 'loop-'));
   const families = readFileSync(join(import.meta.dirname, 'families.toml'), 'utf8');
-  writeFileSync(join(project, 'families.toml'), families.replace('[family.sign_in]\n', '$&max_per_recipient = "10/hour"\n'));
+  writeFileSync(
+    join(project, 'families.toml'),
+    families.replace('[family.sign_in]\n', '$&max_per_recipient = "10/hour"\n'),
+  );
   const main = stack.run.build.forProject(project);
   const [turso, object] = (await inTurns(1, [false, true], (isObject) => flood(stack, main, isObject))).flat();
   const lines = [
@@ -29,7 +32,12 @@ export async function loop(stack: Stack): Promise<Line[]> {
     ['medianMs', "Another person's code beside the loop, median", 'ms'],
     ['slowestMs', "Another person's code beside the loop, slowest", 'ms'],
   ] as const;
-  return lines.map(([name, what, unit]) => ({ what, unit, sealpost: turso?.[name] ?? Number.NaN, object: object?.[name] }));
+  return lines.map(([name, what, unit]) => ({
+    what,
+    unit,
+    sealpost: turso?.[name] ?? Number.NaN,
+    object: object?.[name],
+  }));
 }
 
 async function flood(stack: Stack, main: string, isObject: boolean) {
@@ -56,11 +64,16 @@ async function flood(stack: Stack, main: string, isObject: boolean) {
     requests.push(outbox.post(others.slice(-1)));
   }
   await Promise.all(requests);
-  await until('no mail waits', async () => (await outbox.sql('SELECT 1 FROM outbox WHERE relay_at IS NOT NULL LIMIT 1')).length === 0);
+  await until(
+    'no mail waits',
+    async () => (await outbox.sql('SELECT 1 FROM outbox WHERE relay_at IS NOT NULL LIMIT 1')).length === 0,
+  );
   await outbox.tick();
   await outbox.untilFinished();
   const times = (await provider.accepted(others)).map(({ at }, place) => at - (began[place] ?? 0));
-  const mails = ((await provider.control.accepted()) as { to: string[] }[]).filter(({ to }) => to.includes(VICTIM)).length;
+  const mails = ((await provider.control.accepted()) as { to: string[] }[]).filter(({ to }) =>
+    to.includes(VICTIM),
+  ).length;
   await stack.stop();
   return { mails, alarms, medianMs: median(times), slowestMs: Math.max(...times) };
 }

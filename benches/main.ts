@@ -66,9 +66,14 @@ await main(async () => {
   for (const [place, name] of measures.entries()) {
     sayPart('bench', `${name}: ${place + 1} of ${measures.length}, about ${ABOUT_SECONDS[name]} s`);
     const [own, others] = [await measure(name, run), otherRun ? await measure(name, otherRun) : []];
-    const measured = own.flatMap((line) => [line, ...others.filter(({ what }) => what === line.what).map((same) => ({ ...same, what: 'The other build' }))]);
+    const measured = own.flatMap((line) => [
+      line,
+      ...others.filter(({ what }) => what === line.what).map((same) => ({ ...same, what: 'The other build' })),
+    ]);
     if (measures.length > 1) for (const line of measured) sayPart('', tableLine(line));
     lines.push(...measured);
   }
-  say(`\n${availableParallelism()} cores of ${cpus()[0]?.model.trim()}, ${minutes(performance.now() - began)}\n\n${table(lines)}`);
+  say(
+    `\n${availableParallelism()} cores of ${cpus()[0]?.model.trim()}, ${minutes(performance.now() - began)}\n\n${table(lines)}`,
+  );
 });

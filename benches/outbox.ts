@@ -107,8 +107,12 @@ export class Outbox {
   readonly #deliver: Deliver = async (messages) => {
     const worker = this.#worker;
     try {
-      const { status, body } = await request(`${this.#url}/__bench/queue`, { method: 'POST', body: { queue: 'sealpost-outbox', messages } });
-      if (status !== 200) throw new Error(`${this.name}: the queue's consumer answered ${status}: ${JSON.stringify(body)}`);
+      const { status, body } = await request(`${this.#url}/__bench/queue`, {
+        method: 'POST',
+        body: { queue: 'sealpost-outbox', messages },
+      });
+      if (status !== 200)
+        throw new Error(`${this.name}: the queue's consumer answered ${status}: ${JSON.stringify(body)}`);
       return body;
     } catch (error) {
       if (worker && worker === this.#worker) throw error;
@@ -121,7 +125,11 @@ export class Outbox {
   async post(mails: Mail[]): Promise<void> {
     const headers = { authorization: `Bearer ${this.#secrets.producerToken}` };
     for (let at = 0; at < mails.length; at += REQUEST_MAILS) {
-      const { status, body } = await request(`${this.#url}/v1/intents`, { method: 'POST', headers, body: { intents: mails.slice(at, at + REQUEST_MAILS) } });
+      const { status, body } = await request(`${this.#url}/v1/intents`, {
+        method: 'POST',
+        headers,
+        body: { intents: mails.slice(at, at + REQUEST_MAILS) },
+      });
       if (status !== 202) throw new Error(`${this.name} answered ${status}: ${JSON.stringify(body).slice(0, 500)}`);
     }
   }
@@ -139,7 +147,11 @@ export class Outbox {
   /** Signs in to the dashboard, and returns what loads its overview. */
   async dashboard(): Promise<() => Promise<void>> {
     const headers = { origin: this.#url, 'content-type': 'application/x-www-form-urlencoded' };
-    const signedIn = await request(`${this.#url}/dashboard/sign-in`, { method: 'POST', headers, body: `token=${this.#secrets.operatorToken}` });
+    const signedIn = await request(`${this.#url}/dashboard/sign-in`, {
+      method: 'POST',
+      headers,
+      body: `token=${this.#secrets.operatorToken}`,
+    });
     const cookie = signedIn.headers.get('set-cookie')?.split(';')[0] ?? '';
     return async () => {
       const { status } = await request(`${this.#url}/dashboard`, { headers: { cookie } });
@@ -151,7 +163,8 @@ export class Outbox {
   async find(q: string): Promise<string[]> {
     const headers = { authorization: `Bearer ${this.#secrets.operatorToken}` };
     const { status, body } = await request(`${this.#url}/v1/mails/find`, { method: 'POST', headers, body: { q } });
-    if (status !== 200 || body.next !== null) throw new Error(`the search answered ${status}: ${JSON.stringify(body).slice(0, 500)}`);
+    if (status !== 200 || body.next !== null)
+      throw new Error(`the search answered ${status}: ${JSON.stringify(body).slice(0, 500)}`);
     return body.items.map(({ id }: { id: string }) => id);
   }
 
@@ -166,7 +179,11 @@ export class Outbox {
   /** The size of the database, without free pages. */
   async bytes(): Promise<number> {
     if (!this.#options.databaseUrl) return Number((await this.#transact('SELECT 1')).headers.get('database-bytes'));
-    return Number(await this.sql('SELECT (page_count - freelist_count) * page_size FROM pragma_page_count, pragma_freelist_count, pragma_page_size'));
+    return Number(
+      await this.sql(
+        'SELECT (page_count - freelist_count) * page_size FROM pragma_page_count, pragma_freelist_count, pragma_page_size',
+      ),
+    );
   }
 
   #transact(sql: string): ReturnType<typeof request> {
@@ -174,7 +191,10 @@ export class Outbox {
     // The object takes only this form of a transaction.
     const steps = ['BEGIN', sql, 'COMMIT', 'ROLLBACK'].map((each) => ({ stmt: { sql: each, want_rows: true } }));
     const requests = [{ type: 'batch', batch: { steps } }, { type: 'close' }];
-    return request(databaseUrl ? `${databaseUrl}/v3/pipeline` : `${this.#url}/__bench/sql`, { method: 'POST', body: { requests } });
+    return request(databaseUrl ? `${databaseUrl}/v3/pipeline` : `${this.#url}/__bench/sql`, {
+      method: 'POST',
+      body: { requests },
+    });
   }
 
   /** Runs the schedule once. */
@@ -196,7 +216,9 @@ export class Outbox {
   }
 
   /** Asks the module in front of the Worker (front.ts), which may first set the clock or fetch an address. The Worker does not run. */
-  async state(order: { aheadMs?: number; visit?: string; breaks?: true } = {}): Promise<{ unfinished: number; memoryBytes: number }> {
+  async state(
+    order: { aheadMs?: number; visit?: string; breaks?: true } = {},
+  ): Promise<{ unfinished: number; memoryBytes: number }> {
     return (await request(`${this.#url}/__bench/state`, { method: 'POST', body: order })).body;
   }
 
@@ -217,7 +239,9 @@ export class Outbox {
 
   /** CPU time so far of the runtime's thread that runs the Worker (ms); not a number except on Linux. */
   cpuMs(): number {
-    return this.#pid ? Number.parseInt(readFileSync(`/proc/${this.#pid}/schedstat`, 'utf8'), 10) / 1_000_000 : Number.NaN;
+    return this.#pid
+      ? Number.parseInt(readFileSync(`/proc/${this.#pid}/schedstat`, 'utf8'), 10) / 1_000_000
+      : Number.NaN;
   }
 
   profile(name: string, run: () => Promise<unknown>): Promise<string[]> {

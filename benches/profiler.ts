@@ -17,7 +17,12 @@ interface Profile {
 }
 
 /** Runs something, saves its profile for Chrome's DevTools, and returns lines with the functions that took the most samples. */
-export async function profile(inspectorUrl: string, worker: string, name: string, run: () => Promise<unknown>): Promise<string[]> {
+export async function profile(
+  inspectorUrl: string,
+  worker: string,
+  name: string,
+  run: () => Promise<unknown>,
+): Promise<string[]> {
   const { ask, close } = await connect(inspectorUrl, worker);
   await ask('Profiler.enable');
   await ask('Profiler.setSamplingInterval', { interval: INTERVAL_US });
@@ -30,16 +35,23 @@ export async function profile(inspectorUrl: string, worker: string, name: string
   writeFileSync(path, JSON.stringify(taken));
 
   const names = new Map(
-    taken.nodes.map(({ id, callFrame }) => [id, callFrame.functionName.replace(/::h[0-9a-f]{16}$|\[[0-9a-f]{8,}\]/g, '') || '(anonymous)']),
+    taken.nodes.map(({ id, callFrame }) => [
+      id,
+      callFrame.functionName.replace(/::h[0-9a-f]{16}$|\[[0-9a-f]{8,}\]/g, '') || '(anonymous)',
+    ]),
   );
   const parents = new Map(taken.nodes.flatMap(({ id, children = [] }) => children.map((child) => [child, id])));
-  const stackOf = (id: number | undefined): string[] => (id === undefined ? [] : [names.get(id) ?? '', ...stackOf(parents.get(id))]);
+  const stackOf = (id: number | undefined): string[] =>
+    id === undefined ? [] : [names.get(id) ?? '', ...stackOf(parents.get(id))];
   const stacks = taken.samples.map(stackOf).filter(([top = '']) => !/^\((idle|program|root)\)$/.test(top));
   const most = (functions: string[]): string[] =>
     [...Map.groupBy(functions, (each) => each)]
       .sort(([, a], [, b]) => b.length - a.length)
       .slice(0, LISTED_MAX)
-      .map(([each, { length }]) => `${((100 * length) / stacks.length).toFixed(1).padStart(7)} %  ${each.slice(0, NAME_CHARS_MAX)}`);
+      .map(
+        ([each, { length }]) =>
+          `${((100 * length) / stacks.length).toFixed(1).padStart(7)} %  ${each.slice(0, NAME_CHARS_MAX)}`,
+      );
   return [
     `${path}: ${stacks.length} samples. In the function itself:`,
     ...most(stacks.flatMap((stack) => stack.slice(0, 1))),
@@ -59,8 +71,14 @@ export async function heapBytesMax(inspectorUrl: string, worker: string, run: ()
   return Math.max(...sizes);
 }
 
-async function connect(inspectorUrl: string, worker: string): Promise<{ ask: <T>(method: string, params?: object) => Promise<T>; close: () => void }> {
-  const targets = (await (await fetch(`${inspectorUrl}/json`)).json()) as { id: string; webSocketDebuggerUrl: string }[];
+async function connect(
+  inspectorUrl: string,
+  worker: string,
+): Promise<{ ask: <T>(method: string, params?: object) => Promise<T>; close: () => void }> {
+  const targets = (await (await fetch(`${inspectorUrl}/json`)).json()) as {
+    id: string;
+    webSocketDebuggerUrl: string;
+  }[];
   const target = targets.find(({ id }) => id === `core:user:${worker}`);
   if (!target) throw new Error(`the runtime has no Worker ${worker}`);
   const socket = new WebSocket(target.webSocketDebuggerUrl);
@@ -74,7 +92,8 @@ async function connect(inspectorUrl: string, worker: string): Promise<{ ask: <T>
     waiting[id - 1]?.(result);
   };
   return {
-    ask: (method, params = {}) => new Promise((resolve) => socket.send(JSON.stringify({ id: waiting.push(resolve), method, params }))),
+    ask: (method, params = {}) =>
+      new Promise((resolve) => socket.send(JSON.stringify({ id: waiting.push(resolve), method, params }))),
     close: () => socket.close(),
   };
 }

@@ -59,7 +59,11 @@ export class Provider {
   async post(mails: Mail[]): Promise<void> {
     for (const { idempotencyKey, to, content } of mails) {
       const headers = { authorization: 'Bearer re_bench', 'idempotency-key': idempotencyKey, 'user-agent': 'bench' };
-      const { status } = await request(`${this.url}/emails`, { method: 'POST', headers, body: { from: 'mail@sealpost.example', to: [to], ...content } });
+      const { status } = await request(`${this.url}/emails`, {
+        method: 'POST',
+        headers,
+        body: { from: 'mail@sealpost.example', to: [to], ...content },
+      });
       if (status !== 200) throw new Error(`the provider answered ${status}`);
     }
   }
@@ -90,12 +94,15 @@ export class Provider {
     await this.untilAll();
     const [accepted, events] = [await this.accepted(mails), [] as Event[]];
     const { url, close } = await serve('127.0.0.1:0', async (call, answer) => {
-      const headers = Object.fromEntries(Object.entries(call.headers).filter(([name]) => /^(svix-|content-type)/.test(name))) as Event['headers'];
+      const headers = Object.fromEntries(
+        Object.entries(call.headers).filter(([name]) => /^(svix-|content-type)/.test(name)),
+      ) as Event['headers'];
       events.push({ headers, body: (await bodyOf(call)).toString() });
       answer.end();
     });
     await connectWebhook(this.url, { url, secret });
-    for (const type of ['email.sent', 'email.delivered']) for (const { id } of accepted) await this.control.deliver({ id, type });
+    for (const type of ['email.sent', 'email.delivered'])
+      for (const { id } of accepted) await this.control.deliver({ id, type });
     await close();
     return events;
   }

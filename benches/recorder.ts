@@ -24,7 +24,10 @@ export interface Recorder {
 
 type Counts = { rows_written: number; rows_read: number; query_duration_ms: number } | null | undefined;
 type Request = { stmt?: Statement['stmt']; batch?: { steps: { stmt: Statement['stmt'] }[] } };
-type Result = { error?: { message: string }; response?: { result?: NonNullable<Counts> & { step_results?: Counts[] } } };
+type Result = {
+  error?: { message: string };
+  response?: { result?: NonNullable<Counts> & { step_results?: Counts[] } };
+};
 
 export async function startRecorder(sqldUrl: string): Promise<Recorder> {
   const requests: Recorded[] = [];
@@ -55,7 +58,9 @@ export function statementsOf(body: string, answer: string): Statement[] {
     const counts = response?.result?.step_results ?? [response?.result];
     return (batch?.steps ?? (stmt ? [{ stmt }] : [])).flatMap((step, at) => {
       const counted = counts[at];
-      return counted ? [{ stmt: step.stmt, written: counted.rows_written, read: counted.rows_read, ms: counted.query_duration_ms }] : [];
+      return counted
+        ? [{ stmt: step.stmt, written: counted.rows_written, read: counted.rows_read, ms: counted.query_duration_ms }]
+        : [];
     });
   });
 }

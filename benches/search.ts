@@ -11,8 +11,23 @@ const COPIES_AT_ONCE = 10;
 const ROUNDS = 9;
 
 const FIRST_NAMES = ['Grace', 'José', 'Søren', 'Zoë', 'Mohammed', 'Ольга', '美咲'];
-const LAST_NAMES = ['Hopper', 'García Márquez', 'Müller', 'Okonkwo', 'van der Berg', 'Nguyễn', "O'Brien", 'Kowalczyk', 'Smith'];
-const SUBJECTS = ['Your order # is on its way', 'Invoice # for your order', 'We have received your payment for order #', 'Questions about your order #?'];
+const LAST_NAMES = [
+  'Hopper',
+  'García Márquez',
+  'Müller',
+  'Okonkwo',
+  'van der Berg',
+  'Nguyễn',
+  "O'Brien",
+  'Kowalczyk',
+  'Smith',
+];
+const SUBJECTS = [
+  'Your order # is on its way',
+  'Invoice # for your order',
+  'We have received your payment for order #',
+  'Questions about your order #?',
+];
 
 /** What each search is, its words, and whether it finds the oldest mail. */
 const SEARCHES = [
@@ -38,11 +53,17 @@ export async function search(stack: Stack): Promise<Line[]> {
       const found = await outbox.find(words);
       const ms = performance.now() - began;
       const wanted = findsOldest ? await outbox.sql('SELECT id FROM outbox ORDER BY seq LIMIT 1') : [];
-      if (`${found}` !== `${wanted}`) throw new Error(`the search for "${words}" found [${found}] instead of [${wanted}]`);
+      if (`${found}` !== `${wanted}`)
+        throw new Error(`the search for "${words}" found [${found}] instead of [${wanted}]`);
       return ms;
     });
     const [sealpost = Number.NaN, object = Number.NaN] = times.map(median);
-    lines.push({ what: `A search among ${MAILS.toLocaleString('en')} mails ${what}, median`, unit: 'ms', sealpost, object });
+    lines.push({
+      what: `A search among ${MAILS.toLocaleString('en')} mails ${what}, median`,
+      unit: 'ms',
+      sealpost,
+      object,
+    });
   }
   return lines;
 }
@@ -50,8 +71,15 @@ export async function search(stack: Stack): Promise<Line[]> {
 /** A mail as a shop would address and title it. */
 function personal(mail: Mail, place: number): Mail {
   const pick = (words: string[]): string => words[place % words.length] ?? '';
-  const [name, subject] = place === 0 ? ['Ada Lovelace', 'Invoice 4711 for your order'] : [`${pick(FIRST_NAMES)} ${pick(LAST_NAMES)}`, pick(SUBJECTS)];
-  return { ...mail, to: `"${name}" <${mail.to}>`, content: { ...mail.content, subject: subject.replace('#', `${100_000 + place}`) } };
+  const [name, subject] =
+    place === 0
+      ? ['Ada Lovelace', 'Invoice 4711 for your order']
+      : [`${pick(FIRST_NAMES)} ${pick(LAST_NAMES)}`, pick(SUBJECTS)];
+  return {
+    ...mail,
+    to: `"${name}" <${mail.to}>`,
+    content: { ...mail.content, subject: subject.replace('#', `${100_000 + place}`) },
+  };
 }
 
 /** Copies the rows of the mails after the oldest, with their letters, until there are enough. */

@@ -20,7 +20,10 @@ export async function smtp(stack: Stack): Promise<Line[]> {
   const [provider, server] = [await stack.provider(0), await stack.ending(startServer())];
   const variables = { ...UNPACED, PROVIDER: 'smtp', SMTP_URL: `smtp://${HOST}:${server.port}` };
   // One consumer has five connections, as the pool has.
-  const outboxes = [...(await stack.both(provider, { variables, consumer: { max_concurrency: 1 } })), ...(await stack.both(provider, { variables }))];
+  const outboxes = [
+    ...(await stack.both(provider, { variables, consumer: { max_concurrency: 1 } })),
+    ...(await stack.both(provider, { variables })),
+  ];
   const senders = [withNodemailer(server.port), ...outboxes.map(withOutbox)];
   const round = async (send: Sender): Promise<number> => {
     const began = await send(provider.mails(MAILS, 'single'));
@@ -56,7 +59,9 @@ function withNodemailer(port: number): Sender {
   };
   return async (mails) => {
     const [pool, began] = [createTransport({ pool: true, host: HOST, port, getSocket }), Date.now()];
-    await Promise.all(mails.map(({ to, content }) => pool.sendMail({ from: 'mail@sealpost.example', to, ...content }))).finally(() => pool.close());
+    await Promise.all(
+      mails.map(({ to, content }) => pool.sendMail({ from: 'mail@sealpost.example', to, ...content })),
+    ).finally(() => pool.close());
     return began;
   };
 }

@@ -51,12 +51,26 @@ export class Stack {
 
   async sealpost(
     provider: Provider,
-    { variables, consumer, databaseUrl, isInspected = this.run.isProfiled, isObject, main = this.run.build.main }: Changes = {},
+    {
+      variables,
+      consumer,
+      databaseUrl,
+      isInspected = this.run.isProfiled,
+      isObject,
+      main = this.run.build.main,
+    }: Changes = {},
   ): Promise<Outbox> {
     const { build } = this.run;
     return this.ending(
       Outbox.start({
-        ...{ name: 'sealpost', home: this.#folder(), main, config: build.config, providerUrl: provider.url, isInspected },
+        ...{
+          name: 'sealpost',
+          home: this.#folder(),
+          main,
+          config: build.config,
+          providerUrl: provider.url,
+          isInspected,
+        },
         databaseUrl: isObject ? undefined : (databaseUrl ?? (await this.#database(build.migrate))),
         variables: { ...variables, ...this.run.variables },
         consumer: { ...build.consumer, ...consumer },
@@ -75,9 +89,18 @@ export class Stack {
     const home = this.#folder();
     return this.ending(
       Outbox.start({
-        ...{ name: 'peer', home, config: join(PEER, 'wrangler.toml'), providerUrl: provider.url, isInspected: false, variables: {} },
+        ...{
+          name: 'peer',
+          home,
+          config: join(PEER, 'wrangler.toml'),
+          providerUrl: provider.url,
+          isInspected: false,
+          variables: {},
+        },
         main: await bundled(join(PEER, 'index.ts'), join(home, 'worker', 'index.js')),
-        databaseUrl: await this.#database((url) => createClient({ url }).executeMultiple(readFileSync(join(PEER, 'schema.sql'), 'utf8'))),
+        databaseUrl: await this.#database((url) =>
+          createClient({ url }).executeMultiple(readFileSync(join(PEER, 'schema.sql'), 'utf8')),
+        ),
         consumer: this.run.build.consumer,
       }),
     );

@@ -14,18 +14,31 @@ export interface Line {
 }
 
 export function table(lines: Line[]): string {
-  return ['| | Turso | Durable Object | Tuned peer | Direct call | Ratios to the better |', '|---|---|---|---|---|---|', ...lines.map(tableLine)].join('\n');
+  return [
+    '| | Turso | Durable Object | Tuned peer | Direct call | Ratios to the better |',
+    '|---|---|---|---|---|---|',
+    ...lines.map(tableLine),
+  ].join('\n');
 }
 
 export function tableLine({ what, unit, sealpost, object, peer, direct, isRate }: Line): string {
   const others = [peer, direct].filter((figure) => figure !== undefined);
   const better = isRate ? Math.max(...others) : Math.min(...others);
-  const ratios = [sealpost, object ?? Number.NaN].map((figure) => figure / better).filter((ratio) => others.length > 0 && Number.isFinite(ratio));
+  const ratios = [sealpost, object ?? Number.NaN]
+    .map((figure) => figure / better)
+    .filter((ratio) => others.length > 0 && Number.isFinite(ratio));
   const cell = (figure?: number): string => {
     if (figure === undefined || Number.isNaN(figure)) return '';
     return figure === Infinity ? 'not sent in time' : `${rounded(figure)} ${unit}`.trim();
   };
-  const cells = [what, cell(sealpost), cell(object), cell(peer), cell(direct), ratios.map((ratio) => ratio.toFixed(2)).join(', ')];
+  const cells = [
+    what,
+    cell(sealpost),
+    cell(object),
+    cell(peer),
+    cell(direct),
+    ratios.map((ratio) => ratio.toFixed(2)).join(', '),
+  ];
   return `|${cells.map((each) => (each ? ` ${each} ` : ' ')).join('|')}|`;
 }
 

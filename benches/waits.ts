@@ -42,7 +42,9 @@ export async function code(stack: Stack): Promise<Line[]> {
   await warmUp(provider, outboxes);
   const times = await inTurns(LONE_CODES, [provider, ...outboxes], (way) => codeMs(provider, way));
   const [direct, peer, sealpost = Number.NaN, object] = times.map(median);
-  return [{ what: 'A sign-in code, from the request to the provider, median', unit: 'ms', sealpost, object, peer, direct }];
+  return [
+    { what: 'A sign-in code, from the request to the provider, median', unit: 'ms', sealpost, object, peer, direct },
+  ];
 }
 
 async function codeMs(provider: Provider, way: Provider | Outbox): Promise<number> {
@@ -78,7 +80,10 @@ export async function beside(stack: Stack): Promise<Line[]> {
     await outbox.post(mails.map((mail) => ({ ...mail, attachments })));
     return provider.lastAt(mails);
   };
-  return [await line('pages of the dashboard', (outbox) => outbox.dashboard()), await line('files of 20 MiB', async (outbox) => () => sendFile(outbox))];
+  return [
+    await line('pages of the dashboard', (outbox) => outbox.dashboard()),
+    await line('files of 20 MiB', async (outbox) => () => sendFile(outbox)),
+  ];
 }
 
 /** Codes while a backlog of this family drains. What leaves of it is replaced. */
@@ -86,7 +91,14 @@ export async function backlog(stack: Stack, family: Family, what: string): Promi
   const sealpost = await codeBehind(stack, family, false);
   await stack.stop();
   const object = stack.run.build.hasObject ? await codeBehind(stack, family, true) : undefined;
-  return [{ what: `A sign-in code behind ${rounded(BACKLOG_MAILS)} mails ${what}, 99th percentile`, unit: 'ms', sealpost, object }];
+  return [
+    {
+      what: `A sign-in code behind ${rounded(BACKLOG_MAILS)} mails ${what}, 99th percentile`,
+      unit: 'ms',
+      sealpost,
+      object,
+    },
+  ];
 }
 
 async function codeBehind(stack: Stack, family: Family, isObject: boolean): Promise<number> {
@@ -111,10 +123,15 @@ async function codeBehind(stack: Stack, family: Family, isObject: boolean): Prom
   }
   await Promise.all(requests);
   await sleep(LAST_CODE_MS);
-  const times = (await provider.accepted(codes.map(({ mail }) => mail))).map(({ at }, place) => at - (codes[place]?.began ?? 0));
+  const times = (await provider.accepted(codes.map(({ mail }) => mail))).map(
+    ({ at }, place) => at - (codes[place]?.began ?? 0),
+  );
   const sent = times.filter(Number.isFinite);
   const others = (await provider.control.accepted()).length - sent.length;
-  sayPart('', `${sent.length} of ${times.length} codes and ${others} other mails went out; median ${rounded(median(times))} ms`);
+  sayPart(
+    '',
+    `${sent.length} of ${times.length} codes and ${others} other mails went out; median ${rounded(median(times))} ms`,
+  );
   return quantile(times, 0.99);
 }
 
@@ -125,7 +142,13 @@ export async function burst(stack: Stack): Promise<Line[]> {
   outbox.schedule();
   const [mails, began] = [provider.mails(BURST_MAILS, 'ordinary'), Date.now()];
   await outbox.post(mails);
-  return [{ what: `${BURST_MAILS} ordinary mails at once, at the provider's limit`, unit: 's', sealpost: ((await provider.lastAt(mails)) - began) / 1_000 }];
+  return [
+    {
+      what: `${BURST_MAILS} ordinary mails at once, at the provider's limit`,
+      unit: 's',
+      sealpost: ((await provider.lastAt(mails)) - began) / 1_000,
+    },
+  ];
 }
 
 /** Kills a consumer during its call. The wait that follows is skipped on the clocks of Worker and queue. */
@@ -157,7 +180,14 @@ export async function death(stack: Stack): Promise<Line[]> {
     sayPart('', `${outbox.name}: the last of ${ORPHANED_MAILS} mails went out after ${rounded(passedMs() / 1_000)} s`);
     return (firstMs ?? Number.NaN) / 1_000;
   };
-  return [{ what: 'Mails of a killed consumer go on after', unit: 's', sealpost: await goesOnAfter('sealpost'), peer: await goesOnAfter('peer') }];
+  return [
+    {
+      what: 'Mails of a killed consumer go on after',
+      unit: 's',
+      sealpost: await goesOnAfter('sealpost'),
+      peer: await goesOnAfter('peer'),
+    },
+  ];
 }
 
 /** Nothing is sent meanwhile: on one machine, the consumers of one outbox would delay the answers of the other. */
@@ -175,5 +205,8 @@ export async function answers(stack: Stack): Promise<Line[]> {
     const [peer, sealpost = Number.NaN, object] = times.map(median);
     return { what: `202 for ${what}, median`, unit: 'ms', sealpost, object, peer };
   };
-  return [await line('one mail', SMALL_REQUESTS, 1), await line(`${LARGE_REQUEST_MAILS} mails`, LARGE_REQUESTS, LARGE_REQUEST_MAILS)];
+  return [
+    await line('one mail', SMALL_REQUESTS, 1),
+    await line(`${LARGE_REQUEST_MAILS} mails`, LARGE_REQUESTS, LARGE_REQUEST_MAILS),
+  ];
 }

@@ -48,8 +48,13 @@ export async function memory(stack: Stack): Promise<Line[]> {
     { what: 'one batch', consumers: 1, before: 4, meanwhile: 0 },
     { what: 'two batches and a request at once', consumers: 2, before: 8, meanwhile: 2 },
   ]) {
-    const outbox = await stack.sealpost(provider, { variables: UNPACED, consumer: { max_concurrency: consumers }, isInspected: true });
-    const post = (requests: number) => inTurns(requests, [outbox], () => outbox.post(provider.mails(LARGEST.mails, 'single', LARGEST.textBytes)));
+    const outbox = await stack.sealpost(provider, {
+      variables: UNPACED,
+      consumer: { max_concurrency: consumers },
+      isInspected: true,
+    });
+    const post = (requests: number) =>
+      inTurns(requests, [outbox], () => outbox.post(provider.mails(LARGEST.mails, 'single', LARGEST.textBytes)));
     outbox.schedule(LARGEST.tickMs);
     await outbox.queue.hold(true);
     const heapBytes = await outbox.heapBytesMax(async () => {
@@ -59,8 +64,15 @@ export async function memory(stack: Stack): Promise<Line[]> {
       await provider.untilAll();
     });
     const { memoryBytes } = await outbox.state();
-    sayPart('', `${what}: ${rounded(memoryBytes / 1e6)} MB in Wasm, up to ${rounded(heapBytes / 1e6)} MB in JavaScript`);
-    lines.push({ what: `Memory for the largest mails: ${what}`, unit: 'MB', sealpost: (memoryBytes + heapBytes) / 1e6 });
+    sayPart(
+      '',
+      `${what}: ${rounded(memoryBytes / 1e6)} MB in Wasm, up to ${rounded(heapBytes / 1e6)} MB in JavaScript`,
+    );
+    lines.push({
+      what: `Memory for the largest mails: ${what}`,
+      unit: 'MB',
+      sealpost: (memoryBytes + heapBytes) / 1e6,
+    });
   }
   return lines;
 }

@@ -17,13 +17,16 @@ interface Crate {
   manifest_path: string;
 }
 
-const cargo = (words: string): string => execFileSync('cargo', [...words.split(' '), '--locked'], { encoding: 'utf8', maxBuffer: OUTPUT_BYTES_MAX });
+const cargo = (words: string): string =>
+  execFileSync('cargo', [...words.split(' '), '--locked'], { encoding: 'utf8', maxBuffer: OUTPUT_BYTES_MAX });
 
 function noticesOf({ manifest_path, license, authors }: Crate): string[] {
   const cwd = dirname(manifest_path);
   const paths = globSync('{LICEN,licen,COPY,NOTICE}*{,/*}', { cwd }).map((name) => join(cwd, name));
   const files = paths.filter((path) => statSync(path).isFile()).sort();
-  return files.length > 0 ? files.map((path) => readFileSync(path, 'utf8').trim()) : [`Licensed under ${license} by ${authors.join(', ') || 'its authors'}.`];
+  return files.length > 0
+    ? files.map((path) => readFileSync(path, 'utf8').trim())
+    : [`Licensed under ${license} by ${authors.join(', ') || 'its authors'}.`];
 }
 
 const tree = cargo(`tree --edges normal,no-proc-macro --prefix none ${WASM_PACKAGES.join(' ')}`);
@@ -33,5 +36,7 @@ const notices = crates.flatMap((crate) => {
   const title = `${crate.name} v${crate.version}`;
   return crate.source && linked.has(title) ? noticesOf(crate).map((text) => ({ title, text })) : [];
 });
-const sections = [...Map.groupBy(notices, ({ text }) => text)].map(([text, same]) => `=== ${same.map(({ title }) => title).join(', ')}\n\n${text}\n`);
+const sections = [...Map.groupBy(notices, ({ text }) => text)].map(
+  ([text, same]) => `=== ${same.map(({ title }) => title).join(', ')}\n\n${text}\n`,
+);
 writeFileSync(process.argv[2] ?? '', sections.join('\n'));

@@ -33,7 +33,11 @@ assert.ok(tarball, 'Name the tarball that `npm pack` has made.');
 // Many home folders have a space or an umlaut.
 const cwd = mkdtempSync(join(realpathSync.native(tmpdir()), 'sealpost ü-'));
 const home = join(cwd, '.sealpost');
-const ports = { SEALPOST_PORT: await freePort(), SEALPOST_DB_PORT: await freePort(), SEALPOST_PROVIDER_PORT: await freePort() };
+const ports = {
+  SEALPOST_PORT: await freePort(),
+  SEALPOST_DB_PORT: await freePort(),
+  SEALPOST_PROVIDER_PORT: await freePort(),
+};
 const env = { ...process.env, ...wranglerEnv(home), ...ports };
 
 /** Runs a line in the system's shell, since npm and npx are batch files on Windows. */
@@ -73,10 +77,16 @@ async function sendAndEnd(name: string, end: (dev: ChildProcess) => void): Promi
 }
 
 copyFileSync(tarball, join(cwd, 'sealpost.tgz'));
-writeFileSync(join(cwd, 'package.json'), JSON.stringify({ private: true, sideEffects: false, dependencies: { wrangler } }));
+writeFileSync(
+  join(cwd, 'package.json'),
+  JSON.stringify({ private: true, sideEffects: false, dependencies: { wrangler } }),
+);
 writeFileSync(join(cwd, 'app.mjs'), APP);
 sh('npm install --no-audit --no-fund ./sealpost.tgz');
-assert.ok(!existsSync(join(cwd, 'node_modules', 'sealpost', 'node_modules', 'wrangler')), 'There is a second wrangler.');
+assert.ok(
+  !existsSync(join(cwd, 'node_modules', 'sealpost', 'node_modules', 'wrangler')),
+  'There is a second wrangler.',
+);
 sh('npx sealpost init');
 
 await sendAndEnd('Ada', (dev) => dev.kill('SIGKILL'));
@@ -85,6 +95,9 @@ assert.equal(await sendAndEnd('Grace', (dev) => (isWindows ? dev.disconnect() : 
 assert.equal(readRecord(home), undefined);
 
 sh('npx wrangler deploy --dry-run --env= --outdir bundle');
-assert.ok(readFileSync(join(cwd, 'bundle', 'index.js'), 'utf8').includes('sign_in_code'), 'The bundle has no families.');
+assert.ok(
+  readFileSync(join(cwd, 'bundle', 'index.js'), 'utf8').includes('sign_in_code'),
+  'The bundle has no families.',
+);
 rmSync(cwd, { recursive: true, maxRetries: REMOVAL_RETRIES });
 console.log(`The package works on ${process.platform} ${process.arch}.`);

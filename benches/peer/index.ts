@@ -32,14 +32,17 @@ const RETRY_SECONDS = 30;
 const RECORD = `INSERT INTO mails (id, key, recipient, subject, text, created_at)
   SELECT value ->> 0, value ->> 1, value ->> 2, value ->> 3, value ->> 4, ? FROM json_each(?) WHERE true
   ON CONFLICT (key) DO UPDATE SET key = key RETURNING id`;
-const TAKE = "UPDATE mails SET tries = tries + 1 WHERE id IN (SELECT value FROM json_each(?)) AND status = 'pending' RETURNING *";
-const MARK_SENT = "UPDATE mails SET status = 'sent', message_id = value ->> 1 FROM json_each(?) WHERE mails.id = value ->> 0";
+const TAKE =
+  "UPDATE mails SET tries = tries + 1 WHERE id IN (SELECT value FROM json_each(?)) AND status = 'pending' RETURNING *";
+const MARK_SENT =
+  "UPDATE mails SET status = 'sent', message_id = value ->> 1 FROM json_each(?) WHERE mails.id = value ->> 0";
 
 export default class extends WorkerEntrypoint<Env> {
   readonly #database = createClient({ url: this.env.DATABASE_URL, authToken: this.env.DATABASE_TOKEN });
 
   async fetch(request: Request): Promise<Response> {
-    if (request.headers.get('authorization') !== `Bearer ${this.env.PRODUCER_TOKEN}`) return new Response(null, { status: 401 });
+    if (request.headers.get('authorization') !== `Bearer ${this.env.PRODUCER_TOKEN}`)
+      return new Response(null, { status: 401 });
     if (request.method !== 'POST') return new Response(null, { status: 404 });
     const { intents } = (await request.json()) as { intents: Intent[] };
     const mails = intents.map(({ idempotencyKey, to, content }) => [
@@ -78,7 +81,12 @@ export default class extends WorkerEntrypoint<Env> {
   #call({ id, recipient, subject, text }: Row): Promise<Response> {
     return fetch(`${this.env.PROVIDER_URL}/emails`, {
       method: 'POST',
-      headers: { authorization: `Bearer ${this.env.RESEND_API_KEY}`, 'content-type': 'application/json', 'idempotency-key': String(id), 'user-agent': 'peer' },
+      headers: {
+        authorization: `Bearer ${this.env.RESEND_API_KEY}`,
+        'content-type': 'application/json',
+        'idempotency-key': String(id),
+        'user-agent': 'peer',
+      },
       body: JSON.stringify({ from: this.env.MAIL_FROM, to: [recipient], subject, text }),
     });
   }

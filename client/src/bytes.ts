@@ -18,6 +18,7 @@ export function toBase64(given: Bytes): string {
   // Workers and browsers have it; Node 22 does not.
   if (bytes.toBase64) return bytes.toBase64();
   let text = '';
-  for (let at = 0; at < bytes.length; at += PIECE_BYTES) text += btoa(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + PIECE_BYTES)));
+  for (let at = 0; at < bytes.length; at += PIECE_BYTES)
+    text += btoa(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + PIECE_BYTES)));
   return text;
 }

@@ -6,9 +6,12 @@ import type { ForwardedEvent, MailEvent } from './events.js';
 const TOLERANCE_MS = 5 * 60_000;
 
 const REASONS = {
-  headers_missing: 'The request lacks svix-id, svix-timestamp or svix-signature: it is not from Sealpost, or a proxy removed them.',
-  signature_invalid: "No signature fits. Use this endpoint's secret from APP_WEBHOOK_SECRETS, and pass the request with its body unchanged.",
-  timestamp_invalid: "The request was signed more than 5 minutes from now: it is a replay, or this machine's clock is wrong.",
+  headers_missing:
+    'The request lacks svix-id, svix-timestamp or svix-signature: it is not from Sealpost, or a proxy removed them.',
+  signature_invalid:
+    "No signature fits. Use this endpoint's secret from APP_WEBHOOK_SECRETS, and pass the request with its body unchanged.",
+  timestamp_invalid:
+    "The request was signed more than 5 minutes from now: it is a replay, or this machine's clock is wrong.",
   body_invalid:
     'The request is signed, but its body is no event. Use this secret for Sealpost alone, and pass { forwarded: true } if APP_WEBHOOK_FORWARD is on.',
 };
@@ -25,32 +28,50 @@ export class EventError extends Error {
 }
 
 /** For an endpoint that also gets Resend's own events: `'forwarded' in event` tells them apart. */
-export function verifyEvent(request: Request, secret: string | readonly string[], options: { forwarded: true }): Promise<MailEvent | ForwardedEvent>;
+export function verifyEvent(
+  request: Request,
+  secret: string | readonly string[],
+  options: { forwarded: true },
+): Promise<MailEvent | ForwardedEvent>;
 /**
  * Reads a webhook's request and returns its event, or throws an `EventError`. While a secret is rotated, give both: as a list, or
  * separated by a comma. A secret that is missing or malformed is the app's mistake, and a `TypeError`.
  */
 export function verifyEvent(request: Request, secret: string | readonly string[]): Promise<MailEvent>;
-export async function verifyEvent(request: Request, secret: string | readonly string[], options?: { forwarded: true }): Promise<MailEvent | ForwardedEvent> {
+export async function verifyEvent(
+  request: Request,
+  secret: string | readonly string[],
+  options?: { forwarded: true },
+): Promise<MailEvent | ForwardedEvent> {
   const keys = await Promise.all(String(secret).split(',').map(keyOf));
-  const [id, timestamp, signatures] = ['id', 'timestamp', 'signature'].map((name) => request.headers.get(`svix-${name}`));
+  const [id, timestamp, signatures] = ['id', 'timestamp', 'signature'].map((name) =>
+    request.headers.get(`svix-${name}`),
+  );
   if (!id || !timestamp || !signatures) throw new EventError('headers_missing');
-  if (request.bodyUsed) throw new TypeError('verifyEvent needs a request whose body is unread: call it first, or give it request.clone().');
+  if (request.bodyUsed)
+    throw new TypeError('verifyEvent needs a request whose body is unread: call it first, or give it request.clone().');
   const body = await request.arrayBuffer();
   const signed = await new Blob([`${id}.${timestamp}.`, body]).arrayBuffer();
-  const expected = await Promise.all(keys.map(async (key) => `v1,${toBase64(await crypto.subtle.sign('HMAC', key, signed))}`));
-  if (!signatures.split(' ').some((given) => expected.some((each) => isSame(given, each)))) throw new EventError('signature_invalid');
+  const expected = await Promise.all(
+    keys.map(async (key) => `v1,${toBase64(await crypto.subtle.sign('HMAC', key, signed))}`),
+  );
+  if (!signatures.split(' ').some((given) => expected.some((each) => isSame(given, each))))
+    throw new EventError('signature_invalid');
   if (!(Math.abs(Date.now() - Number(timestamp) * 1_000) <= TOLERANCE_MS)) throw new EventError('timestamp_invalid');
   const event = (await new Response(body).json().catch(() => null)) as Partial<MailEvent> | null;
-  if (typeof event?.type !== 'string' || !(options?.forwarded ? event.data : typeof event.data?.email_id === 'string')) throw new EventError('body_invalid');
-  if (options?.forwarded && !event.data?.sealpost) return { id, ...event, forwarded: true } as unknown as ForwardedEvent;
+  if (typeof event?.type !== 'string' || !(options?.forwarded ? event.data : typeof event.data?.email_id === 'string'))
+    throw new EventError('body_invalid');
+  if (options?.forwarded && !event.data?.sealpost)
+    return { id, ...event, forwarded: true } as unknown as ForwardedEvent;
   // The body of a mail with a UUID has no id, as Resend's have none.
   return { id, ...event } as MailEvent;
 }
 
 async function keyOf(secret: string) {
-  const [, base64] = /^whsec_((?:[A-Za-z\d+/]{4})+(?:[A-Za-z\d+/]{2}(?:==)?|[A-Za-z\d+/]{3}=?)?)$/.exec(secret.trim()) ?? [];
-  if (!base64) throw new TypeError('verifyEvent needs the secret of the endpoint: "whsec_" and base64, without a name before it.');
+  const [, base64] =
+    /^whsec_((?:[A-Za-z\d+/]{4})+(?:[A-Za-z\d+/]{2}(?:==)?|[A-Za-z\d+/]{3}=?)?)$/.exec(secret.trim()) ?? [];
+  if (!base64)
+    throw new TypeError('verifyEvent needs the secret of the endpoint: "whsec_" and base64, without a name before it.');
   const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
   return crypto.subtle.importKey('raw', bytes, { name: 'HMAC', hash: 'SHA-256' }, false, ['sign']);
 }

@@ -6,7 +6,13 @@ import type { Resend } from 'resend';
 export function authMails(resend: Resend) {
   async function send(to: string, subject: string, text: string): Promise<void> {
     // The family `account` is sensitive, so no operator can read the link or the code.
-    const mail = { from: 'Acme <account@acme.example>', to, subject, text, tags: [{ name: 'sealpost_family', value: 'account' }] };
+    const mail = {
+      from: 'Acme <account@acme.example>',
+      to,
+      subject,
+      text,
+      tags: [{ name: 'sealpost_family', value: 'account' }],
+    };
     const idempotencyKey = crypto.randomUUID();
     const attempt = () => resend.emails.send(mail, { idempotencyKey });
     let { error } = await attempt();
@@ -17,7 +23,8 @@ export function authMails(resend: Resend) {
 
   return {
     emailVerification: {
-      sendVerificationEmail: ({ user, url }) => send(user.email, 'Confirm your address', `Confirm your address:\n${url}`),
+      sendVerificationEmail: ({ user, url }) =>
+        send(user.email, 'Confirm your address', `Confirm your address:\n${url}`),
     },
     emailAndPassword: {
       enabled: true,

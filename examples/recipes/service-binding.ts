@@ -15,7 +15,11 @@ export class BoundResend extends Resend {
       const [body, headers] = [JSON.parse(await response.text()), Object.fromEntries(response.headers)];
       return response.ok ? { data: body, error: null, headers } : { data: null, error: body, headers };
     } catch (cause) {
-      return { data: null, error: { name: 'application_error' as const, statusCode: null, message: String(cause) }, headers: null };
+      return {
+        data: null,
+        error: { name: 'application_error' as const, statusCode: null, message: String(cause) },
+        headers: null,
+      };
     }
   }
 }

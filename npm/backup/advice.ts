@@ -14,7 +14,10 @@ export function commandsFor({ env, url }: Record<string, string>): Commands {
   };
 }
 
-export function closedAdvice({ move, isInUse, isLoading, mayReopen, awaits }: Partial<State>, { command, deploy }: Commands): string {
+export function closedAdvice(
+  { move, isInUse, isLoading, mayReopen, awaits }: Partial<State>,
+  { command, deploy }: Commands,
+): string {
   const restore = command('restore --file FILE');
   if (move)
     return `The mails have moved to ${move.to}, and the version of the Worker from before that has answered. If a deployment is under way, wait for it.
@@ -22,10 +25,12 @@ After a rollback or a failed upload, run ${deploy()} again, with that database i
   if (isInUse)
     return `The Worker waits for a backup, but its database is open and has mails of its own.
 If they are this deployment's latest, ${deploy('--leave-mails')} goes on with them. Otherwise see "A lost database" in docs/backups.md.`;
-  if (isLoading) return `A restore has begun, and the database takes no mail until one ends. Unless it is still running, run ${restore} again.`;
+  if (isLoading)
+    return `A restore has begun, and the database takes no mail until one ends. Unless it is still running, run ${restore} again.`;
   if (mayReopen)
     return `The database is closed, and lacks nothing. Unless a move or a restore is under way, ${command('restore --reopen')} lets it take mail again.`;
-  if (awaits) return `The database takes no mail until the move ends. Run ${restore} with the file of your last \`backup --close\`.`;
+  if (awaits)
+    return `The database takes no mail until the move ends. Run ${restore} with the file of your last \`backup --close\`.`;
   if (mayReopen === undefined)
     return `The database is closed, and only a Worker of this release tells an admin why. See "A closed database" in docs/backups.md.`;
   return `The database lacks mails, or another may have sent them, so it takes no mail. Run ${restore} with your newest backup; sending is then paused.`;
@@ -40,6 +45,9 @@ const HOUR_MS = 3_600_000;
 export function backupAge(savedAt: number | null, { command }: Commands): string {
   if (savedAt === null) return `none is recorded; ${command('backup --file mail.db')} takes one`;
   const hours = Math.floor((Date.now() - savedAt) / HOUR_MS);
-  const age = new Intl.RelativeTimeFormat('en').format(-(hours < 48 ? hours : Math.floor(hours / 24)), hours < 48 ? 'hour' : 'day');
+  const age = new Intl.RelativeTimeFormat('en').format(
+    -(hours < 48 ? hours : Math.floor(hours / 24)),
+    hours < 48 ? 'hour' : 'day',
+  );
   return `the last was saved ${hours < 1 ? 'less than an hour ago' : age}`;
 }

@@ -60,7 +60,8 @@ export async function backup(options: Record<string, string>): Promise<void> {
     await worker.step('end', () => ({ isSaved })).catch(() => {});
   }
   sayPart('backup', `${path} has ${copy.summary}. It holds personal data: keep it safe.`);
-  if (copy.lackingFiles > 0) sayPart('warning', `${counted(copy.lackingFiles, 'file')} of its mails could not be found in R2`);
+  if (copy.lackingFiles > 0)
+    sayPart('warning', `${counted(copy.lackingFiles, 'file')} of its mails could not be found in R2`);
   if (secrets) saySecrets(state, secrets);
   // A nightly job must not keep it as the newest backup.
   if (state.move) throw new Refusal(`${path} is of a former database. ${advice}`);
@@ -101,7 +102,10 @@ class Copy {
       last = await this.#changes(({ isFinal }) => isFinal);
     }
     await this.#files();
-    file.finish({ id: worker.backup, takenAt: new Date().toISOString(), isFinal: last.isFinal, keySecrets, recipientSecret }, last.sequences);
+    file.finish(
+      { id: worker.backup, takenAt: new Date().toISOString(), isFinal: last.isFinal, keySecrets, recipientSecret },
+      last.sequences,
+    );
     this.summary = `${counted(file.count('outbox'), 'mail')} and ${counted(file.count('backup_files'), 'large file')}`;
     this.lackingFiles = file.lackingFiles().length;
   }
@@ -125,7 +129,9 @@ class Copy {
     for (let fewest = Infinity, losing = 0; losing < LOSING_READS_MAX; ) {
       const changes = await this.#worker.step<Changes>('changes', () => ({ after: this.#lastChange }));
       for (const [table, key] of this.#state.tables) {
-        const keys = changes.keys.slice(1).flatMap(([name, values]) => (name === table ? [JSON.parse(String(values))] : []));
+        const keys = changes.keys
+          .slice(1)
+          .flatMap(([name, values]) => (name === table ? [JSON.parse(String(values))] : []));
         if (keys.length > 0) this.#file.delete(table, key, keys);
         if (changes.tables[table]) this.#file.write(table, changes.tables[table]);
       }
@@ -134,12 +140,16 @@ class Copy {
       const { remaining, claimed } = changes;
       this.#worker.progress(
         'backup',
-        remaining > 0 ? `${counted(remaining, 'change')} to catch up with` : `waiting for ${counted(claimed, 'mail')} being sent`,
+        remaining > 0
+          ? `${counted(remaining, 'change')} to catch up with`
+          : `waiting for ${counted(claimed, 'mail')} being sent`,
       );
       if (remaining === 0) await sleep(POLL_MS);
       else [fewest, losing] = remaining < fewest ? [remaining, 0] : [fewest, losing + 1];
     }
-    throw new Failure('The database changes faster than the backup can read it. Try again at a quieter time, or pause sending meanwhile.');
+    throw new Failure(
+      'The database changes faster than the backup can read it. Try again at a quieter time, or pause sending meanwhile.',
+    );
   }
 
   async #files(): Promise<void> {

@@ -53,7 +53,9 @@ export class BackupFile {
   }
 
   write(table: string, [columns, ...rows]: Rows): void {
-    const insert = this.#engine.prepare(`INSERT OR REPLACE INTO ${table} (${columns}) VALUES (${columns.map(() => '?')})`);
+    const insert = this.#engine.prepare(
+      `INSERT OR REPLACE INTO ${table} (${columns}) VALUES (${columns.map(() => '?')})`,
+    );
     for (const row of rows) insert.run(row);
   }
 
@@ -81,7 +83,11 @@ export class BackupFile {
   finish(info: Info, sequences: string): void {
     this.run(`DELETE FROM backup_files WHERE key NOT IN (SELECT object FROM attachments WHERE object IS NOT NULL);
       DELETE FROM sqlite_sequence; UPDATE schema_migrations SET serves_from = ${CLOSED} WHERE version = 1`);
-    this.#engine.prepare('INSERT INTO sqlite_sequence SELECT key, value FROM json_each(?) WHERE key IN (SELECT name FROM sqlite_schema)').run([sequences]);
+    this.#engine
+      .prepare(
+        'INSERT INTO sqlite_sequence SELECT key, value FROM json_each(?) WHERE key IN (SELECT name FROM sqlite_schema)',
+      )
+      .run([sequences]);
     this.#engine.prepare('INSERT INTO backup_info (info) VALUES (?)').run([JSON.stringify(info)]);
     this.run(`${this.#triggers.join(';')}; COMMIT`);
   }
@@ -95,7 +101,10 @@ export class BackupFile {
   read(table: string): [string[], Iterable<Cell[]>] {
     const columns = this.column(`SELECT name FROM pragma_table_info('${table}')`).map(String);
     // As JSON, because the library ends a text at a NUL.
-    const rows = this.#engine.prepare(`SELECT json_array(${columns}) FROM ${table}`).raw().iterate([]) as IterableIterator<[string]>;
+    const rows = this.#engine
+      .prepare(`SELECT json_array(${columns}) FROM ${table}`)
+      .raw()
+      .iterate([]) as IterableIterator<[string]>;
     function* parsed(): Generator<Cell[]> {
       for (const [row] of rows) yield JSON.parse(row);
     }

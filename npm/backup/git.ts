@@ -14,12 +14,16 @@ export function ignore(path: string, pattern = escaped(basename(path))): void {
   const git = (...words: string[]) => spawnSync('git', words, { cwd: folder, encoding: 'utf8' });
   const told = (...words: string[]): string => git('rev-parse', ...words).stdout.replace(/\n$/, '');
   /** Nothing without Git, or without a repository that it reads. */
-  const isIgnored = (): boolean | undefined => [true, false][git('check-ignore', '--quiet', '--no-index', `./${basename(path)}`).status ?? -1];
+  const isIgnored = (): boolean | undefined =>
+    [true, false][git('check-ignore', '--quiet', '--no-index', `./${basename(path)}`).status ?? -1];
 
-  const refusal = new WrongArguments(`Git would commit ${path}, and a backup holds personal data. Choose another name.`);
+  const refusal = new WrongArguments(
+    `Git would commit ${path}, and a backup holds personal data. Choose another name.`,
+  );
   if (git('--literal-pathspecs', 'ls-files', '--', basename(path)).stdout) throw refusal;
   // This list belongs to the clone, as the file does, and leaves nothing to commit.
-  if (isIgnored() === false) add(resolve(folder, told('--git-path', 'info/exclude')), `/${escaped(told('--show-prefix'))}${pattern}`);
+  if (isIgnored() === false)
+    add(resolve(folder, told('--git-path', 'info/exclude')), `/${escaped(told('--show-prefix'))}${pattern}`);
   if (isIgnored() ?? !isInProject(folder)) return;
   // This one outranks every exception, and holds for a repository that is made later.
   add(join(folder, '.gitignore'), `/${pattern}`);
@@ -28,7 +32,8 @@ export function ignore(path: string, pattern = escaped(basename(path))): void {
 
 function isInProject(folder: string): boolean {
   return (
-    ['.git', 'wrangler.toml', 'package.json'].some((name) => existsSync(join(folder, name))) || (dirname(folder) !== folder && isInProject(dirname(folder)))
+    ['.git', 'wrangler.toml', 'package.json'].some((name) => existsSync(join(folder, name))) ||
+    (dirname(folder) !== folder && isInProject(dirname(folder)))
   );
 }
 

@@ -3,7 +3,8 @@ import type { BackupFile } from './file.ts';
 import { type Cell, counted, type Rows, type State, type Worker } from './worker.ts';
 
 export async function losses(worker: Worker, state: State, file: BackupFile): Promise<string> {
-  if (lacksNothing(state, file)) return 'The backup lacks nothing: 0 accepted mails would be dropped, and 0 would become unknown.';
+  if (lacksNothing(state, file))
+    return 'The backup lacks nothing: 0 accepted mails would be dropped, and 0 would become unknown.';
   // The mails of src/db/queries/backup/doubt_mails.sql.
   const [unknown] = file.column(`SELECT count(*) FROM outbox
     WHERE status = 'dead_letter' OR (relay_at IS NOT NULL AND (coalesce(not_before, 0) <= ${Date.now()} OR via_emails))`);
@@ -43,7 +44,9 @@ function lacksNothing({ expects }: State, file: BackupFile): boolean {
 
 /** The canceled mails that the backup could still send, each with whether a purge did that. */
 async function canceled(worker: Worker, file: BackupFile): Promise<Cell[][]> {
-  const open = file.column('SELECT id FROM outbox WHERE settled_at IS NULL AND resolved_at IS NULL AND called_off_at IS NULL');
+  const open = file.column(
+    'SELECT id FROM outbox WHERE settled_at IS NULL AND resolved_at IS NULL AND called_off_at IS NULL',
+  );
   const found: Cell[][] = [];
   while (open.length > 0) {
     const ids = open.splice(0, worker.rowsMax);
@@ -66,11 +69,14 @@ async function erased(worker: Worker, file: BackupFile): Promise<Cell[]> {
 
 /** A backup that has one mail of the database has all before it, so the count ends there. */
 async function dropped(worker: Worker, { mayReopen, isLoading, holdsData }: State, file: BackupFile): Promise<string> {
-  if (mayReopen === undefined || isLoading || !holdsData) return 'Mails that were accepted after the backup would be missing; this Worker cannot count them.';
+  if (mayReopen === undefined || isLoading || !holdsData)
+    return 'Mails that were accepted after the backup would be missing; this Worker cannot count them.';
   let [mails, waiting] = [0, 0];
   for (let after: Cell | undefined = null; after !== undefined; ) {
     const [, ...rows]: Rows = await worker.step('mails', () => ({ after }));
-    const known = new Set(file.all('SELECT id FROM outbox WHERE id IN (SELECT value ->> 1 FROM json_each(?))', JSON.stringify(rows)).flat());
+    const known = new Set(
+      file.all('SELECT id FROM outbox WHERE id IN (SELECT value ->> 1 FROM json_each(?))', JSON.stringify(rows)).flat(),
+    );
     const lacking = rows.filter(([, id = null]) => !known.has(id));
     mails += lacking.length;
     waiting += lacking.filter(([, , isWaiting]) => isWaiting).length;

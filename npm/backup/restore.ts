@@ -13,7 +13,9 @@ import { type Cell, counted, type State, Worker } from './worker.ts';
 /** Characters of the texts in one request, unless a single row has more. */
 const REQUEST_CHARS_MAX = 500_000;
 
-const afterAGap = ({ command }: Commands): string => `The database lacks whatever happened after the backup, so sending is paused.
+const afterAGap = ({
+  command,
+}: Commands): string => `The database lacks whatever happened after the backup, so sending is paused.
 New mails of urgent families go out, unless ${command('pauses')} lists their family or *.
 Mails that were accepted since are missing. Stop your apps from repeating those requests, and follow every step of "After a restore" in node_modules/sealpost/docs/backups.md. Otherwise mails are lost or sent twice.
 These commands help with some of those steps:
@@ -21,7 +23,9 @@ These commands help with some of those steps:
   ${command('resolve --restored --verdict send_again --note restored --dry-run')} counts them. That verdict repeats any that went out.
   ${command("lift-pause '*'")} is the last step.`;
 
-const undoInstead = ({ command }: Commands): string => `A restore is for a lost database. These commands undo a mistake, and lose nothing:
+const undoInstead = ({
+  command,
+}: Commands): string => `A restore is for a lost database. These commands undo a mistake, and lose nothing:
   ${command('retry-dead --scope purged --family FAMILY --dry-run')} for a purge; see "Undo a purge" in node_modules/sealpost/docs/runbook.md.
   ${command('lift-suppression --file FILE --dry-run')} for an import of suppressions.`;
 
@@ -30,9 +34,11 @@ export async function restore(options: Record<string, string>): Promise<void> {
   const worker = new Worker(options);
   const { url, commands } = worker;
   const state = await worker.step<State>('state');
-  if (state.move === undefined && state.isClosed && state.holdsData && !state.awaits) throw new Refusal(upgradeFirst(commands));
+  if (state.move === undefined && state.isClosed && state.holdsData && !state.awaits)
+    throw new Refusal(upgradeFirst(commands));
   const unchanged = `Nothing was changed.${state.isClosed ? ` ${closedAdvice(state, commands)}` : ''}`;
-  if (state.isClosed && (state.move || state.isInUse || (reopen === 'true' && state.mayReopen === false))) throw new Refusal(unchanged);
+  if (state.isClosed && (state.move || state.isInUse || (reopen === 'true' && state.mayReopen === false)))
+    throw new Refusal(unchanged);
   if (reopen === 'true') {
     await worker.step('reopen');
     return sayPart('database', `of ${url} is open, and takes mail`);
@@ -64,8 +70,13 @@ export async function restore(options: Record<string, string>): Promise<void> {
   sayPart('restore', `loading ${what} into ${url}`);
   const isPaused = await load(worker, state, file).catch(async ({ message }: Error) => {
     const now = await worker.step<State>('state').catch(() => undefined);
-    if (now?.isClosed === false) throw new Failure(`${message}\nThe database is open by now. ${commands.command('audit')} shows which backup it has.`);
-    throw new Failure(`${message}\n${now?.move ? closedAdvice(now, commands) : 'The database stays closed, and takes no mail. Run this command again.'}`);
+    if (now?.isClosed === false)
+      throw new Failure(
+        `${message}\nThe database is open by now. ${commands.command('audit')} shows which backup it has.`,
+      );
+    throw new Failure(
+      `${message}\n${now?.move ? closedAdvice(now, commands) : 'The database stays closed, and takes no mail. Run this command again.'}`,
+    );
   });
   sayPart('database', `is open, and has ${counted(file.count('outbox'), 'mail')}`);
   say(isPaused ? `\n${afterAGap(commands)}` : 'Nothing has happened since the backup, so waiting mails go on.');
@@ -80,7 +91,12 @@ function opened(path: string, { migrations }: State): BackupFile {
   try {
     file = new BackupFile(path);
     applied = file.all('SELECT version, sha256 FROM schema_migrations ORDER BY version');
-    if (String(file.column('PRAGMA quick_check')) !== 'ok' || file.all('PRAGMA foreign_key_check').length > 0 || applied.length === 0) throw new Error();
+    if (
+      String(file.column('PRAGMA quick_check')) !== 'ok' ||
+      file.all('PRAGMA foreign_key_check').length > 0 ||
+      applied.length === 0
+    )
+      throw new Error();
   } catch {
     throw refusal('is damaged, or no database of Sealpost');
   }
@@ -94,24 +110,35 @@ function opened(path: string, { migrations }: State): BackupFile {
   return copy;
 }
 
-function checkFits(file: BackupFile, state: State, options: Record<string, string>, { command, deploy }: Commands): void {
+function checkFits(
+  file: BackupFile,
+  state: State,
+  options: Record<string, string>,
+  { command, deploy }: Commands,
+): void {
   const [path, info] = [options.file, file.info()];
   if (state.awaits && state.awaits !== info?.id)
     throw new Failure(`${path} is not the backup that closed the former database, so it lacks mails.
 If that backup is lost, put wrangler.toml back, run ${deploy()} and ${command('restore --reopen')}, and begin the move again.
 If the former database is lost too, see "A lost database" in docs/backups.md.`);
   if (info) checkSecrets(info, state, options);
-  else sayPart('warning', `${path} was not written by sealpost backup, so nothing shows whether it was made with this deployment's secrets`);
+  else
+    sayPart(
+      'warning',
+      `${path} was not written by sealpost backup, so nothing shows whether it was made with this deployment's secrets`,
+    );
   if (keysOf(file).length > 0 && !state.hasFileStore)
     throw new Failure(`${path} has files for R2, and the Worker has no binding FILES. Add it, and run ${deploy()}.`);
 }
 
-const keysOf = (file: BackupFile): string[] => (file.has('backup_files') ? file.column('SELECT key FROM backup_files').map(String) : []);
+const keysOf = (file: BackupFile): string[] =>
+  file.has('backup_files') ? file.column('SELECT key FROM backup_files').map(String) : [];
 
 /** Returns whether the Worker has paused sending. */
 async function load(worker: Worker, { tables }: State, file: BackupFile): Promise<boolean> {
   for (const [table] of tables.toReversed()) {
-    while ((await worker.step<{ deleted: number }>('clear', () => ({ table }))).deleted > 0) worker.progress('restore', `emptying ${table}`);
+    while ((await worker.step<{ deleted: number }>('clear', () => ({ table }))).deleted > 0)
+      worker.progress('restore', `emptying ${table}`);
   }
   const counts = Object.fromEntries(tables.map(([table]) => [table, file.count(table)]));
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
@@ -133,7 +160,11 @@ async function load(worker: Worker, { tables }: State, file: BackupFile): Promis
     if (!(await worker.file('HEAD', key))) await worker.file('PUT', key, file.readFile(key));
     worker.progress('restore', `file ${place + 1} of ${keys.length}`);
   }
-  const last = { isFinal: file.info()?.isFinal ?? false, counts, sequences: Object.fromEntries(file.all('SELECT name, seq FROM sqlite_sequence')) };
+  const last = {
+    isFinal: file.info()?.isFinal ?? false,
+    counts,
+    sequences: Object.fromEntries(file.all('SELECT name, seq FROM sqlite_sequence')),
+  };
   for (;;) {
     const { isOpen, isPaused = false } = await worker.step<{ isOpen?: true; isPaused?: boolean }>('finish', () => last);
     if (isOpen) return isPaused;

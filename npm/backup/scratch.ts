@@ -1,6 +1,18 @@
 // A database file without a name. The system frees it when the process ends, however that happens.
 import { randomBytes } from 'node:crypto';
-import { closeSync, existsSync, fsyncSync, openSync, readdirSync, readSync, renameSync, rmSync, statSync, writeFileSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  openSync,
+  readdirSync,
+  readSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Failure, WrongArguments } from '../lib/say.mjs';
 import { BackupFile } from './file.ts';
@@ -58,7 +70,8 @@ export class Scratch {
 }
 
 export function requireFree(path: string): void {
-  if (existsSync(path)) throw new WrongArguments(`${path} is there already, and a backup replaces no file. Choose another name.`);
+  if (existsSync(path))
+    throw new WrongArguments(`${path} is there already, and a backup replaces no file. Choose another name.`);
 }
 
 export function writing<Result>(path: string, write: () => Result): Result {
@@ -94,6 +107,10 @@ function remove(path: string): boolean {
 function removeLeftOvers(path: string): void {
   for (const name of writing(path, () => readdirSync(dirname(path)))) {
     const [part, of] = [join(dirname(path), name), /^(.*)\.bkp_[0-9a-f]{24}\.part$/s.exec(name)?.[1]];
-    if (of === basename(path) || (of && Date.now() - (statSync(part, { throwIfNoEntry: false })?.mtimeMs ?? 0) > LEFT_OVER_MS)) remove(part);
+    if (
+      of === basename(path) ||
+      (of && Date.now() - (statSync(part, { throwIfNoEntry: false })?.mtimeMs ?? 0) > LEFT_OVER_MS)
+    )
+      remove(part);
   }
 }

@@ -8,7 +8,9 @@ const NAMES = ['KEY_SECRETS', 'RECIPIENT_SECRET'] as const;
 /** Where this machine has one of these secrets. The command has listed its places in `secrets`. */
 function placeOf(name: (typeof NAMES)[number], wanted: Proofs, secrets = '[]'): string | undefined {
   const has = (held: Proofs): boolean =>
-    name === 'KEY_SECRETS' ? wanted.keySecrets.every((proof) => held.keySecrets.includes(proof)) : held.recipientSecret === wanted.recipientSecret;
+    name === 'KEY_SECRETS'
+      ? wanted.keySecrets.every((proof) => held.keySecrets.includes(proof))
+      : held.recipientSecret === wanted.recipientSecret;
   return (JSON.parse(secrets) as (Proofs & { place: string })[]).find(has)?.place;
 }
 
@@ -20,11 +22,18 @@ export function saySecrets(state: State, secrets: string): void {
       'warning',
       `this machine lacks the Worker's ${lacking}, which a restore needs once the Worker is lost. Cloudflare gives no secret back: see that your team has a copy.`,
     );
-  else sayPart('secrets', `this machine has those that a restore needs, in ${[...new Set(places)].join(' and ')}. Keep a copy elsewhere.`);
+  else
+    sayPart(
+      'secrets',
+      `this machine has those that a restore needs, in ${[...new Set(places)].join(' and ')}. Keep a copy elsewhere.`,
+    );
 }
 
 export function checkSecrets(backup: Proofs, state: State, { env, secrets }: Record<string, string>): void {
-  const fits = [backup.keySecrets.some((proof) => state.keySecrets.includes(proof)), backup.recipientSecret === state.recipientSecret];
+  const fits = [
+    backup.keySecrets.some((proof) => state.keySecrets.includes(proof)),
+    backup.recipientSecret === state.recipientSecret,
+  ];
   const others = NAMES.filter((_, at) => !fits[at]);
   // Each mail is recorded under all key secrets of its time, so one of them finds the recent mails.
   if (fits[0] && !backup.keySecrets.every((proof) => state.keySecrets.includes(proof)))
@@ -37,8 +46,13 @@ export function checkSecrets(backup: Proofs, state: State, { env, secrets }: Rec
     new Failure(`The backup was made with other values of ${others.join(' and ')}, so it may be another deployment's. Here, repeated requests would be second mails, and suppressions would not hold.
 ${advice}`);
   if (state.holdsData || state.isLoading)
-    throw refusal("Leave the Worker's secrets as they are: its own mails depend on them. Check the file and the deployment that you named.");
-  if (!env) throw refusal('The database is empty, so its Worker can be given those values. Run this command with --env to see how.');
+    throw refusal(
+      "Leave the Worker's secrets as they are: its own mails depend on them. Check the file and the deployment that you named.",
+    );
+  if (!env)
+    throw refusal(
+      'The database is empty, so its Worker can be given those values. Run this command with --env to see how.',
+    );
   const commands = others.map(
     (name) =>
       `\n  ${findEnvironment(env).wrangler(`secret put ${name}`)}   # the value is ${placeOf(name, backup, secrets)?.replace(/^/, 'in ') ?? 'not on this machine'}`,

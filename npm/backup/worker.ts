@@ -20,7 +20,8 @@ const PROGRESS_MS = 2_000;
 function lasting(code: string, detail: string, { deploy }: Commands): string | undefined {
   const deployFirst = `Run ${deploy()} first, with the present database in wrangler.toml: after a rollback, the one of the newest version.`;
   if (code === 'no_such_door') return `The Worker is of an earlier release, which cannot do this. ${deployFirst}`;
-  if (code === 'schema_mismatch') return detail.includes('is closed') ? detail : `The schema of the database does not fit the Worker. ${deployFirst}`;
+  if (code === 'schema_mismatch')
+    return detail.includes('is closed') ? detail : `The schema of the database does not fit the Worker. ${deployFirst}`;
   return code === 'token_required' ? 'The Worker refuses the operator token.' : undefined;
 }
 
@@ -122,7 +123,12 @@ export class Worker {
 
   async #ask(method: string, path: string, body: () => string | Buffer | undefined, wanted: number[]): Promise<Answer> {
     for (let tries = 1; ; tries += 1) {
-      const request = { method, headers: { authorization: `Bearer ${this.#token}`, 'content-type': 'application/json' }, body: body(), timeoutMs: ANSWER_MS };
+      const request = {
+        method,
+        headers: { authorization: `Bearer ${this.#token}`, 'content-type': 'application/json' },
+        body: body(),
+        timeoutMs: ANSWER_MS,
+      };
       const answer = await (exchange(`${this.url}/v1/${path}`, request) as Promise<Answer>).catch(({ code }) => ({
         status: 0,
         text: JSON.stringify({ code }),

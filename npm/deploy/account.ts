@@ -32,12 +32,18 @@ const CAUSES: [RegExp, string][] = [
     /code: (1000|10000|6003|6111|9103|9106|9109)\]|Invalid (API|access) Token|Authentication error/i,
     'Cloudflare refuses your token: it is wrong, has expired, or may not edit Workers and Queues of this account. Correct CLOUDFLARE_API_TOKEN, or unset it and run `npx wrangler login`.',
   ],
-  [/isn't currently deployed|code: 1021[45]\]/, 'After a rollback, Cloudflare changes no secret and no token until you have deployed again.'],
+  [
+    /isn't currently deployed|code: 1021[45]\]/,
+    'After a rollback, Cloudflare changes no secret and no token until you have deployed again.',
+  ],
   [
     /code: 10222\]/,
     "The Worker exists without a version, as after a failed first upload, and wrangler cannot go on from there. If Cloudflare's dashboard shows no version of it either, delete that empty Worker.",
   ],
-  [/fetch failed|Unable to resolve Cloudflare/, 'Cloudflare cannot be reached: check the network, and HTTPS_PROXY if you use a proxy.'],
+  [
+    /fetch failed|Unable to resolve Cloudflare/,
+    'Cloudflare cannot be reached: check the network, and HTTPS_PROXY if you use a proxy.',
+  ],
 ];
 
 /** What the API answers to the creation of a bucket, by its codes. */
@@ -85,7 +91,10 @@ export class Account {
   async checkLogin(mayAsk: boolean): Promise<void> {
     const result = await this.#wrangler(['whoami', '--json']);
     if (mayAsk && NO_LOGIN.test(result.said)) {
-      spawnSync(process.execPath, [wranglerProgram, 'login', `--config=${projectConfig}`], { cwd: project, stdio: 'inherit' });
+      spawnSync(process.execPath, [wranglerProgram, 'login', `--config=${projectConfig}`], {
+        cwd: project,
+        stdio: 'inherit',
+      });
       return this.checkLogin(false);
     }
     this.#must('Cloudflare does not say who is logged in.', result);
@@ -95,7 +104,9 @@ export class Account {
     if (this.#api) return this.#api;
     const { CLOUDFLARE_API_TOKEN: token, CLOUDFLARE_ACCOUNT_ID: accountId } = process.env;
     // wrangler would copy what it prints into its log file.
-    const printed = token ? undefined : await this.#wrangler(['auth', 'token', '--json'], { WRANGLER_WRITE_LOGS: 'false' });
+    const printed = token
+      ? undefined
+      : await this.#wrangler(['auth', 'token', '--json'], { WRANGLER_WRITE_LOGS: 'false' });
     const login = printed?.code === 0 ? JSON.parse(printed.stdout.slice(printed.stdout.indexOf('{'))) : { token };
     this.#api = new Api(login, this.#environment.config.account_id ?? accountId);
     if (await this.#api.account()) return this.#api;
@@ -115,7 +126,10 @@ export class Account {
   }
 
   async putSecret(name: string, value: string): Promise<void> {
-    this.#must(`The secret ${name} could not be set.`, await this.#wrangler(['secret', 'put', name], {}, projectConfig, value));
+    this.#must(
+      `The secret ${name} could not be set.`,
+      await this.#wrangler(['secret', 'put', name], {}, projectConfig, value),
+    );
   }
 
   async deleteSecret(name: string): Promise<void> {
@@ -123,9 +137,21 @@ export class Account {
   }
 
   /** Makes a queue that keeps messages for so many seconds. With `mayBeTooLong`, false says that the plan does not allow that. */
-  async createQueue(queue: string, retentionS: number, jurisdiction: string | undefined, { mayBeTooLong = false } = {}): Promise<boolean> {
+  async createQueue(
+    queue: string,
+    retentionS: number,
+    jurisdiction: string | undefined,
+    { mayBeTooLong = false } = {},
+  ): Promise<boolean> {
     const place = jurisdiction ? ['--jurisdiction', jurisdiction] : [];
-    const result = await this.#wrangler(['queues', 'create', queue, '--message-retention-period-secs', String(retentionS), ...place]);
+    const result = await this.#wrangler([
+      'queues',
+      'create',
+      queue,
+      '--message-retention-period-secs',
+      String(retentionS),
+      ...place,
+    ]);
     // wrangler drops the API's reason, so the retention is only the likely cause.
     if (mayBeTooLong && result.code !== 0 && /queue settings are invalid|retention/i.test(result.said)) return false;
     this.#must(`The queue ${queue} could not be made.`, result);
@@ -133,8 +159,17 @@ export class Account {
   }
 
   /** Makes a bucket, unless it is there. One call, since `r2 bucket info` needs the permission for analytics, too. */
-  async createBucket(name: string, jurisdiction: string | undefined): Promise<'made' | 'there' | 'noR2' | 'noPermission'> {
-    const result = await this.#wrangler(['r2', 'bucket', 'create', name, ...(jurisdiction ? ['--jurisdiction', jurisdiction] : [])]);
+  async createBucket(
+    name: string,
+    jurisdiction: string | undefined,
+  ): Promise<'made' | 'there' | 'noR2' | 'noPermission'> {
+    const result = await this.#wrangler([
+      'r2',
+      'bucket',
+      'create',
+      name,
+      ...(jurisdiction ? ['--jurisdiction', jurisdiction] : []),
+    ]);
     const known = Object.entries(BUCKET_ANSWERS).find(([code]) => result.said.includes(`[code: ${code}]`));
     if (known) return known[1];
     this.#must(`The bucket ${name} could not be made.`, result);
@@ -160,10 +195,16 @@ export class Account {
       writeFileSync(secretsPath, JSON.stringify(secrets), { mode: 0o600 });
       const args = Object.keys(secrets).length > 0 ? ['--secrets-file', secretsPath] : [];
       // With `keep_vars`, a variable that is left out keeps its value. The Worker takes an empty one for unset.
-      const unset = this.#environment.config.keep_vars ? ['DATABASE_URL', 'DATABASE_JURISDICTION'].filter((name) => !this.#environment.variable(name)) : [];
+      const unset = this.#environment.config.keep_vars
+        ? ['DATABASE_URL', 'DATABASE_JURISDICTION'].filter((name) => !this.#environment.variable(name))
+        : [];
       for (const name of [...Object.keys(vars), ...unset]) args.push('--var', `${name}:${vars[name] ?? ''}`);
       for (const { binding, service } of deferred) args.push('--var', `${binding}:waits for ${service}`);
-      const result = await this.#wrangler(['deploy', ...args], { WRANGLER_OUTPUT_FILE_PATH: outputPath }, changed && otherConfig);
+      const result = await this.#wrangler(
+        ['deploy', ...args],
+        { WRANGLER_OUTPUT_FILE_PATH: outputPath },
+        changed && otherConfig,
+      );
       for (const [, warning] of result.said.matchAll(WARNING)) sayPart('wrangler', `warns: ${warning?.trim()}`);
       this.#must('The upload failed.', result, BUCKET_NOT_BOUND.test(result.said) ? BucketNotBound : Failure);
       const entries = readFileSync(outputPath, 'utf8').trim().split('\n');
@@ -180,7 +221,8 @@ export class Account {
   #changedConfig(without: Bucket | undefined, deferred: Service[]): object | undefined {
     const [placement, flags] = [addedPlacement(this.#environment), addedFlags(this.#environment)];
     const { name, config } = this.#environment;
-    if (!without && deferred.length === 0 && !placement && !flags && config.preview_urls !== undefined) return undefined;
+    if (!without && deferred.length === 0 && !placement && !flags && config.preview_urls !== undefined)
+      return undefined;
     const raw = readRawConfig();
     const own = name ? raw.env[name] : raw;
     if (without) own.r2_buckets = config.r2_buckets.filter((each) => each.binding !== without.binding);
@@ -192,7 +234,12 @@ export class Account {
     return raw;
   }
 
-  async #wrangler(args: string[], env: Record<string, string> = {}, configPath: string = projectConfig, input?: string): Promise<Result> {
+  async #wrangler(
+    args: string[],
+    env: Record<string, string> = {},
+    configPath: string = projectConfig,
+    input?: string,
+  ): Promise<Result> {
     // Without `--config`, wrangler takes the wrangler.jsonc of an app in a folder above.
     const words = [wranglerProgram, ...args, `--config=${configPath}`, `--env=${this.#environment.name}`];
     const options = {
@@ -201,7 +248,11 @@ export class Account {
       input,
       env: { WRANGLER_HIDE_BANNER: 'true', WRANGLER_LOG: 'log', NO_COLOR: '1', FORCE_COLOR: '0', ...env },
     };
-    const { code, stdout, stderr } = (await run(process.execPath, words, options)) as { code: number; stdout: string; stderr: string };
+    const { code, stdout, stderr } = (await run(process.execPath, words, options)) as {
+      code: number;
+      stdout: string;
+      stderr: string;
+    };
     return { code, stdout, said: stripVTControlCharacters(`${stdout}\n${stderr}`).trim() };
   }
 
@@ -211,6 +262,10 @@ export class Account {
     const explained = known ?? `${what} wrangler said:\n${result.said.slice(-SHOWN_CHARS)}`;
     const unshown = [...new Set(result.said.match(OF_CLOUDFLARE))].filter((line) => !explained.includes(line));
     const cause = [explained, ...unshown].join('\nCloudflare said: ');
-    throw new Kind(this.#isDeploying ? `${cause}\nNothing is lost: \`${this.#environment.command('deploy')}\` goes on from here.` : cause);
+    throw new Kind(
+      this.#isDeploying
+        ? `${cause}\nNothing is lost: \`${this.#environment.command('deploy')}\` goes on from here.`
+        : cause,
+    );
   }
 }

@@ -36,14 +36,19 @@ export function addressOf(environment: Environment, subdomain: string | undefine
   const { name, routes = [], route, workers_dev: isAtWorkersDev = routes.length === 0 && !route } = environment.config;
   const host = ownDomainOf(environment) ?? (isAtWorkersDev && subdomain && `${name}.${subdomain}.workers.dev`);
   if (host) return `https://${host}`;
-  const register = 'If your Cloudflare account has no workers.dev subdomain yet, open Workers at dash.cloudflare.com to register one. Otherwise set';
+  const register =
+    'If your Cloudflare account has no workers.dev subdomain yet, open Workers at dash.cloudflare.com to register one. Otherwise set';
   throw new Failure(`The Worker's address was not found. ${isAtWorkersDev ? register : 'Set'} PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml.
 Nothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
 }
 
 export function writeAddress(environment: Environment): void {
   const url = environment.variable('PUBLIC_URL');
-  replaceIn(environment.table('vars'), /^(\s*["']?PUBLIC_URL["']?\s*=\s*)["'][^"']+["']/, (_, before) => `${before}"${url}"`);
+  replaceIn(
+    environment.table('vars'),
+    /^(\s*["']?PUBLIC_URL["']?\s*=\s*)["'][^"']+["']/,
+    (_, before) => `${before}"${url}"`,
+  );
   if (lacksAddress(new Environment(environment.name)))
     throw new Failure(`The Worker's address could not be written into wrangler.toml. Put this into its ${environment.table('vars')}:\n  PUBLIC_URL = "${url}"
 Nothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
@@ -57,5 +62,7 @@ export function addedFlags(environment: Environment): string[] | undefined {
   const own = zoneOf(environment.variable('PUBLIC_URL'));
   const zones = [environment.variable('ALARM_URL'), ...environment.endpoints.map(({ url }) => url)].map(zoneOf);
   const isInZone = zones.some((zone) => zone && zone === (own ?? zone));
-  return isInZone && !flags.some((flag) => flag.startsWith('global_fetch_')) ? [...flags, 'global_fetch_strictly_public'] : undefined;
+  return isInZone && !flags.some((flag) => flag.startsWith('global_fetch_'))
+    ? [...flags, 'global_fetch_strictly_public']
+    : undefined;
 }

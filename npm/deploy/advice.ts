@@ -58,8 +58,13 @@ const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
 export async function isFinal(deployment: Deployment, mail: Mail): Promise<boolean> {
   const { troubles, fallback, hasOtherEvents } = deployment;
   if (mail.cause === 'testing_recipient' && !fallback) return true;
-  if (mail.status !== 'sent') return !MOVING.includes(mail.status) || (mail.cause === 'paused' && !fallback && (await staysPaused(deployment, mail)));
-  return mail.delivery ? !ON_ITS_WAY.includes(mail.delivery) : !hasOtherEvents && troubles.some((trouble) => trouble.startsWith('receipt_'));
+  if (mail.status !== 'sent')
+    return (
+      !MOVING.includes(mail.status) || (mail.cause === 'paused' && !fallback && (await staysPaused(deployment, mail)))
+    );
+  return mail.delivery
+    ? !ON_ITS_WAY.includes(mail.delivery)
+    : !hasOtherEvents && troubles.some((trouble) => trouble.startsWith('receipt_'));
 }
 
 /** After a pause is lifted, a mail still waits while another one is the probe. */
@@ -91,7 +96,8 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
 
   const explained = await ask<Cause>(`${url}/v1/explain/${mail.id}`, operatorToken);
   const { text = '', pausedFor, pauseReason } = explained.body;
-  if (pausedFor && !pausedFor.startsWith('provider:')) return pauseAdvice({ ...deployment, provider }, pausedFor, pauseReason);
+  if (pausedFor && !pausedFor.startsWith('provider:'))
+    return pauseAdvice({ ...deployment, provider }, pausedFor, pauseReason);
   const pause = MOVING.includes(mail.status) && (await pauseOf(deployment));
   if (pause)
     return `${deployment.fallback} has not taken the mail either (${mail.lastError ?? mail.cause}). ${await pauseAdvice(deployment, pause.scope, pause.reason)}`;
@@ -99,14 +105,18 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
   const known = mail.status === 'retry' && items.find(({ cause }) => cause === mail.cause);
   if (known) return `${known.title} (${mail.cause}). ${known.text}`;
   const states = relative(process.cwd(), join(root, 'docs', 'states.md'));
-  const other = ['sent', 'failed', 'suppressed'].includes(mail.status) ? ' --to sends the check to another address.' : '';
+  const other = ['sent', 'failed', 'suppressed'].includes(mail.status)
+    ? ' --to sends the check to another address.'
+    : '';
   return `The mail is ${mail.delivery ?? mail.status} (${mail.lastError ?? mail.cause}; ${states} explains the codes). ${text}${other}`;
 }
 
 /** What to do about an endpoint that has not accepted an event, by the timeline's sentence. */
 export function endpointAdvice(environment: Environment, refusal: string): string {
-  if (refusal.includes('handler_') || environment.endpoints.length === 0) return handlerAdvice(environment, refusal.includes('handler_missing'));
-  if (/http_40[013]|secret_missing/.test(refusal)) return `The app must verify events with its secret: APP_WEBHOOK_SECRETS in ${keptPath(environment)}.`;
+  if (refusal.includes('handler_') || environment.endpoints.length === 0)
+    return handlerAdvice(environment, refusal.includes('handler_missing'));
+  if (/http_40[013]|secret_missing/.test(refusal))
+    return `The app must verify events with its secret: APP_WEBHOOK_SECRETS in ${keptPath(environment)}.`;
   const zone =
     'If the app is a Worker of the same zone, wrangler.toml needs compatibility_flags = ["global_fetch_strictly_public"], or a service binding APP_WEBHOOK.';
   const hasFlag = environment.config.compatibility_flags?.includes('global_fetch_strictly_public');
@@ -115,7 +125,8 @@ export function endpointAdvice(environment: Environment, refusal: string): strin
 
 function handlerAdvice(environment: Environment, isMissing: boolean): string {
   const { handlers, title } = environment;
-  const { service = 'YOUR_APP', entrypoint = 'the entrypoint of its binding' } = (handlers.length === 1 && handlers[0]) || {};
+  const { service = 'YOUR_APP', entrypoint = 'the entrypoint of its binding' } =
+    (handlers.length === 1 && handlers[0]) || {};
   const other = isMissing
     ? `If it does, \`${environment.command('deploy')}\` has not bound it yet: run that.`
     : `If it does, onEvent threw or took too long, and \`npx wrangler tail ${service}\` shows why. It must also accept events about mails that the app did not send, such as this one.`;
@@ -130,7 +141,11 @@ export async function pauseOf({ url, operatorToken, provider, fallback }: Deploy
   return items.find(({ scope }) => scope === `provider:${provider}`);
 }
 
-export async function pauseAdvice({ environment, url, operatorToken, provider }: Deployment, scope: string, known?: string | null): Promise<string> {
+export async function pauseAdvice(
+  { environment, url, operatorToken, provider }: Deployment,
+  scope: string,
+  known?: string | null,
+): Promise<string> {
   const { items = [] } = (await ask<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
   const cause = items.find(({ pausedFor }) => pausedFor === scope);
   const [paused, reason] = [/^provider:(.*)/.exec(scope)?.[1] ?? provider, known ?? cause?.pauseReason ?? ''];
@@ -140,6 +155,8 @@ export async function pauseAdvice({ environment, url, operatorToken, provider }:
     ...(secretsFail?.test(reason) ? [withVariables(brought, environment.command('deploy'))] : []),
     `npx sealpost lift-pause '${scope}' --env ${environment.title}`,
   ];
-  const what = cause ? `${cause.title}. ${cause.text}` : `Sending through ${paused} is paused${reason && ` (${reason})`}.`;
+  const what = cause
+    ? `${cause.title}. ${cause.text}`
+    : `Sending through ${paused} is paused${reason && ` (${reason})`}.`;
   return `${what}\n${commands.map((command) => `  ${command}`).join('\n')}`;
 }

@@ -121,24 +121,33 @@ export class Api {
     const failed = this.#failed;
     const id = which === 'deployed' && (await this.#deployedVersion(worker));
     if (!id) this.#failed = failed;
-    return id ? ((await this.#ofAccount<{ resources?: Version }>(`${path}/versions/${id}`))?.resources ?? undefined) : newest;
+    return id
+      ? ((await this.#ofAccount<{ resources?: Version }>(`${path}/versions/${id}`))?.resources ?? undefined)
+      : newest;
   }
 
   /** Whether the deployed version is known to be the newest, whose secrets an upload keeps. After a rollback it is not. */
   async runsNewest(worker: string): Promise<boolean> {
-    const [id, listed] = [await this.#deployedVersion(worker), await this.#ofAccount<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`)];
+    const [id, listed] = [
+      await this.#deployedVersion(worker),
+      await this.#ofAccount<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`),
+    ];
     return !id || id === listed?.items?.[0]?.id;
   }
 
   async #deployedVersion(worker: string): Promise<string | undefined> {
     type Listed = { deployments?: { versions: { version_id: string; percentage: number }[] }[] };
-    const listed = (await this.#ofAccount<Listed>(`workers/scripts/${worker}/deployments`)) ?? this.untold(`which version of ${worker} is deployed`);
+    const listed =
+      (await this.#ofAccount<Listed>(`workers/scripts/${worker}/deployments`)) ??
+      this.untold(`which version of ${worker} is deployed`);
     return listed.deployments?.[0]?.versions.sort((one, other) => other.percentage - one.percentage)[0]?.version_id;
   }
 
   /** Those of these queues that exist. */
   async queues(names: string[]): Promise<Queue[]> {
-    const listed = await this.#ofAccount<Queue[]>(`queues?${names.map((name) => new URLSearchParams({ name })).join('&')}`);
+    const listed = await this.#ofAccount<Queue[]>(
+      `queues?${names.map((name) => new URLSearchParams({ name })).join('&')}`,
+    );
     return listed?.filter((queue) => names.includes(queue.queue_name)) ?? this.untold('which queues there are');
   }
 
@@ -152,7 +161,9 @@ export class Api {
     type Subscription = { id: string; source: { type: string; domain?: string }; destination: { queue_id: string } };
     const id = (await this.queues([queue]))[0]?.queue_id;
     const all = id ? await this.#ofAccount<Subscription[]>(`event_subscriptions/subscriptions?queue_id=${id}`) : [];
-    const ofMails = all?.filter(({ source, destination }) => source.type === 'email.sending' && destination.queue_id === id);
+    const ofMails = all?.filter(
+      ({ source, destination }) => source.type === 'email.sending' && destination.queue_id === id,
+    );
     return ofMails?.find(({ source }) => (source.domain?.toLowerCase() ?? domain) === domain)?.id;
   }
 
@@ -164,14 +175,18 @@ export class Api {
 
   /** The tag of the last of wrangler.toml's `[[migrations]]` that a Worker has had. */
   async migrationTag(worker: string): Promise<string | undefined> {
-    const service = await this.#ofAccount<{ default_environment?: { script?: { migration_tag?: string } } }>(`workers/services/${worker}`);
+    const service = await this.#ofAccount<{ default_environment?: { script?: { migration_tag?: string } } }>(
+      `workers/services/${worker}`,
+    );
     return service?.default_environment?.script?.migration_tag;
   }
 
   /** The id of the account's zone that a domain is in. */
   async zoneOf(domain: string): Promise<string | undefined> {
     for (let name = domain; name.includes('.'); name = name.slice(name.indexOf('.') + 1)) {
-      const zones = await this.#ask<{ id: string }[]>(`zones?${new URLSearchParams({ name, 'account.id': (await this.account()) ?? '' })}`);
+      const zones = await this.#ask<{ id: string }[]>(
+        `zones?${new URLSearchParams({ name, 'account.id': (await this.account()) ?? '' })}`,
+      );
       if (zones?.[0]) return zones[0].id;
     }
     return undefined;
@@ -211,16 +226,29 @@ export class Api {
   }
 
   /** Null for what does not exist. */
-  async #ask<Result>(path: string, { patch, jurisdiction, none = NO_WORKER }: More = {}): Promise<Result | null | undefined> {
-    const base = process.env.CLOUDFLARE_API_BASE_URL ?? process.env.CF_API_BASE_URL ?? 'https://api.cloudflare.com/client/v4';
+  async #ask<Result>(
+    path: string,
+    { patch, jurisdiction, none = NO_WORKER }: More = {},
+  ): Promise<Result | null | undefined> {
+    const base =
+      process.env.CLOUDFLARE_API_BASE_URL ?? process.env.CF_API_BASE_URL ?? 'https://api.cloudflare.com/client/v4';
     let status = 0;
     this.#failed = undefined;
     try {
       const [method, headers] = [
         patch ? 'PATCH' : 'GET',
-        { ...this.#headers, 'content-type': 'application/json', ...(jurisdiction && { 'cf-r2-jurisdiction': jurisdiction }) },
+        {
+          ...this.#headers,
+          'content-type': 'application/json',
+          ...(jurisdiction && { 'cf-r2-jurisdiction': jurisdiction }),
+        },
       ];
-      const response = await exchange(`${base}/${path}`, { method, headers, body: JSON.stringify(patch), timeoutMs: ANSWER_MS });
+      const response = await exchange(`${base}/${path}`, {
+        method,
+        headers,
+        body: JSON.stringify(patch),
+        timeoutMs: ANSWER_MS,
+      });
       status = response.status;
       const { result, errors }: Envelope<Result> = JSON.parse(response.text);
       if (none.includes(errors?.[0]?.code ?? 0)) return null;

@@ -5,12 +5,23 @@ import type { Environment } from './environment.ts';
 
 /** Why a deployment gets no bucket, and the cure. */
 const LACKS = {
-  noR2: { why: 'your Cloudflare account has no R2', cure: 'turn it on at dash.cloudflare.com, under R2 Object Storage' },
-  noPermission: { why: 'your Cloudflare token may not use R2', cure: 'give it the permission "Workers R2 Storage: Edit"' },
+  noR2: {
+    why: 'your Cloudflare account has no R2',
+    cure: 'turn it on at dash.cloudflare.com, under R2 Object Storage',
+  },
+  noPermission: {
+    why: 'your Cloudflare token may not use R2',
+    cure: 'give it the permission "Workers R2 Storage: Edit"',
+  },
 };
 
 /** Makes the bucket and uploads the Worker; without the bucket where it cannot be had, and no mail has files in it. Returns the Worker's hosts. */
-export async function uploadWithBucket(account: Account, environment: Environment, upload: Upload, hasFiles: boolean): Promise<string[]> {
+export async function uploadWithBucket(
+  account: Account,
+  environment: Environment,
+  upload: Upload,
+  hasFiles: boolean,
+): Promise<string[]> {
   const { bucket } = environment;
   if (!bucket?.bucket_name) return account.upload(upload);
   const name = bucket.bucket_name;
@@ -31,7 +42,10 @@ export async function uploadWithBucket(account: Account, environment: Environmen
   }
   const { why, cure } = LACKS[answer];
   const next = `${cure}, and run \`${environment.command('deploy')}\` again`;
-  if (hasFiles) throw new Failure(`Mails in the database have files in the bucket ${name}, but ${why}. Nothing was uploaded: ${next}.`);
+  if (hasFiles)
+    throw new Failure(
+      `Mails in the database have files in the bucket ${name}, but ${why}. Nothing was uploaded: ${next}.`,
+    );
   const hosts = await account.upload(upload, bucket);
   sayPart('bucket', `none, since ${why}. The files of a mail may have 2 MiB instead of 20. For larger ones, ${next}.`);
   return hosts;

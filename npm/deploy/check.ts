@@ -25,7 +25,10 @@ const HEARTBEAT_MS = 15_000;
 const EVENT_DUE_MS = 10_000;
 
 /** Troubles that stop no mail of the check, and where each comes from. */
-const RULES_WITHOUT_TOKEN = { operator_rule_without_token: 'OPERATOR_RULES', app_without_token: 'a setting for one app' };
+const RULES_WITHOUT_TOKEN = {
+  operator_rule_without_token: 'OPERATOR_RULES',
+  app_without_token: 'a setting for one app',
+};
 
 interface Family {
   name: string;
@@ -40,11 +43,24 @@ interface Family {
 const STEPS: { name: string; isPassed(mail: Mail): boolean; done(mail: Mail): string }[] = [
   { name: 'queued', isPassed: (mail) => mail.status !== 'pending', done: () => 'the queue took it' },
   { name: 'consumed', isPassed: (mail) => mail.claimCount > 0, done: () => 'the Worker got it from the queue' },
-  { name: 'sent', isPassed: (mail) => mail.status === 'sent', done: (mail) => `the provider took it as ${mail.providerMessageId}` },
-  { name: 'delivered', isPassed: (mail) => mail.delivery === 'delivered', done: () => "the provider's event says that it arrived" },
+  {
+    name: 'sent',
+    isPassed: (mail) => mail.status === 'sent',
+    done: (mail) => `the provider took it as ${mail.providerMessageId}`,
+  },
+  {
+    name: 'delivered',
+    isPassed: (mail) => mail.delivery === 'delivered',
+    done: () => "the provider's event says that it arrived",
+  },
 ];
 
-export async function check({ environment: name = '', to, family: wanted, wait = '0' }: Record<string, string>): Promise<void> {
+export async function check({
+  environment: name = '',
+  to,
+  family: wanted,
+  wait = '0',
+}: Record<string, string>): Promise<void> {
   const environment = findEnvironment(name);
   const kept = readKept(environment);
   // The kept ones may have been removed from another machine.
@@ -59,14 +75,26 @@ export async function check({ environment: name = '', to, family: wanted, wait =
   if (operatorTokens.length === 0) throw lacks('operator');
   const settings = readSettings(environment);
   const url = settings.publicUrl ?? kept.workerUrl;
-  if (!url) throw new Failure(`Set PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml: the check needs the Worker's address.`);
+  if (!url)
+    throw new Failure(
+      `Set PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml: the check needs the Worker's address.`,
+    );
   const family = chooseFamily(wanted);
   const provider = settings.providerOf[family] ?? '';
   const { troubles, operatorToken } = await checkWorker(environment, url, operatorTokens);
   if (producerTokens.length === 0) throw lacks('producer');
   const fallback = settings.fallback && settings.fallback !== provider ? settings.fallback : undefined;
   const hasOtherEvents = needsOf(settings).filter(({ eventSteps }) => eventSteps).length > 1;
-  const deployment: Deployment = { environment, url, operatorToken, provider, fallback, hasOtherEvents, from: settings.from, troubles };
+  const deployment: Deployment = {
+    environment,
+    url,
+    operatorToken,
+    provider,
+    fallback,
+    hasOtherEvents,
+    from: settings.from,
+    troubles,
+  };
   const who = whoGetsMail(environment);
   if (who) sayPart('recipients', who);
 
@@ -77,16 +105,29 @@ export async function check({ environment: name = '', to, family: wanted, wait =
     const id = await record(deployment, producerTokens, family, recipient);
     sayPart('recorded', `${id}, to ${recipient} through ${sender}`);
     await follow(deployment, id, recipient, Number(wait) * 1_000);
-    if (environment.endpoints.length + environment.handlers.length > 0) await followEvents(deployment, id, Number(wait) * 1_000);
+    if (environment.endpoints.length + environment.handlers.length > 0)
+      await followEvents(deployment, id, Number(wait) * 1_000);
   } else {
     if (settings.team === UNKNOWN_SENDER) throw new Failure('Say with --to who gets the mail.');
     const command = `${environment.command('check')}${wanted ? ` --family ${family}` : ''} --to YOUR_ADDRESS`;
-    sayPart('warning', `sending was not checked, because a mail to ${settings.team} would probably bounce. Run:\n  ${command}`);
+    sayPart(
+      'warning',
+      `sending was not checked, because a mail to ${settings.team} would probably bounce. Run:\n  ${command}`,
+    );
   }
 
   if (troubles.includes('relay_stopped'))
-    throw stop(environment, 'relay', "It has stopped, so mails that must wait are never sent. Look at the Worker's cron triggers in Cloudflare's dashboard.");
-  sayPart('relay', troubles.includes('relay_never_ran') ? 'has not run yet; a new schedule can take 15 minutes, so check again then' : 'runs');
+    throw stop(
+      environment,
+      'relay',
+      "It has stopped, so mails that must wait are never sent. Look at the Worker's cron triggers in Cloudflare's dashboard.",
+    );
+  sayPart(
+    'relay',
+    troubles.includes('relay_never_ran')
+      ? 'has not run yet; a new schedule can take 15 minutes, so check again then'
+      : 'runs',
+  );
 }
 
 /** A family whose mails need no data and leave at once. */
@@ -97,25 +138,38 @@ function chooseFamily(wanted: string | undefined): string {
     .map(({ name }) => name);
   const chosen = fit.find((name) => name === (wanted ?? 'notice')) ?? (wanted ? undefined : fit[0]);
   if (chosen) return chosen;
-  const cure = fit.length > 0 ? `Take one of: ${fit.join(', ')}.` : 'Add this to families.toml, and deploy:\n[family.check]\nkey = ["reference"]';
+  const cure =
+    fit.length > 0
+      ? `Take one of: ${fit.join(', ')}.`
+      : 'Add this to families.toml, and deploy:\n[family.check]\nkey = ["reference"]';
   throw new Failure(`The check needs a live family without a template, bulk, quiet hours or a window. ${cure}`);
 }
 
 /** Fails unless the Worker can take a mail; returns its other troubles, and the token that it knows. */
-async function checkWorker(environment: Environment, url: string, tokens: string[]): Promise<Pick<Deployment, 'troubles' | 'operatorToken'>> {
+async function checkWorker(
+  environment: Environment,
+  url: string,
+  tokens: string[],
+): Promise<Pick<Deployment, 'troubles' | 'operatorToken'>> {
   const [operatorToken = '', ...others] = tokens;
   const health = await ask<Health>(`${url}/health`, operatorToken);
-  const state = async (): Promise<Partial<State>> => (await askAsAdmin<State>(`${url}/v1/backup/state`, tokens, {})).body;
+  const state = async (): Promise<Partial<State>> =>
+    (await askAsAdmin<State>(`${url}/v1/backup/state`, tokens, {})).body;
   const commands = commandsFor({ env: environment.title });
-  if (health.body.troubles?.includes('database_closed')) throw stop(environment, 'database', closedAdvice(await state(), commands));
+  if (health.body.troubles?.includes('database_closed'))
+    throw stop(environment, 'database', closedAdvice(await state(), commands));
   const fault = faultOf(url, health);
   if (fault && obstacleOf(health)) throw stop(environment, 'worker', `${fault}.`);
   if (fault) throw stop(environment, 'worker', `${fault}. Mend that, and run \`${environment.command('deploy')}\`.`);
   if (health.body.schemaVersion === undefined && others.length > 0) return checkWorker(environment, url, others);
   for (const [trouble, setting] of Object.entries(RULES_WITHOUT_TOKEN))
     if (health.body.troubles?.includes(trouble))
-      sayPart('warning', `${setting} names a token that does not exist (${trouble}). Correct the name and deploy, or add that token`);
-  if (health.body.schemaVersion === undefined) throw stop(environment, 'worker', tokenRefused(environment, url, 'operator'));
+      sayPart(
+        'warning',
+        `${setting} names a token that does not exist (${trouble}). Correct the name and deploy, or add that token`,
+      );
+  if (health.body.schemaVersion === undefined)
+    throw stop(environment, 'worker', tokenRefused(environment, url, 'operator'));
   sayPart('worker', `${url} answers, and takes its settings`);
   sayPart('database', `the Worker reaches it; schema ${health.body.schemaVersion}`);
   const { lastBackupAt } = await state();
@@ -123,24 +177,34 @@ async function checkWorker(environment: Environment, url: string, tokens: string
   return { troubles: health.body.troubles ?? [], operatorToken };
 }
 
-async function record({ environment, url }: Deployment, producerTokens: string[], family: string, to: string): Promise<string> {
+async function record(
+  { environment, url }: Deployment,
+  producerTokens: string[],
+  family: string,
+  to: string,
+): Promise<string> {
   const content = {
     subject: `Sealpost check of ${environment.title}`,
     text: `\`${environment.command('check')}\` sent this mail to see that the deployment works.`,
   };
   const intents = [{ family, idempotencyKey: `check-${randomUUID()}`, to, content }];
-  const { status, body, error } = await askAsAdmin<{ intents: { id: string }[]; errors: { path: string; detail: string }[] }>(
-    `${url}/v1/intents`,
-    producerTokens,
-    {
-      intents,
-    },
-  );
+  const { status, body, error } = await askAsAdmin<{
+    intents: { id: string }[];
+    errors: { path: string; detail: string }[];
+  }>(`${url}/v1/intents`, producerTokens, {
+    intents,
+  });
   const id = body.intents?.[0]?.id;
   if (status === 202 && id) return id;
   if (status === 401) throw stop(environment, 'recorded', tokenRefused(environment, url, 'producer'));
-  const fields = (body.errors ?? []).map(({ path, detail }) => `\n  ${path.replace('/intents/0/', '')}: ${detail}`).join('');
-  throw stop(environment, 'recorded', `The Worker did not take the mail (${body.code ?? error ?? status}). ${body.detail ?? ''}${fields}`);
+  const fields = (body.errors ?? [])
+    .map(({ path, detail }) => `\n  ${path.replace('/intents/0/', '')}: ${detail}`)
+    .join('');
+  throw stop(
+    environment,
+    'recorded',
+    `The Worker did not take the mail (${body.code ?? error ?? status}). ${body.detail ?? ''}${fields}`,
+  );
 }
 
 async function follow(deployment: Deployment, id: string, recipient: string, waitMs: number): Promise<void> {
@@ -154,12 +218,16 @@ async function follow(deployment: Deployment, id: string, recipient: string, wai
       if (lacksCloudflareEvent(deployment, mail) && (isOver || Date.now() - started > EVENT_DUE_MS)) {
         missing ??= await explainMissingEvent(deployment, recipient);
         if (missing.isExpected) return sayPart('delivered', `is not known: ${missing.advice}`);
-        if (isOver) throw stop(deployment.environment, step.name, `The mail went out, but no event came. ${missing.advice}`);
+        if (isOver)
+          throw stop(deployment.environment, step.name, `The mail went out, but no event came. ${missing.advice}`);
       }
       if (isOver) throw stop(deployment.environment, step.name, await advice(deployment, mail, recipient));
       if (Date.now() - heartbeat > HEARTBEAT_MS) {
         heartbeat = Date.now();
-        sayPart(step.name, `not yet, after ${seconds(heartbeat - started)} of ${seconds(waitMs)} (${mail.lastError ?? mail.status})`);
+        sayPart(
+          step.name,
+          `not yet, after ${seconds(heartbeat - started)} of ${seconds(waitMs)} (${mail.lastError ?? mail.status})`,
+        );
       }
       await sleep(POLL_MS);
       const { status, body } = await ask<Mail>(`${deployment.url}/v1/intents/${id}`, deployment.operatorToken);
@@ -169,7 +237,8 @@ async function follow(deployment: Deployment, id: string, recipient: string, wai
     if (step.name !== 'sent') continue;
     const sender = mail.provider ?? deployment.provider;
     if (sender === deployment.fallback) await sayFallback(deployment);
-    if (!NEEDS[sender]?.eventSteps) return sayPart('delivered', `is not known: ${sender} has no delivery events. Look into the recipient's mailbox`);
+    if (!NEEDS[sender]?.eventSteps)
+      return sayPart('delivered', `is not known: ${sender} has no delivery events. Look into the recipient's mailbox`);
   }
 }
 
@@ -184,20 +253,32 @@ async function sayFallback(deployment: Deployment): Promise<void> {
 }
 
 /** Waits until the app's endpoint has accepted the mail's events. */
-async function followEvents({ environment, url, operatorToken }: Deployment, id: string, waitMs: number): Promise<void> {
-  const untried = environment.handlers.length > 0 ? ", so no handler was tried. An app's own is tried with a token of that app in SEALPOST_PRODUCER_TOKEN" : '';
+async function followEvents(
+  { environment, url, operatorToken }: Deployment,
+  id: string,
+  waitMs: number,
+): Promise<void> {
+  const untried =
+    environment.handlers.length > 0
+      ? ", so no handler was tried. An app's own is tried with a token of that app in SEALPOST_PRODUCER_TOKEN"
+      : '';
   for (const started = Date.now(); ; await sleep(POLL_MS)) {
-    const { status, body } = await ask<{ timeline: { step: string; outcome?: string; text: string }[] }>(`${url}/v1/intents/${id}/timeline`, operatorToken);
+    const { status, body } = await ask<{ timeline: { step: string; outcome?: string; text: string }[] }>(
+      `${url}/v1/intents/${id}/timeline`,
+      operatorToken,
+    );
     if (body.timeline?.some(({ step, outcome }) => step === 'app_event' && !outcome))
       throw stop(
         environment,
         'app',
         `The Worker is of an earlier release, which does not tell whether the app took an event. Run \`${environment.command('deploy')}\` first.`,
       );
-    const textOf = (outcome: string): string | undefined => body.timeline?.findLast((step) => step.outcome === outcome)?.text;
+    const textOf = (outcome: string): string | undefined =>
+      body.timeline?.findLast((step) => step.outcome === outcome)?.text;
     const refused = textOf('given_up') ?? textOf('refused');
     if (refused) throw stop(environment, 'app', `${refused} ${endpointAdvice(environment, refused)}`);
-    if (status === 200 && !textOf('on_its_way')) return sayPart('app', textOf('accepted') ?? `no endpoint takes this mail's events${untried}`);
+    if (status === 200 && !textOf('on_its_way'))
+      return sayPart('app', textOf('accepted') ?? `no endpoint takes this mail's events${untried}`);
     if (Date.now() - started > waitMs)
       throw stop(
         environment,

@@ -42,28 +42,54 @@ interface Result {
 }
 
 /** What the database has, or why it cannot be used. Nothing for the Durable Object. */
-export async function readTurso(environment: Environment, token: string, lacksSecret = false): Promise<Turso | string | undefined> {
+export async function readTurso(
+  environment: Environment,
+  token: string,
+  lacksSecret = false,
+): Promise<Turso | string | undefined> {
   if (environment.object) return undefined;
   const questions = lacksSecret ? [...QUESTIONS, ...ABOUT_SECRETS] : QUESTIONS;
   const requests = [...questions.map((sql) => ({ type: 'execute', stmt: { sql } })), { type: 'close' }];
-  const { status, body, error } = await ask<{ results: Result[] }>(`${readSettings(environment).databaseUrl}/v2/pipeline`, token, { requests });
-  if (networkAdvice(error)) return `Nothing was uploaded: the database cannot be reached (${error}). ${networkAdvice(error)}.`;
+  const { status, body, error } = await ask<{ results: Result[] }>(
+    `${readSettings(environment).databaseUrl}/v2/pipeline`,
+    token,
+    { requests },
+  );
+  if (networkAdvice(error))
+    return `Nothing was uploaded: the database cannot be reached (${error}). ${networkAdvice(error)}.`;
   const results = questions.map((_, at) => body.results?.[at]);
-  if (!results.every((result) => result?.response?.result?.rows || /no such (table|column)/.test(result?.error?.message ?? ''))) {
-    const why = [400, 401, 403].includes(status) ? 'refuses the token' : `did not say whether it has mails (${error ?? status}); check DATABASE_URL`;
+  if (
+    !results.every(
+      (result) => result?.response?.result?.rows || /no such (table|column)/.test(result?.error?.message ?? ''),
+    )
+  ) {
+    const why = [400, 401, 403].includes(status)
+      ? 'refuses the token'
+      : `did not say whether it has mails (${error ?? status}); check DATABASE_URL`;
     return `Nothing was uploaded: the database ${why}. ${newToken(environment)}`;
   }
-  const [hasMails, hasFiles, isOpen, createdAt, ids, sample] = results.map((result) => result?.response?.result?.rows?.[0]?.[0]?.value);
+  const [hasMails, hasFiles, isOpen, createdAt, ids, sample] = results.map(
+    (result) => result?.response?.result?.rows?.[0]?.[0]?.value,
+  );
   const other = createdAt && environment.others().find((each) => readKept(each).databaseCreatedAt === createdAt);
   if (other) return `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.`;
   const [keyIds, recipient] = [ids?.split(','), sample && JSON.parse(sample)];
-  return { hasMails: Boolean(hasMails), hasFiles: Boolean(hasFiles), isOpen: Boolean(isOpen), createdAt, keyIds, recipient };
+  return {
+    hasMails: Boolean(hasMails),
+    hasFiles: Boolean(hasFiles),
+    isOpen: Boolean(isOpen),
+    createdAt,
+    keyIds,
+    recipient,
+  };
 }
 
 /** Returns the database's `createdAt`. */
 export async function migrateTurso(environment: Environment, url: string, token: string): Promise<string | undefined> {
   const said = await migrate(url, token).catch(({ message }: Error) => {
-    throw new Failure(`${message}.\n${message.includes('DATABASE_TOKEN') ? newToken(environment) : `Then run \`${environment.command('deploy')}\` again.`}`);
+    throw new Failure(
+      `${message}.\n${message.includes('DATABASE_TOKEN') ? newToken(environment) : `Then run \`${environment.command('deploy')}\` again.`}`,
+    );
   });
   sayPart('database', said);
   const turso = await readTurso(environment, token);

@@ -22,7 +22,11 @@ import { obstacleOf } from './worker.ts';
 export async function deploy(options: Record<string, string>): Promise<void> {
   await planAndAct(options).catch((error) => {
     // Until the upload, only this flag keeps the next run from starting empty and open.
-    if (options['await-backup'] === 'true' && error instanceof Failure && !error.message.startsWith('The Worker was uploaded'))
+    if (
+      options['await-backup'] === 'true' &&
+      error instanceof Failure &&
+      !error.message.startsWith('The Worker was uploaded')
+    )
       error.message = error.message.replace(/npx sealpost deploy( \w[\w-]*)?(?=`|$)/gm, '$& --await-backup');
     throw error;
   });
@@ -33,7 +37,9 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   for (const warning of [...loadEnvFiles(environment.name), ...servedWarnings()]) sayPart('warning', warning);
   const meant = process.env.CLOUDFLARE_ENV?.trim();
   if (!name && meant && !(meant === 'production' && environment.isProduction))
-    throw new Failure(`CLOUDFLARE_ENV is ${meant}, and this would deploy production. Name the one that you mean, as in \`npx sealpost deploy ${meant}\`.`);
+    throw new Failure(
+      `CLOUDFLARE_ENV is ${meant}, and this would deploy production. Name the one that you mean, as in \`npx sealpost deploy ${meant}\`.`,
+    );
   checkNoneIsPlain(environment);
   checkPlaceholders(environment);
   checkDomain(environment);
@@ -51,8 +57,18 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
 
   for (const warning of plan.warnings) sayPart('warning', warning);
   say(`\nThe plan for ${environment.title}:\n${plan.steps.map(([, what], at) => `${at + 1}. ${what}`).join('\n')}\n`);
-  if (flags['dry-run'] === 'true') return say(`Nothing was changed. \`${environment.command('deploy')}${flag ? ` --${flag}` : ''}\` carries it out.`);
-  const deploying = { ...facts, ...plan, account, settings, id: randomUUID(), waitMs: Number(wait) * 1_000, url: settings.publicUrl ?? '', left: [] };
+  if (flags['dry-run'] === 'true')
+    return say(`Nothing was changed. \`${environment.command('deploy')}${flag ? ` --${flag}` : ''}\` carries it out.`);
+  const deploying = {
+    ...facts,
+    ...plan,
+    account,
+    settings,
+    id: randomUUID(),
+    waitMs: Number(wait) * 1_000,
+    url: settings.publicUrl ?? '',
+    left: [],
+  };
   for (const [step] of plan.steps) await STEPS[step](deploying);
   const troubles = await untilItWorks(deploying);
   sayPart('worker', `the new version at ${deploying.url} answers, and reaches its database`);
@@ -80,13 +96,24 @@ function sayNext({ environment, secrets, terms, running, shell, url, left, due }
   const [{ kept }, where] = [secrets, `--env ${environment.title}`];
   const hasTokens = kept.producerToken && kept.operatorToken && secrets.origins.PRODUCER_TOKENS !== 'shell';
   for (const trouble of troubles.filter((each) => each.endsWith('_without_token')))
-    sayPart('warning', `a name in wrangler.toml has no token (${trouble}). Compare it with \`npx sealpost token list ${where}\``);
+    sayPart(
+      'warning',
+      `a name in wrangler.toml has no token (${trouble}). Compare it with \`npx sealpost token list ${where}\``,
+    );
   const bound = parseSettings(environment.config.vars).boundApps.join(', ');
   const tokens = bound ? "Sealpost's own secrets and tokens" : 'The tokens of your app and of its operators';
-  if (hasTokens) say(`\n${tokens} are in ${keptPath(environment)}. Keep a copy in a safe place: Cloudflare does not show them again.`);
+  if (hasTokens)
+    say(
+      `\n${tokens} are in ${keptPath(environment)}. Keep a copy in a safe place: Cloudflare does not show them again.`,
+    );
   else if (troubles.includes('producer_door_closed'))
-    say(`\nNo app has a token yet. On any machine, run:\n  npx sealpost token add app --app ${where}\n  npx sealpost token add admin --role admin ${where}`);
-  else if (!isCi(shell)) say(`\n${tokens} are with whoever deployed it first or added them. \`npx sealpost token add ${where}\` makes more.`);
+    say(
+      `\nNo app has a token yet. On any machine, run:\n  npx sealpost token add app --app ${where}\n  npx sealpost token add admin --role admin ${where}`,
+    );
+  else if (!isCi(shell))
+    say(
+      `\n${tokens} are with whoever deployed it first or added them. \`npx sealpost token add ${where}\` makes more.`,
+    );
   for (const steps of left) say(`\nLeft to do at the provider. ${steps}`);
   if (troubles.includes('database_closed') && isBackup(terms.awaited)) {
     const which = isAnyBackup(terms.awaited) ? 'your newest backup' : 'the backup that closed the former database';
@@ -97,14 +124,19 @@ function sayNext({ environment, secrets, terms, running, shell, url, left, due }
       throw new Failure(`The Worker was uploaded, but lacks its earlier mails. ${restore}\n${leave}`);
     say(`\n${restore}`);
     if (terms.awaited === running?.vars.AWAITED_BACKUP)
-      say(`If you have put the former database back to give up the move, run this instead:\n  npx sealpost restore --reopen ${where}`);
+      say(
+        `If you have put the former database back to give up the move, run this instead:\n  npx sealpost restore --reopen ${where}`,
+      );
     return;
   }
   const who = whoGetsMail(environment);
   if (who) sayPart('recipients', who);
   const key = hasTokens ? `producerToken of ${keptPath(environment)}` : "the app's token";
   if (bound) say(`\nNo token is needed for ${bound}: a binding to ${environment.config.name} is enough to send.`);
-  else say(`\nAn app that uses Resend's SDK needs two settings: RESEND_BASE_URL is ${url}, and its RESEND_API_KEY is ${key}.`);
+  else
+    say(
+      `\nAn app that uses Resend's SDK needs two settings: RESEND_BASE_URL is ${url}, and its RESEND_API_KEY is ${key}.`,
+    );
   for (const { service, entrypoint = 'the default export' } of environment.handlers)
     say(`Events go to ${entrypoint} of ${service}, over a binding and without a secret.`);
   for (const endpoint of environment.endpoints) say(`\n${appSteps(environment, endpoint, secrets.knowsEndpoints)}`);

@@ -46,7 +46,12 @@ export interface Config {
   preview_urls?: boolean;
   keep_vars?: boolean;
   durable_objects: { bindings: { name: string; class_name: string; script_name?: string }[] };
-  migrations?: { tag: string; new_sqlite_classes?: string[]; deleted_classes?: string[]; renamed_classes?: { from: string }[] }[];
+  migrations?: {
+    tag: string;
+    new_sqlite_classes?: string[];
+    deleted_classes?: string[];
+    renamed_classes?: { from: string }[];
+  }[];
   exports?: Record<string, { state?: string }>;
 }
 
@@ -78,7 +83,9 @@ export class Environment {
 
   /** The binding of its database, unless that is at Turso. */
   get object(): Config['durable_objects']['bindings'][number] | undefined {
-    return usesObject(this.config) ? this.config.durable_objects.bindings.find(({ name }) => name === 'DATABASE') : undefined;
+    return usesObject(this.config)
+      ? this.config.durable_objects.bindings.find(({ name }) => name === 'DATABASE')
+      : undefined;
   }
 
   get database(): string {
@@ -143,12 +150,21 @@ export class Environment {
 
 /** Names a database: the object of a Worker, or an address without what may differ for one: scheme, case, a last slash, and Turso's region. */
 export function databaseName(vars: Config['vars'], worker: string): string {
-  const [address, place] = [vars.DATABASE_URL, vars.DATABASE_JURISDICTION].map((value) => `${value ?? ''}`.trim().toLowerCase());
-  return address?.replace(/^\w+:\/\/|\/+$/g, '').replace(/\.[^/]*\.turso\.io$/, '.turso.io') || `the Durable Object of ${worker}${place && ` in ${place}`}`;
+  const [address, place] = [vars.DATABASE_URL, vars.DATABASE_JURISDICTION].map((value) =>
+    `${value ?? ''}`.trim().toLowerCase(),
+  );
+  return (
+    address?.replace(/^\w+:\/\/|\/+$/g, '').replace(/\.[^/]*\.turso\.io$/, '.turso.io') ||
+    `the Durable Object of ${worker}${place && ` in ${place}`}`
+  );
 }
 
 /** Where a Worker's files are: their keys begin with `ENVIRONMENT`. */
-export function filesAt({ bucket_name: name, jurisdiction }: Omit<Bucket, 'binding'>, worker: string, vars: Config['vars']): string {
+export function filesAt(
+  { bucket_name: name, jurisdiction }: Omit<Bucket, 'binding'>,
+  worker: string,
+  vars: Config['vars'],
+): string {
   return `${jurisdiction && jurisdiction !== 'default' ? `${jurisdiction}:` : ''}${name ?? `${worker}-files`}/${String(vars.ENVIRONMENT).trim()}/`;
 }
 
@@ -158,7 +174,9 @@ export function findEnvironment(name: string): Environment {
   if (known.includes(name)) return new Environment(name);
   if (name === 'production') return new Environment('');
   const titles = known.map((each) => each || 'production').join(', ');
-  throw new Failure(`wrangler.toml has no environment "${name}". It has: ${titles}. \`npx sealpost init --env ${name}\` adds one.`);
+  throw new Failure(
+    `wrangler.toml has no environment "${name}". It has: ${titles}. \`npx sealpost init --env ${name}\` adds one.`,
+  );
 }
 
 function names(): string[] {

@@ -4,7 +4,9 @@ import type { Endpoint, Environment } from './environment.ts';
 import { keptPath } from './secrets.ts';
 
 /** The events of Cloudflare Email Service. */
-export const EVENTS = ['delivered', 'deferred', 'bounced', 'rejected', 'failed', 'complained'].map((kind) => `message.${kind}`);
+export const EVENTS = ['delivered', 'deferred', 'bounced', 'rejected', 'failed', 'complained'].map(
+  (kind) => `message.${kind}`,
+);
 
 export function resendSteps(environment: Environment, workerUrl: string): string {
   return `At https://resend.com/webhooks add a webhook to
@@ -22,7 +24,8 @@ export function domainOf(from: string): string {
 
 /** Whether production needs Cloudflare's events of this domain, and this is another environment. */
 export function leavesEventsToProduction(environment: Environment, domain: string): boolean {
-  const needsThem = (other: Environment): boolean => Boolean(other.variable('EVENTS_QUEUE_NAME')) && domainOf(other.variable('MAIL_FROM') ?? '') === domain;
+  const needsThem = (other: Environment): boolean =>
+    Boolean(other.variable('EVENTS_QUEUE_NAME')) && domainOf(other.variable('MAIL_FROM') ?? '') === domain;
   return environment.others().some((other) => other.isProduction && needsThem(other));
 }
 
@@ -49,6 +52,8 @@ Have its events brought to the Worker${zoneId ? '' : ". The zone's id stands in 
 
 export function appSteps(environment: Environment, { name, url }: Endpoint, isKept: boolean): string {
   const part = name ? `after "${name}:"` : 'without a name';
-  const place = isKept ? `is in ${keptPath(environment)}: in APP_WEBHOOK_SECRETS, the whsec_… ${part}` : 'is with whoever added that endpoint';
+  const place = isKept
+    ? `is in ${keptPath(environment)}: in APP_WEBHOOK_SECRETS, the whsec_… ${part}`
+    : 'is with whoever added that endpoint';
   return `Events go to ${url ?? 'the service binding APP_WEBHOOK'}. The secret with which that app verifies them ${place}.`;
 }

@@ -80,19 +80,27 @@ export interface Facts {
   turso?: Turso | string | undefined;
 }
 
-export const isSealpost = (bindings: Binding[]): boolean => bindings.some(({ name }) => name === 'DEAD_LETTER_QUEUE_NAME');
+export const isSealpost = (bindings: Binding[]): boolean =>
+  bindings.some(({ name }) => name === 'DEAD_LETTER_QUEUE_NAME');
 
 export async function readFacts(environment: Environment, account: Account, flag: Facts['flag']): Promise<Facts> {
   await account.checkLogin(process.stdin.isTTY && !isCi(process.env));
   // wrangler also has the advice for a login that reaches several accounts.
   const secretNames = await account.secretNames();
-  const [api, kept, { config }, isAddressNew] = [await account.api(), readKept(environment), environment, lacksAddress(environment)];
+  const [api, kept, { config }, isAddressNew] = [
+    await account.api(),
+    readKept(environment),
+    environment,
+    lacksAddress(environment),
+  ];
   const subdomain = await api.subdomain();
   if (isAddressNew && api.fault && !ownDomainOf(environment)) api.untold("the account's workers.dev subdomain");
   if (isAddressNew) config.vars.PUBLIC_URL = addressOf(environment, subdomain);
   const queues = await api.queues(config.queues.consumers.map(({ queue }) => queue));
   const bindings = await api.bindings(config.name);
-  const readers = queues.flatMap(({ consumers = [] }) => consumers.map((consumer) => consumer.script ?? consumer.script_name));
+  const readers = queues.flatMap(({ consumers = [] }) =>
+    consumers.map((consumer) => consumer.script ?? consumer.script_name),
+  );
   const remembered = kept.worker ?? /^the Durable Object of (\S+)/.exec(kept.database ?? '')?.[1];
   let running: Running | undefined;
   for (const name of new Set([...readers, config.name, remembered].flatMap((each) => each ?? []))) {
@@ -102,13 +110,31 @@ export async function readFacts(environment: Environment, account: Account, flag
   const newest = running && runningOf(running.name, (await api.bindings(running.name, 'newest')) ?? []);
   const url = (running && (running.vars.PUBLIC_URL ?? kept.workerUrl)) ?? environment.variable('PUBLIC_URL') ?? '';
   const health = await ask<Health>(`${url.trim().replace(/\/+$/, '')}/health`);
-  const shell = Object.fromEntries(Object.entries(process.env).map(([name, value]) => [name, value?.trim() || undefined]));
+  const shell = Object.fromEntries(
+    Object.entries(process.env).map(([name, value]) => [name, value?.trim() || undefined]),
+  );
   const names = queues.map((queue) => queue.queue_name);
   const { bucket_name: bucket, jurisdiction } = environment.bucket ?? {};
   const isOwn = bucket && environment.others().every((other) => other.bucket?.bucket_name !== bucket);
   const ofBucket = { hasBucket: isOwn ? await api.hasBucket(bucket, jurisdiction) : false, bucketFault: api.fault };
   const [app, now] = [await readAppFacts(environment, api), Date.now()];
-  return { environment, isAddressNew, flag, shell, kept, now, subdomain, queues: names, ...ofBucket, health, bindings, secretNames, running, newest, app };
+  return {
+    environment,
+    isAddressNew,
+    flag,
+    shell,
+    kept,
+    now,
+    subdomain,
+    queues: names,
+    ...ofBucket,
+    health,
+    bindings,
+    secretNames,
+    running,
+    newest,
+    app,
+  };
 }
 
 export function runningOf(name: string, bindings: Binding[]): Running {
@@ -128,13 +154,23 @@ export function runningOf(name: string, bindings: Binding[]): Running {
 
 async function asked(running: Running, environment: Environment, api: Api, kept: Kept): Promise<Running> {
   const [tokens, migrationTag] = [adminTokens(kept), await api.migrationTag(running.name)];
-  const urls = [running.vars.PUBLIC_URL ?? kept.workerUrl, environment.variable('PUBLIC_URL')].flatMap((url) => url?.trim().replace(/\/+$/, '') || []);
+  const urls = [running.vars.PUBLIC_URL ?? kept.workerUrl, environment.variable('PUBLIC_URL')].flatMap(
+    (url) => url?.trim().replace(/\/+$/, '') || [],
+  );
   for (const url of tokens.length > 0 ? new Set(urls) : []) {
     const { status, body } = await askAsAdmin<State>(`${url}/v1/backup/state`, tokens, {});
     // The version before, or another Worker, would tell of another database.
-    if (status !== 200 || body.isClosed === undefined || (body.deployment ?? undefined) !== running.vars.DEPLOYMENT_ID) continue;
+    if (status !== 200 || body.isClosed === undefined || (body.deployment ?? undefined) !== running.vars.DEPLOYMENT_ID)
+      continue;
     const listed = (await askAsAdmin<Listing>(`${url}/v1/tokens`, tokens)).body;
-    return { ...running, migrationTag, isNewest: await api.runsNewest(running.name), url, state: body as State, listing: listed.items && (listed as Listing) };
+    return {
+      ...running,
+      migrationTag,
+      isNewest: await api.runsNewest(running.name),
+      url,
+      state: body as State,
+      listing: listed.items && (listed as Listing),
+    };
   }
   return { ...running, migrationTag };
 }

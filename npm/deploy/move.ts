@@ -24,7 +24,8 @@ export interface Terms {
 /** Whether the Worker takes no mail with this `AWAITED_BACKUP`. */
 export const isBackup = (awaited: string | undefined): boolean => awaited?.startsWith(MARKS['leave-mails']) === false;
 
-export const isAnyBackup = (awaited: string | undefined): boolean => awaited?.startsWith(MARKS['await-backup']) ?? false;
+export const isAnyBackup = (awaited: string | undefined): boolean =>
+  awaited?.startsWith(MARKS['await-backup']) ?? false;
 
 /** The version whose database has the mails. Fails where the deployed and the newest one differ in that, and nothing shows which is right. */
 export function versionWithMails({ environment, running, newest, health: { body } }: Facts): Running | undefined {
@@ -34,8 +35,11 @@ export function versionWithMails({ environment, running, newest, health: { body 
   const isOpen = state ? !state.isClosed : troubles?.every((trouble) => !/^(database_(?!full)|setting)/.test(trouble));
   if (isOpen || state?.move === null) return running;
   // Only `deploy` gives these new values. An upload of a branch lacks or inherits them, but so do most versions of 0.4.0.
-  const hasRun = ['DEPLOYMENT_ID', 'AWAITED_BACKUP'].some((name) => newest.vars[name] && newest.vars[name] !== vars[name]);
-  if (hasRun && (state || troubles?.includes('database_closed'))) return { ...newest, migrationTag: running.migrationTag, isRolledBack: true };
+  const hasRun = ['DEPLOYMENT_ID', 'AWAITED_BACKUP'].some(
+    (name) => newest.vars[name] && newest.vars[name] !== vars[name],
+  );
+  if (hasRun && (state || troubles?.includes('database_closed')))
+    return { ...newest, migrationTag: running.migrationTag, isRolledBack: true };
   if (state?.move) return running;
   throw new Failure(`The deployed version has ${running.database}, which is closed or did not answer, and the newest version has ${newest.database}. Nothing was uploaded.
 The wrong one would lack mails, or send some a second time. \`${environment.wrangler('deployments list')}\` shows which versions have run.
@@ -56,11 +60,15 @@ export function planTerms(facts: Facts, turso: Turso | undefined): Terms {
   const { environment, running, flag, kept, now } = facts;
   const [state, epoch] = [running?.state, Number(running?.vars.DATABASE_EPOCH ?? 0)];
   const next = Math.max(now, epoch + 1, (state?.move?.epoch ?? 0) + 1);
-  const anew = (how: keyof typeof MARKS): Terms => ({ epoch: next, awaited: MARKS[how] + randomBytes(12).toString('hex') });
+  const anew = (how: keyof typeof MARKS): Terms => ({
+    epoch: next,
+    awaited: MARKS[how] + randomBytes(12).toString('hex'),
+  });
   const [stays, isInUse] = [running?.database === environment.database, turso?.isOpen && turso.hasMails];
   const isAlias =
     Boolean(turso?.createdAt) &&
-    turso?.createdAt === (state?.createdAt ?? (kept.database === running?.database && !running?.isObject && kept.databaseCreatedAt));
+    turso?.createdAt ===
+      (state?.createdAt ?? (kept.database === running?.database && !running?.isObject && kept.databaseCreatedAt));
   const canRetire = !stays && !isAlias && state?.move === null && running?.name === environment.config.name;
   // The database that has taken over may be open, and only a version that has it can close it.
   const movedTo = running?.isRolledBack ? running.database : state?.move?.to;
@@ -68,7 +76,9 @@ export function planTerms(facts: Facts, turso: Turso | undefined): Terms {
     throw new Failure(`The mails were moved to ${movedTo}, and the Worker has an earlier database: it was rolled back, or a deployment was stopped. Nothing was uploaded.
 Name ${movedTo} in wrangler.toml, and run \`${environment.command('deploy')}\`. To return to the earlier one, put wrangler.toml back after that, and deploy once more.`);
   if (flag === 'await-backup' && (isInUse || (state ? state.holdsData && !state.isClosed : stays && !turso)))
-    throw new Failure('--await-backup is for a database that is lost, and this one may be in use. Nothing was uploaded. Run the command without it.');
+    throw new Failure(
+      '--await-backup is for a database that is lost, and this one may be in use. Nothing was uploaded. Run the command without it.',
+    );
   if (flag && !state?.move) return { ...anew(flag), ...(canRetire && { retire: { force: true } }) };
   if (!running) {
     const isBegun = now - Number(kept.firstBegunAt) < FIRST_DEPLOYMENT_MS;
@@ -87,11 +97,14 @@ If it fails again, add --await-backup after a deletion, or --leave-mails for a f
     return { ...anew('await-backup'), loss: `Cloudflare has no Worker ${environment.config.name}, although ${sign}` };
   }
   if (state?.move) return { epoch: state.move.epoch, awaited: state.move.awaited ?? undefined };
-  if (stays && turso && !turso.createdAt) return { ...anew('await-backup'), loss: `${environment.database} has lost its tables` };
+  if (stays && turso && !turso.createdAt)
+    return { ...anew('await-backup'), loss: `${environment.database} has lost its tables` };
   if (stays) return { epoch, awaited: (state?.isClosed !== false && running.vars.AWAITED_BACKUP) || undefined };
-  if (canRetire && state.expects && !isInUse) return { epoch: next, awaited: state.expects, retire: { backup: state.expects } };
+  if (canRetire && state.expects && !isInUse)
+    return { epoch: next, awaited: state.expects, retire: { backup: state.expects } };
   // The database that was taken for lost has been found.
-  if (canRetire && state.expects && isAnyBackup(state.expects)) return { epoch: next, awaited: undefined, retire: { backup: state.expects } };
+  if (canRetire && state.expects && isAnyBackup(state.expects))
+    return { epoch: next, awaited: undefined, retire: { backup: state.expects } };
   if (state && !state.holdsData && !state.isClosed) return { ...anew('leave-mails'), ...(canRetire && { retire: {} }) };
   throw new Failure(whyNot(facts, running, isAlias));
 }
@@ -119,8 +132,10 @@ The deployed version did not answer an admin: set SEALPOST_OPERATOR_TOKEN, or wa
 If its database is lost, run \`${deploy} --await-backup\`, and restore your newest backup.
 ${leave}`;
   if (state.move === undefined) return `${change}\n${upgrade}`;
-  if (state.expects) return `${environment.database} has mails of its own, so no backup can be restored into it. Take a new database. Nothing was uploaded.`;
-  if (state.isClosed) return `${database} is closed, and may lack mails. Restore the newest backup into it before you move. Nothing was uploaded.\n${leave}`;
+  if (state.expects)
+    return `${environment.database} has mails of its own, so no backup can be restored into it. Take a new database. Nothing was uploaded.`;
+  if (state.isClosed)
+    return `${database} is closed, and may lack mails. Restore the newest backup into it before you move. Nothing was uploaded.\n${leave}`;
   return `${change} To move them, run:
   npx sealpost backup --close --file mail.db ${where}
   ${deploy}
@@ -130,11 +145,21 @@ ${leave}`;
 
 /** Fails where wrangler.toml has Cloudflare delete or give away the object, unless Turso is seen to have taken over. */
 export function checkObjectStays({ environment, running }: Facts, turso: Turso | undefined, { awaited }: Terms): void {
-  if (!running || (running.database === environment.database && turso?.isOpen && (turso.hasMails || !isBackup(awaited)))) return;
+  if (
+    !running ||
+    (running.database === environment.database && turso?.isOpen && (turso.hasMails || !isBackup(awaited)))
+  )
+    return;
   const { migrations = [], exports = {} } = environment.config;
   const steps = migrations.slice(migrations.findIndex(({ tag }) => tag === running.migrationTag) + 1);
-  const ended = steps.flatMap(({ deleted_classes: deleted = [], renamed_classes: renamed = [] }) => [...deleted, ...renamed.map(({ from }) => from)]);
-  if (ended.includes(OBJECT_CLASS) || ['deleted', 'renamed', 'transferred'].includes(exports[OBJECT_CLASS]?.state ?? ''))
+  const ended = steps.flatMap(({ deleted_classes: deleted = [], renamed_classes: renamed = [] }) => [
+    ...deleted,
+    ...renamed.map(({ from }) => from),
+  ]);
+  if (
+    ended.includes(OBJECT_CLASS) ||
+    ['deleted', 'renamed', 'transferred'].includes(exports[OBJECT_CLASS]?.state ?? '')
+  )
     throw new Failure(`wrangler.toml deletes or renames the class ${OBJECT_CLASS}, and with it the mails of ${environment.title}. Nothing was uploaded.
 Remove that entry. It may come back once the mails have been restored into Turso.`);
 }

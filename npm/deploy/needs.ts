@@ -25,7 +25,8 @@ export interface Needs {
   afterUpload?(deploying: Deploying): Promise<string | undefined>;
 }
 
-const AWS_KEY = 'of an IAM user who may use ses:SendEmail and ses:SendRawEmail, from https://console.aws.amazon.com/iam';
+const AWS_KEY =
+  'of an IAM user who may use ses:SendEmail and ses:SendRawEmail, from https://console.aws.amazon.com/iam';
 
 export const NEEDS: Record<string, Needs> = {
   resend: {
@@ -73,6 +74,14 @@ export const NEEDS: Record<string, Needs> = {
 };
 
 /** The needs of the providers that these settings send through, the fallback included. */
-export function needsOf({ providerOf, fallback }: { providerOf: Record<string, string>; fallback: string | null }): Needs[] {
-  return Object.entries(NEEDS).flatMap(([name, needs]) => (name === fallback || Object.values(providerOf).includes(name) ? needs : []));
+export function needsOf({
+  providerOf,
+  fallback,
+}: {
+  providerOf: Record<string, string>;
+  fallback: string | null;
+}): Needs[] {
+  return Object.entries(NEEDS).flatMap(([name, needs]) =>
+    name === fallback || Object.values(providerOf).includes(name) ? needs : [],
+  );
 }

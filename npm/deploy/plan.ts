@@ -11,7 +11,8 @@ import { keptPath } from './secrets.ts';
 import type { Settings } from './settings.ts';
 import { tokenFindings } from './tokens/findings.ts';
 
-export type Step = 'address' | 'migrate' | 'secrets' | 'queues' | 'retire' | 'upload' | 'events' | 'app' | 'bind' | 'retry';
+export type Step =
+  'address' | 'migrate' | 'secrets' | 'queues' | 'retire' | 'upload' | 'events' | 'app' | 'bind' | 'retry';
 
 export interface Plan extends AppPlan {
   /** The version whose mails the new one takes over. */
@@ -52,12 +53,18 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
       `this looks like CI, and only ${keptPath(environment)} will have ${generated}. Cloudflare does not show them again, and apps and restores need them: save that file, or pass your own (docs/ci.md)`,
     );
   if (!running && !terms.awaited && !turso?.hasMails && isAddressTaken(health) === undefined)
-    warnings.push(`PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`);
+    warnings.push(
+      `PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`,
+    );
   if (terms.loss) warnings.push(`${terms.loss}. So it stays closed until a backup is restored`);
   if (!running && (turso?.hasMails || isBackup(terms.awaited)))
-    warnings.push('the new Worker has only the first two tokens, even if those had been removed: add the others with their former names and rules');
-  if (running && running.name !== environment.config.name) warnings.push(`the Worker ${running.name} goes on running until you delete it`);
-  else if (facts.flag && running?.state?.move) warnings.push(`--${facts.flag} has no effect in this run, which only finishes an earlier move`);
+    warnings.push(
+      'the new Worker has only the first two tokens, even if those had been removed: add the others with their former names and rules',
+    );
+  if (running && running.name !== environment.config.name)
+    warnings.push(`the Worker ${running.name} goes on running until you delete it`);
+  else if (facts.flag && running?.state?.move)
+    warnings.push(`--${facts.flag} has no effect in this run, which only finishes an earlier move`);
   else if (facts.flag && running && running.database !== environment.database && !terms.retire)
     warnings.push(`${running.database} is not closed, so a rollback would send its waiting mails`);
   return { ...app, running, steps: stepsOf(facts, secrets, terms, app), warnings, secrets, terms, hasFiles };
@@ -70,7 +77,8 @@ function checkWorkerIsOurs({ environment, shell, bindings, secretNames, running,
     throw new Failure(`This build belongs to the Worker ${forced} (WRANGLER_CI_OVERRIDE_NAME), and wrangler would replace that with ${name}. Nothing was uploaded.
 Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci.md says how.`);
   // Workers Builds and `wrangler secret put` make an empty Worker before the first upload.
-  const isPrepared = (forced || secretNames.includes('KEY_SECRETS')) && bindings?.every(({ type }) => type === 'secret_text');
+  const isPrepared =
+    (forced || secretNames.includes('KEY_SECRETS')) && bindings?.every(({ type }) => type === 'secret_text');
   const isForeign = bindings && !isSealpost(bindings) && !isPrepared;
   const differs = (variable: string): boolean => running?.vars[variable] !== environment.variable(variable)?.trim();
   const isProved = running?.state || (kept.operatorToken && kept.workerUrl);
@@ -86,26 +94,44 @@ ${same}`);
 }
 
 /** Fails where stored mails would be parted from their files. Returns whether they may have some. */
-function checkFilesStay({ environment, running, kept, flag }: Facts, turso: Turso | undefined, { awaited }: Terms): boolean {
+function checkFilesStay(
+  { environment, running, kept, flag }: Facts,
+  turso: Turso | undefined,
+  { awaited }: Terms,
+): boolean {
   const stays = running?.database === environment.database;
   const ofRunning = running?.state?.holdsFiles ?? Boolean(running?.filesAt);
   if (!turso?.hasFiles && !(ofRunning && (stays ? !turso : !flag))) return false;
   const [again, present] = [`run \`${environment.command('deploy')}\` again`, running?.filesAt ?? kept.filesAt];
   const table = `[[${environment.table('r2_buckets')}]] with binding = "FILES"`;
   if (!environment.bucket)
-    throw new Failure(`Mails in the database have files in R2, and wrangler.toml has no ${table}. Nothing was uploaded. Put it back, and ${again}.`);
+    throw new Failure(
+      `Mails in the database have files in R2, and wrangler.toml has no ${table}. Nothing was uploaded. Put it back, and ${again}.`,
+    );
   // A restore brings the files along.
-  if (!present || present === environment.filesAt || kept.filesCopied === `${present} to ${environment.filesAt}` || (!stays && isBackup(awaited))) return true;
+  if (
+    !present ||
+    present === environment.filesAt ||
+    kept.filesCopied === `${present} to ${environment.filesAt}` ||
+    (!stays && isBackup(awaited))
+  )
+    return true;
   throw new Failure(`Mails in the database have files in ${present}, and the Worker would look for them in ${environment.filesAt}. Nothing was uploaded.
 Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and add "filesCopied": "${present} to ${environment.filesAt}" to ${keptPath(environment)}. Then ${again}.`);
 }
 
 /** Why the deployment has, or will get, mails that were recorded with earlier secrets. */
-function earlierMails({ environment, running }: Facts, turso: Turso | undefined, { awaited, loss }: Terms): string | undefined {
+function earlierMails(
+  { environment, running }: Facts,
+  turso: Turso | undefined,
+  { awaited, loss }: Terms,
+): string | undefined {
   if (turso?.hasMails) return "The database has mails already. If it is another environment's, take a new one.";
   if (loss) return `${loss}. If it has never had mails, run \`${environment.command('deploy')} --leave-mails\`.`;
   if (isBackup(awaited)) return 'The Worker waits for a backup.';
-  return running?.isObject && running.database === environment.database ? "The Worker's Durable Object may have mails already." : undefined;
+  return running?.isObject && running.database === environment.database
+    ? "The Worker's Durable Object may have mails already."
+    : undefined;
 }
 
 function namesFrom({ origins }: Secrets, origin: string): string {
@@ -123,29 +149,52 @@ function stepsOf(
   const { config, bucket, database } = environment;
   const joined = (parts: unknown[]): string => parts.filter(Boolean).join('; ');
   const origins = { shell: 'from this shell', file: `from ${keptPath(environment)}`, generated: 'newly generated' };
-  const given = Object.entries(origins).map(([origin, how]) => namesFrom(secrets, origin) && `${namesFrom(secrets, origin)} ${how}`);
-  const replaced = secretNames.filter((name) => secrets.origins[name] && secrets.origins[name] !== 'generated').join(', ');
+  const given = Object.entries(origins).map(
+    ([origin, how]) => namesFrom(secrets, origin) && `${namesFrom(secrets, origin)} ${how}`,
+  );
+  const replaced = secretNames
+    .filter((name) => secrets.origins[name] && secrets.origins[name] !== 'generated')
+    .join(', ');
   const lacking = config.queues.consumers.flatMap(({ queue }) => (queues.includes(queue) ? [] : queue)).join(', ');
-  const names = [...new Set([...Object.keys(config.vars), ...Object.keys(config.keep_vars ? {} : (running?.vars ?? {}))])];
-  const changed = names.filter((name) => !(name in variablesOf(terms, '')) && (running?.vars[name] ?? '') !== (environment.variable(name)?.trim() ?? ''));
+  const names = [
+    ...new Set([...Object.keys(config.vars), ...Object.keys(config.keep_vars ? {} : (running?.vars ?? {}))]),
+  ];
+  const changed = names.filter(
+    (name) =>
+      !(name in variablesOf(terms, '')) && (running?.vars[name] ?? '') !== (environment.variable(name)?.trim() ?? ''),
+  );
   const region = addedPlacement(environment)?.region;
-  const [unbound, missing] = [deferred.map(({ binding }) => binding).join(', '), deferred.map(({ service }) => service).join(', ')];
+  const [unbound, missing] = [
+    deferred.map(({ binding }) => binding).join(', '),
+    deferred.map(({ service }) => service).join(', '),
+  ];
   const upload = joined([
     `upload the Worker ${config.name}, with its mails in ${database}`,
     bucket?.bucket_name && `with the bucket ${bucket.bucket_name}, which is made if it is missing`,
     region && `placed in ${region}, since wrangler.toml has no [${environment.table('placement')}]`,
     unbound && `without the binding ${unbound}, since there is no Worker ${missing} yet: its events wait`,
     running && changed.length > 0 && `this changes ${changed.join(', ')}`,
-    isBackup(terms.awaited) && terms.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0) && 'it is closed until that database has the backup',
+    isBackup(terms.awaited) &&
+      terms.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0) &&
+      'it is closed until that database has the backup',
   ]);
   const migrate = !environment.object && `bring the schema of ${database} up to date`;
   // With new tables, the running version would take mail into the emptied database.
   const migratesLast = running?.database === database && isBackup(terms.awaited);
-  const verbs = { run: 'run `npm run deploy` for', ask: 'offer to run `npm run deploy` for', say: 'leave it to you to deploy' };
+  const verbs = {
+    run: 'run `npm run deploy` for',
+    ask: 'offer to run `npm run deploy` for',
+    say: 'leave it to you to deploy',
+  };
   const steps: [Step, string | false | undefined][] = [
     ['address', isAddressNew && `write ${environment.variable('PUBLIC_URL')} into wrangler.toml as PUBLIC_URL`],
     ['migrate', !migratesLast && migrate],
-    ['secrets', joined(given) ? `give the Worker ${joined([...given, replaced && `this replaces its ${replaced}`])}` : "keep the Worker's secrets"],
+    [
+      'secrets',
+      joined(given)
+        ? `give the Worker ${joined([...given, replaced && `this replaces its ${replaced}`])}`
+        : "keep the Worker's secrets",
+    ],
     ['queues', lacking && `create the queues ${lacking}`],
     ['retire', terms.retire && `close ${running?.database} to this and all earlier versions`],
     ['upload', upload],
@@ -153,7 +202,11 @@ function stepsOf(
     ['events', "connect the providers' events, unless they are connected"],
     ['app', due && `${verbs[due.how]} the app ${due.worker}, which ${due.why}`],
     ['bind', unbound && `upload ${config.name} again, with ${unbound}, once ${missing} exists`],
-    ['retry', environment.handlers.some(({ binding }) => running?.vars[binding]) && 'send the events that have waited for the app'],
+    [
+      'retry',
+      environment.handlers.some(({ binding }) => running?.vars[binding]) &&
+        'send the events that have waited for the app',
+    ],
   ];
   return steps.filter((step): step is [Step, string] => Boolean(step[1]));
 }

@@ -3,15 +3,31 @@ import { createInterface } from 'node:readline/promises';
 import { sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
 import type { Environment } from './environment.ts';
-import { cloudflareSteps, dmarcWarning, domainOf, EVENTS, leavesEventsToProduction, resendSteps, sendingStep } from './events.ts';
+import {
+  cloudflareSteps,
+  dmarcWarning,
+  domainOf,
+  EVENTS,
+  leavesEventsToProduction,
+  resendSteps,
+  sendingStep,
+} from './events.ts';
 import { writeKept } from './secrets.ts';
 import type { Deploying } from './steps.ts';
 import { ask } from './worker.ts';
 
 /** The events of Resend that Sealpost reads. */
-const RESEND_EVENTS = ['sent', 'delivered', 'delivery_delayed', 'bounced', 'complained', 'failed', 'suppressed', 'opened', 'clicked'].map(
-  (kind) => `email.${kind}`,
-);
+const RESEND_EVENTS = [
+  'sent',
+  'delivered',
+  'delivery_delayed',
+  'bounced',
+  'complained',
+  'failed',
+  'suppressed',
+  'opened',
+  'clicked',
+].map((kind) => `email.${kind}`);
 
 interface Webhook {
   id: string;
@@ -21,7 +37,8 @@ interface Webhook {
   signing_secret: string;
 }
 
-const webhooksOf = (environment: Environment): string => `${environment.variable('PROVIDER_URL')?.trim().replace(/\/+$/, '')}/webhooks`;
+const webhooksOf = (environment: Environment): string =>
+  `${environment.variable('PROVIDER_URL')?.trim().replace(/\/+$/, '')}/webhooks`;
 
 const resendEndpoint = (workerUrl: string): string => `${workerUrl}/v1/receipts/resend`;
 
@@ -37,12 +54,22 @@ export async function connectResend({ environment, secrets, running, url: worker
     if (listed?.status !== 200) continue;
     // A deployment that was stopped may have made it.
     const known = listed.body.data?.find((webhook) => webhook.endpoint === endpoint && webhook.status !== 'disabled');
-    const { body } = await (known ? ask<Webhook>(`${url}/${known.id}`, key) : ask<Webhook>(url, key, { endpoint, events: RESEND_EVENTS }));
+    const { body } = await (known
+      ? ask<Webhook>(`${url}/${known.id}`, key)
+      : ask<Webhook>(url, key, { endpoint, events: RESEND_EVENTS }));
     if (!body.signing_secret) return;
     const lacking = known ? RESEND_EVENTS.filter((event) => !body.events?.includes(event)) : [];
-    if (lacking.length > 0 && (await ask(`${url}/${known?.id}`, key, { events: [...(body.events ?? []), ...lacking] }, 'PATCH')).status !== 200) return;
+    if (
+      lacking.length > 0 &&
+      (await ask(`${url}/${known?.id}`, key, { events: [...(body.events ?? []), ...lacking] }, 'PATCH')).status !== 200
+    )
+      return;
     // One that was there may be another deployment's, under a mistaken PUBLIC_URL. Without its id it is never moved.
-    Object.assign(secrets.kept, { WEBHOOK_SECRETS: body.signing_secret, webhookId: known ? undefined : body.id, webhookEndpoint: endpoint });
+    Object.assign(secrets.kept, {
+      WEBHOOK_SECRETS: body.signing_secret,
+      webhookId: known ? undefined : body.id,
+      webhookEndpoint: endpoint,
+    });
     secrets.upload.WEBHOOK_SECRETS = body.signing_secret;
     const added = lacking.length > 0 ? `, and now also has ${lacking.join(', ')}` : '';
     return sayPart('events', `Resend's webhook to ${endpoint} ${known ? 'is there' : 'was made'}${added}`);
@@ -52,15 +79,20 @@ export async function connectResend({ environment, secrets, running, url: worker
 /** Has Resend's webhook follow the Worker to a new address. Returns what is left for a person, if anything. */
 export async function moveResend({ environment, secrets, url: workerUrl }: Deploying): Promise<string | undefined> {
   if (!secrets.has('WEBHOOK_SECRETS')) return resendSteps(environment, workerUrl);
-  const [{ webhookId: id, webhookEndpoint: former, RESEND_API_KEY, RESEND_ACCOUNT_KEY }, endpoint] = [secrets.kept, resendEndpoint(workerUrl)];
+  const [{ webhookId: id, webhookEndpoint: former, RESEND_API_KEY, RESEND_ACCOUNT_KEY }, endpoint] = [
+    secrets.kept,
+    resendEndpoint(workerUrl),
+  ];
   if (!former || former === endpoint) return undefined;
   let isMoved = false;
   for (const key of [RESEND_API_KEY, RESEND_ACCOUNT_KEY]) {
-    if (id && key) isMoved ||= (await ask(`${webhooksOf(environment)}/${id}`, key, { endpoint }, 'PATCH')).status === 200;
+    if (id && key)
+      isMoved ||= (await ask(`${webhooksOf(environment)}/${id}`, key, { endpoint }, 'PATCH')).status === 200;
   }
   secrets.kept.webhookEndpoint = endpoint;
   writeKept(environment, secrets.kept);
-  if (!isMoved) return `The Worker's address has changed. At https://resend.com/webhooks, its webhook to ${former} must now lead to\n  ${endpoint}`;
+  if (!isMoved)
+    return `The Worker's address has changed. At https://resend.com/webhooks, its webhook to ${former} must now lead to\n  ${endpoint}`;
   sayPart('events', `Resend's webhook now leads to ${endpoint}`);
   return undefined;
 }
@@ -76,12 +108,17 @@ async function onboard(account: Account, zoneId: string | undefined, domain: str
   }
   const previews = `Cloudflare keeps a readable copy of each mail from ${domain} for about seven days, sign-in codes included. Turn off "Email preview" for that domain in its dashboard`;
   if (state?.keepsPreviews) sayPart('warning', previews);
-  if (api.fault) sayPart('warning', `Cloudflare did not say whether ${domain} may send, or has "Email preview" on (${api.fault})`);
+  if (api.fault)
+    sayPart('warning', `Cloudflare did not say whether ${domain} may send, or has "Email preview" on (${api.fault})`);
   return sends;
 }
 
 /** Subscribes to the events of Cloudflare Email Service. Returns what is left for a person, if anything. */
-export async function connectCloudflare({ environment, account, settings: { from } }: Deploying): Promise<string | undefined> {
+export async function connectCloudflare({
+  environment,
+  account,
+  settings: { from },
+}: Deploying): Promise<string | undefined> {
   const [queue, domain, api] = [environment.variable('EVENTS_QUEUE_NAME')?.trim(), domainOf(from), await account.api()];
   const zoneId = await api.zoneOf(domain);
   const sends = await onboard(account, zoneId, domain);
@@ -101,8 +138,18 @@ export async function connectCloudflare({ environment, account, settings: { from
     sayPart('events', `those of ${domain} no longer go to ${other.title}: give it a sender at a subdomain of its own`);
   }
   if (!(await api.emailSubscription(queue, domain))) {
-    const source = ['--source', 'email.sending', '--domain', domain, '--zone-id', zoneId ?? '', '--events', EVENTS.join(',')];
-    if (!zoneId || !(await account.succeeds(['queues', 'subscription', 'create', queue, ...source]))) return cloudflareSteps(environment, from, zoneId);
+    const source = [
+      '--source',
+      'email.sending',
+      '--domain',
+      domain,
+      '--zone-id',
+      zoneId ?? '',
+      '--events',
+      EVENTS.join(','),
+    ];
+    if (!zoneId || !(await account.succeeds(['queues', 'subscription', 'create', queue, ...source])))
+      return cloudflareSteps(environment, from, zoneId);
     sayPart('events', `those of ${domain} come through ${queue}`);
   }
   return sends === false ? sendingStep(environment, domain) : undefined;

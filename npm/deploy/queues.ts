@@ -17,7 +17,8 @@ export async function createQueues(account: Account, environment: Environment, e
     if (existing.includes(queue)) continue;
     // The provider's events hold addresses and subjects, whereas the other queues hold only ids.
     const place = queue === environment.variable('EVENTS_QUEUE_NAME')?.trim() ? environment.jurisdiction : undefined;
-    const showsFree: boolean = !isFree && !(await account.createQueue(queue, RETENTION_S.paid, place, { mayBeTooLong: true }));
+    const showsFree: boolean =
+      !isFree && !(await account.createQueue(queue, RETENTION_S.paid, place, { mayBeTooLong: true }));
     isFree ||= showsFree;
     // First, because a later run that finds the queues cannot tell the plan.
     if (showsFree && !place) fitFreePlan(environment);
@@ -42,12 +43,19 @@ function fitFreePlan(environment: Environment): void {
   lower(environment.table('vars'), 'SUBREQUEST_BUDGET');
   lower(environment.table('vars'), 'DATABASE_LIMIT_MB');
   if (environment.object && !('DATABASE_LIMIT_MB' in environment.config.vars))
-    addTo(environment.table('vars'), `DATABASE_LIMIT_MB = "${FREE_MAX.DATABASE_LIMIT_MB}" # for the free plan; a paid one allows 10000`);
+    addTo(
+      environment.table('vars'),
+      `DATABASE_LIMIT_MB = "${FREE_MAX.DATABASE_LIMIT_MB}" # for the free plan; a paid one allows 10000`,
+    );
   const fitted = new Environment(environment.name);
-  const isTooLarge = fitted.config.queues.consumers.some(({ max_batch_size: size = 0 }) => size > FREE_MAX.max_batch_size);
+  const isTooLarge = fitted.config.queues.consumers.some(
+    ({ max_batch_size: size = 0 }) => size > FREE_MAX.max_batch_size,
+  );
   if (isTooLarge || Number(fitted.variable('SUBREQUEST_BUDGET')) > FREE_MAX.SUBREQUEST_BUDGET) {
     const cure = `set max_batch_size of each consumer to ${FREE_MAX.max_batch_size} and SUBREQUEST_BUDGET to ${FREE_MAX.SUBREQUEST_BUDGET} in wrangler.toml`;
-    throw new Failure(`Your account is on Cloudflare's free plan: ${cure}, and run \`${environment.command('deploy')}\` again.`);
+    throw new Failure(
+      `Your account is on Cloudflare's free plan: ${cure}, and run \`${environment.command('deploy')}\` again.`,
+    );
   }
   if (fitted.object && !(Number(fitted.variable('DATABASE_LIMIT_MB')) <= FREE_MAX.DATABASE_LIMIT_MB))
     throw new Failure(
@@ -62,6 +70,8 @@ function fitFreePlan(environment: Environment): void {
 /** Lowers one key of a table to the free plan's limit. */
 function lower(table: string, key: keyof typeof FREE_MAX): void {
   replaceIn(table, new RegExp(`^(\\s*${key}\\s*=\\s*["']?)([\\d_]+)(["']?).*`), (line, before, value, quote) =>
-    Number(value.replaceAll('_', '')) > FREE_MAX[key] ? `${before}${FREE_MAX[key]}${quote} # for the free plan; a paid one allows ${value}` : line,
+    Number(value.replaceAll('_', '')) > FREE_MAX[key]
+      ? `${before}${FREE_MAX[key]}${quote} # for the free plan; a paid one allows ${value}`
+      : line,
   );
 }

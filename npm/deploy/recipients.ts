@@ -7,9 +7,12 @@ export function whoGetsMail(environment: Environment): string | undefined {
   const list = parseSettings(environment.config.vars).allowed;
   if (!list) return undefined;
   const { addresses, domains, redirectTo: redirect } = list;
-  const allowed = [...addresses, ...domains.map((domain) => `@${domain}`)].filter((entry) => !entry.endsWith('.invalid')).join(', ');
+  const allowed = [...addresses, ...domains.map((domain) => `@${domain}`)]
+    .filter((entry) => !entry.endsWith('.invalid'))
+    .join(', ');
   const { title } = environment;
-  if (allowed) return `${title} mails only ${allowed}; ${redirect ? `${redirect} takes the place of everybody else` : 'everybody else is left out'}`;
+  if (allowed)
+    return `${title} mails only ${allowed}; ${redirect ? `${redirect} takes the place of everybody else` : 'everybody else is left out'}`;
   return redirect ? `${title} sends all mail to ${redirect}` : `${title} mails nobody yet. ${howToAllow(environment)}`;
 }
 

@@ -20,15 +20,20 @@ const random = (encoding: BufferEncoding): string => randomBytes(SECRET_BYTES).t
 /** As `recipient_hash` in src/mail/proof/keys/, which stored hashes keep from ever changing. */
 function recipientHash(secret: string, address: string): string {
   const mac = createHmac('sha256', Buffer.from(secret, 'base64'));
-  for (const text of ['sealpost/recipient/1', address]) mac.update('t').update(Buffer.byteLength(text).toString(16).padStart(8, '0'), 'hex').update(text);
+  for (const text of ['sealpost/recipient/1', address])
+    mac.update('t').update(Buffer.byteLength(text).toString(16).padStart(8, '0'), 'hex').update(text);
   return mac.digest('hex');
 }
 
 /** Workers Builds keeps no file of a build. */
-export const isWorkersBuilds = (shell: Facts['shell']): boolean => Boolean(shell.WORKERS_CI ?? shell.WRANGLER_CI_OVERRIDE_NAME);
+export const isWorkersBuilds = (shell: Facts['shell']): boolean =>
+  Boolean(shell.WORKERS_CI ?? shell.WRANGLER_CI_OVERRIDE_NAME);
 
 export const isCi = (shell: Facts['shell']): boolean =>
-  isWorkersBuilds(shell) || ['CI', 'GITHUB_ACTIONS', 'TF_BUILD', 'BUILD_NUMBER', 'CODEBUILD_BUILD_ID'].some((name) => !/^(0|false|)$/i.test(shell[name] ?? ''));
+  isWorkersBuilds(shell) ||
+  ['CI', 'GITHUB_ACTIONS', 'TF_BUILD', 'BUILD_NUMBER', 'CODEBUILD_BUILD_ID'].some(
+    (name) => !/^(0|false|)$/i.test(shell[name] ?? ''),
+  );
 
 /** A person has to bring a secret. On a terminal they are asked for it. */
 export class Missing extends Failure {
@@ -78,18 +83,31 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
 
   /** Compares those two with the newest mail at Turso. No restore follows that would. */
   checkLasting({ keyIds = [], recipient }: Turso): void {
-    const [{ environment, running, flag }, { KEY_SECRETS: keys, RECIPIENT_SECRET: secret }] = [this.#facts, this.upload];
+    const [{ environment, running, flag }, { KEY_SECRETS: keys, RECIPIENT_SECRET: secret }] = [
+      this.#facts,
+      this.upload,
+    ];
     const lacking = keyIds.filter((id) => keys?.split(',').every((entry) => !entry.trim().startsWith(`${id}:`)));
     const isOther = secret && recipient && recipientHash(secret, recipient.address) !== recipient.hash;
-    const faults = [lacking.length > 0 && `${lacking.join(' and ')}, which this KEY_SECRETS lacks`, isOther && 'another RECIPIENT_SECRET'].filter(Boolean);
-    const fault = faults.length > 0 && `newest mail in ${environment.database} was recorded with ${faults.join(', and with ')}`;
-    const harm = 'With other secrets than the last Worker had, repeated requests are second mails, or suppressions do not hold';
+    const faults = [
+      lacking.length > 0 && `${lacking.join(' and ')}, which this KEY_SECRETS lacks`,
+      isOther && 'another RECIPIENT_SECRET',
+    ].filter(Boolean);
+    const fault =
+      faults.length > 0 && `newest mail in ${environment.database} was recorded with ${faults.join(', and with ')}`;
+    const harm =
+      'With other secrets than the last Worker had, repeated requests are second mails, or suppressions do not hold';
     if (fault && flag !== 'leave-mails')
       throw new Failure(`The ${fault}. ${harm}. Nothing was uploaded.
 Pass that Worker's values: this copy may be from before a rotation, or another environment's.
 If they are lost, or you have retired that secret since, \`${environment.command('deploy')} --leave-mails\` goes on with these. The database keeps its mails.`);
-    const unproved = [(keys || !running) && 'KEY_SECRETS', (secret ? !recipient : !running) && 'RECIPIENT_SECRET'].filter(Boolean).join(' and ');
-    if (fault || unproved) this.warnings.push(`the ${fault || `mails in ${environment.database} cannot confirm the value of ${unproved}`}. ${harm}`);
+    const unproved = [(keys || !running) && 'KEY_SECRETS', (secret ? !recipient : !running) && 'RECIPIENT_SECRET']
+      .filter(Boolean)
+      .join(' and ');
+    if (fault || unproved)
+      this.warnings.push(
+        `the ${fault || `mails in ${environment.database} cannot confirm the value of ${unproved}`}. ${harm}`,
+      );
   }
 
   #set(name: string, value: string, key = name, given = this.#facts.shell[name]): void {
@@ -104,14 +122,20 @@ If they are lost, or you have retired that secret since, \`${environment.command
       // A name cannot be a variable and a secret at once, and a key's id may be either.
       if (environment.variable(name)) return;
       // An optional secret that a running Worker lacks may have been deleted on purpose.
-      const value = shell[name] ?? (!this.has(name) && (source || running?.name !== environment.config.name) && this.kept[name]);
+      const value =
+        shell[name] ?? (!this.has(name) && (source || running?.name !== environment.config.name) && this.kept[name]);
       if (value) this.#set(name, value);
       // The database is read and migrated from here, so its token is needed even where the Worker has one.
       if (source && !(name === 'DATABASE_TOKEN' ? this.kept[name] : this.has(name)))
-        throw Object.assign(new Missing(`${name} is missing: ${source}. Then run:\n  ${withVariables(forms, environment.command('deploy'))}`), {
-          secret: name,
-          source,
-        });
+        throw Object.assign(
+          new Missing(
+            `${name} is missing: ${source}. Then run:\n  ${withVariables(forms, environment.command('deploy'))}`,
+          ),
+          {
+            secret: name,
+            source,
+          },
+        );
     };
     if (!environment.object) {
       take('DATABASE_TOKEN', `\`turso db tokens create ${environment.config.name}\` prints it`);
@@ -126,7 +150,12 @@ If they are lost, or you have retired that secret since, \`${environment.command
       }
       this.warnings.push(...[warning?.(this, environment) ?? []].flat());
     }
-    take('RESEND_ACCOUNT_KEY', settings.needsAccountKey ? 'the rule resend= needs a key with full access, from https://resend.com/api-keys' : undefined);
+    take(
+      'RESEND_ACCOUNT_KEY',
+      settings.needsAccountKey
+        ? 'the rule resend= needs a key with full access, from https://resend.com/api-keys'
+        : undefined,
+    );
     take('WEBHOOK_SECRETS');
     // An app that sends through Sealpost has a variable of the same name.
     const key = this.upload.RESEND_API_KEY;
@@ -139,18 +168,31 @@ If they are lost, or you have retired that secret since, \`${environment.command
   /** Cloudflare shows no secret, so a list grows only from a copy that was passed, or that the Worker confirms by its hash. */
   #signEvents(): void {
     const { environment, shell, kept, running } = this.#facts;
-    const [given, hash, { endpoints }] = [shell[APP_WEBHOOK], running?.isNewest ? running.state?.appWebhookSha256 : undefined, environment];
+    const [given, hash, { endpoints }] = [
+      shell[APP_WEBHOOK],
+      running?.isNewest ? running.state?.appWebhookSha256 : undefined,
+      environment,
+    ];
     if (!given && endpoints.length === 0) return;
     const known = given ?? kept[APP_WEBHOOK];
-    const isCurrent = !this.has(APP_WEBHOOK) || Boolean(known && hash && (hash === sha256(known) || (!given && hash === kept.appWebhookSha256)));
-    const [list, served] = [withSecrets(endpoints, known), endpoints.filter(({ name }) => running?.endpoints.includes(name))];
+    const isCurrent =
+      !this.has(APP_WEBHOOK) ||
+      Boolean(known && hash && (hash === sha256(known) || (!given && hash === kept.appWebhookSha256)));
+    const [list, served] = [
+      withSecrets(endpoints, known),
+      endpoints.filter(({ name }) => running?.endpoints.includes(name)),
+    ];
     if (given && !isCurrent && withSecrets(served, given) !== given)
       throw new Failure(
         `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
       );
     this.knowsEndpoints = Boolean(given) || isCurrent;
-    if (this.knowsEndpoints && list && (given || !this.has(APP_WEBHOOK) || sha256(list) !== hash)) this.#set(APP_WEBHOOK, list);
-    if (!this.knowsEndpoints && (served.length < endpoints.length || (known && sha256(list) !== (hash ?? kept.appWebhookSha256))))
+    if (this.knowsEndpoints && list && (given || !this.has(APP_WEBHOOK) || sha256(list) !== hash))
+      this.#set(APP_WEBHOOK, list);
+    if (
+      !this.knowsEndpoints &&
+      (served.length < endpoints.length || (known && sha256(list) !== (hash ?? kept.appWebhookSha256)))
+    )
       this.warnings.push(
         `the Worker keeps its ${APP_WEBHOOK}, because it does not confirm that this machine has the same list. An endpoint that is not in it gets no events until the current list is passed in ${APP_WEBHOOK}`,
       );
@@ -162,8 +204,15 @@ If they are lost, or you have retired that secret since, \`${environment.command
     if (secretNames.some((name) => name.startsWith(stem)) || environment.variable(`${stem}S`)) return;
     // A person's shell may have the token of another deployment.
     const given = isCi(shell) ? shell[`SEALPOST_${stem}`] : undefined;
-    if (given && (given.length < SECRET_BYTES || /[^!-~]/.test(given) || shell.SEALPOST_PRODUCER_TOKEN === shell.SEALPOST_OPERATOR_TOKEN))
-      throw new Failure(`SEALPOST_${stem} must be ${SECRET_BYTES} or more random characters without a space, and not the other token. Nothing was uploaded.`);
+    if (
+      given &&
+      (given.length < SECRET_BYTES ||
+        /[^!-~]/.test(given) ||
+        shell.SEALPOST_PRODUCER_TOKEN === shell.SEALPOST_OPERATOR_TOKEN)
+    )
+      throw new Failure(
+        `SEALPOST_${stem} must be ${SECRET_BYTES} or more random characters without a space, and not the other token. Nothing was uploaded.`,
+      );
     const token = given ?? kept[key] ?? (!isWorkersBuilds(shell) && `${kind}_${random('base64url')}`);
     if (!token) return;
     this.#set(`${stem}S`, token, key, given);

@@ -20,7 +20,9 @@ export function readKept(environment: Environment): Kept {
   try {
     return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8').replace(/^\ufeff/, '')) as Kept) : {};
   } catch {
-    throw new Failure(`${path} cannot be read as JSON. Repair it, or restore your copy: it has the secrets of ${environment.title}.`);
+    throw new Failure(
+      `${path} cannot be read as JSON. Repair it, or restore your copy: it has the secrets of ${environment.title}.`,
+    );
   }
 }
 

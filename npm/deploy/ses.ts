@@ -6,10 +6,14 @@ import { domainOf } from './events.ts';
 const EVENTS = ['SEND', 'DELIVERY', 'DELIVERY_DELAY', 'BOUNCE', 'COMPLAINT', 'REJECT'];
 
 /** By default, SNS drops an event after a minute of refusals. It allows an hour at most. */
-const RETRIES = { healthyRetryPolicy: { numRetries: 29, minDelayTarget: 20, maxDelayTarget: 120, backoffFunction: 'linear' } };
+const RETRIES = {
+  healthyRetryPolicy: { numRetries: 29, minDelayTarget: 20, maxDelayTarget: 120, backoffFunction: 'linear' },
+};
 
 export function sesSteps(environment: Environment, workerUrl: string, from: string): string {
-  const [region, topic, givenSet] = ['SES_REGION', 'SES_TOPIC_ARN', 'SES_CONFIGURATION_SET'].map((name) => environment.variable(name)?.trim());
+  const [region, topic, givenSet] = ['SES_REGION', 'SES_TOPIC_ARN', 'SES_CONFIGURATION_SET'].map((name) =>
+    environment.variable(name)?.trim(),
+  );
   const subscribe = (arn: string, at = region): string =>
     `  aws sns subscribe --region ${at} --topic-arn ${arn} --protocol https --notification-endpoint ${workerUrl}/v1/receipts/ses --attributes '${JSON.stringify({ DeliveryPolicy: JSON.stringify(RETRIES) })}'`;
   if (topic) {

@@ -37,7 +37,9 @@ export function checkPlaceholders(environment: Environment): void {
       'who the mails are from, at a domain that your provider has verified, such as at https://resend.com/domains or under Email Sending in the Cloudflare dashboard',
     SES_REGION: 'the AWS region in which SES has verified your sender, such as eu-west-1',
   };
-  const open = Object.keys(vars).filter((variable) => variable !== 'PUBLIC_URL' && environment.variable(variable)?.includes(PLACEHOLDER));
+  const open = Object.keys(vars).filter(
+    (variable) => variable !== 'PUBLIC_URL' && environment.variable(variable)?.includes(PLACEHOLDER),
+  );
   if (open.length > 0)
     throw refusal(
       environment,
@@ -47,7 +49,9 @@ export function checkPlaceholders(environment: Environment): void {
 
 /** Fails where a password is a variable, which wrangler prints and Cloudflare's dashboard shows. */
 export function checkNoneIsPlain(environment: Environment): void {
-  const plain = Object.values(NEEDS).flatMap(({ neverPlain = [] }) => neverPlain.filter((name) => environment.variable(name) !== undefined));
+  const plain = Object.values(NEEDS).flatMap(({ neverPlain = [] }) =>
+    neverPlain.filter((name) => environment.variable(name) !== undefined),
+  );
   const fault = (name: string): string =>
     `${name} is a secret: remove it, and pass it to the command as an environment variable. If it was committed, change it`;
   if (plain.length > 0) throw refusal(environment, plain.map(fault));
@@ -57,9 +61,17 @@ export function checkNoneIsPlain(environment: Environment): void {
  * Reads the variables and these `secrets` with the Worker's own code; fails where the Worker would answer 503. `deployed` names the
  * secrets at Cloudflare, once they are known.
  */
-export function readSettings(environment: Environment, secrets: Record<string, string> = {}, deployed?: string[]): Settings {
+export function readSettings(
+  environment: Environment,
+  secrets: Record<string, string> = {},
+  deployed?: string[],
+): Settings {
   const { vars, send_email: senders, services = [] } = environment.config;
-  const bindings = [...senders.map(({ name }) => name), ...services.map(({ binding }) => binding), environment.object?.name ?? []].flat();
+  const bindings = [
+    ...senders.map(({ name }) => name),
+    ...services.map(({ binding }) => binding),
+    environment.object?.name ?? [],
+  ].flat();
   const hidden = (deployed?.includes('MAIL_FROM') ?? true) && { MAIL_FROM: null };
   const given = { ...hidden, ...Object.fromEntries(bindings.map((name) => [name, name])), ...vars, ...secrets };
   const { settings, fault } = checkSettings(given, compileProject().families);
@@ -69,7 +81,9 @@ export function readSettings(environment: Environment, secrets: Record<string, s
   // A missing setting may be among the misspelt ones.
   if (fault)
     throw refusal(environment, [
-      fault.setting === 'EMAIL' ? lacksBinding : fault.message + hiddenIn({ lineText: environment.variable(fault.setting) }),
+      fault.setting === 'EMAIL'
+        ? lacksBinding
+        : fault.message + hiddenIn({ lineText: environment.variable(fault.setting) }),
       ...warnings,
     ]);
   const read = settings as Settings;
@@ -86,7 +100,8 @@ export function readSettings(environment: Environment, secrets: Record<string, s
 /** Gives this process what wrangler takes from the env files, so that both reach the same account. Returns warnings about the rest. */
 export function loadEnvFiles(environmentName: string): string[] {
   const { name } = findEnvironment(environmentName);
-  for (const [variable, value] of Object.entries(readEnvFiles(envFiles(name), true))) if (OF_WRANGLER.test(variable)) process.env[variable] = value;
+  for (const [variable, value] of Object.entries(readEnvFiles(envFiles(name), true)))
+    if (OF_WRANGLER.test(variable)) process.env[variable] = value;
   return unreadFiles(name);
 }
 
@@ -103,7 +118,9 @@ export function rulesFault(rules: string): string | undefined {
     return "must be like 'mails=own families=a,b senders=shop.example per_day=5000 resend=contacts', on one line and without a semicolon";
   const known = compileProject().families.map(({ name }: { name: string }) => name);
   const unknown = apps[0]?.families?.find((name) => !known.includes(name));
-  return unknown === undefined ? (faults[0]?.rule ?? undefined) : `names a family that families.toml does not have: "${unknown}"`;
+  return unknown === undefined
+    ? (faults[0]?.rule ?? undefined)
+    : `names a family that families.toml does not have: "${unknown}"`;
 }
 
 /** Fails where the Worker would start and still carry no mail, or take the mails of another environment. */
@@ -124,13 +141,21 @@ function bindingFaults(environment: Environment): string[] {
     if (queue && !queues.consumers.some((consumer) => consumer.queue === queue))
       faults.push(`${variable} names a queue that no [[${environment.table('queues.consumers')}]] reads`);
   }
-  if (!queues.producers.some(({ binding, queue }) => binding === 'OUTBOX_QUEUE' && queue === environment.variable('QUEUE_NAME')?.trim())) {
+  if (
+    !queues.producers.some(
+      ({ binding, queue }) => binding === 'OUTBOX_QUEUE' && queue === environment.variable('QUEUE_NAME')?.trim(),
+    )
+  ) {
     faults.push(`[[${environment.table('queues.producers')}]] must bind OUTBOX_QUEUE to the queue in QUEUE_NAME`);
   }
   const { object, config } = environment;
-  const isDeclared = config.exports?.[OBJECT_CLASS] || config.migrations?.some((step) => step.new_sqlite_classes?.includes(OBJECT_CLASS));
+  const isDeclared =
+    config.exports?.[OBJECT_CLASS] ||
+    config.migrations?.some((step) => step.new_sqlite_classes?.includes(OBJECT_CLASS));
   if (object && (object.class_name !== OBJECT_CLASS || !(isDeclared || object.script_name)))
-    faults.push(`the binding DATABASE needs class_name = "${OBJECT_CLASS}", and a [[migrations]] with new_sqlite_classes = ["${OBJECT_CLASS}"]`);
+    faults.push(
+      `the binding DATABASE needs class_name = "${OBJECT_CLASS}", and a [[migrations]] with new_sqlite_classes = ["${OBJECT_CLASS}"]`,
+    );
   if (!triggers.crons?.length) faults.push('[triggers] needs crons = ["* * * * *"], or the relay never runs');
   return faults;
 }
@@ -138,17 +163,27 @@ function bindingFaults(environment: Environment): string[] {
 function addressFaults({ config }: Environment, { publicUrl }: Settings): string[] {
   const host = URL.parse(publicUrl ?? '')?.hostname ?? '';
   const isOfAnother = host.endsWith('.workers.dev') && !host.startsWith(`${config.name}.`);
-  return isOfAnother ? [`PUBLIC_URL is the address of another Worker; this one's is https://${config.name}.SUBDOMAIN.workers.dev`] : [];
+  return isOfAnother
+    ? [`PUBLIC_URL is the address of another Worker; this one's is https://${config.name}.SUBDOMAIN.workers.dev`]
+    : [];
 }
 
 function sharedWith(environment: Environment, other: Environment): string[] {
-  const shared = environment.config.queues.consumers.filter(({ queue }) => other.config.queues.consumers.some((consumer) => consumer.queue === queue));
-  const faults = shared.map(({ queue }) => `the queue ${queue} belongs to ${other.title}, too: give each environment its own`);
+  const shared = environment.config.queues.consumers.filter(({ queue }) =>
+    other.config.queues.consumers.some((consumer) => consumer.queue === queue),
+  );
+  const faults = shared.map(
+    ({ queue }) => `the queue ${queue} belongs to ${other.title}, too: give each environment its own`,
+  );
   if (environment.config.name === other.config.name)
-    faults.push(`${other.title} has the same Worker name, ${other.config.name}, and would be replaced: give the one that is not deployed another \`name\``);
+    faults.push(
+      `${other.title} has the same Worker name, ${other.config.name}, and would be replaced: give the one that is not deployed another \`name\``,
+    );
   else if (environment.database === other.database) faults.push(sharedDatabase(environment, other));
   if (environment.filesAt && environment.filesAt === other.filesAt)
-    faults.push(`${other.title} has the same bucket and the same ENVIRONMENT, and each Worker would delete the other's files: change one of the two`);
+    faults.push(
+      `${other.title} has the same bucket and the same ENVIRONMENT, and each Worker would delete the other's files: change one of the two`,
+    );
   return faults;
 }
 

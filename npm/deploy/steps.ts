@@ -55,28 +55,45 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
 
   // No database is open. The former one names its successor, so any machine can go on.
   async retire({ environment, running, terms: { epoch, awaited = null, retire }, kept }) {
-    const order = { deployment: running?.state?.deployment, move: { epoch, to: environment.database, awaited }, ...retire };
+    const order = {
+      deployment: running?.state?.deployment,
+      move: { epoch, to: environment.database, awaited },
+      ...retire,
+    };
     const { status, body, error } = await askAsAdmin(`${running?.url}/v1/backup/retire`, adminTokens(kept), order);
     if (status !== 200)
-      throw new Failure(`The Worker did not give up its database (${body.code ?? error ?? status}). Nothing was uploaded; run the command again.`);
+      throw new Failure(
+        `The Worker did not give up its database (${body.code ?? error ?? status}). Nothing was uploaded; run the command again.`,
+      );
   },
 
   // Cloudflare has all that the next plan needs.
   async upload(deploying) {
     const { environment, account, secrets, terms, running, id } = deploying;
     if (!(await isAsRead(deploying)))
-      throw new Failure('Somebody has changed the Worker since the plan was made. Nothing was uploaded; run the command again.');
+      throw new Failure(
+        'Somebody has changed the Worker since the plan was made. Nothing was uploaded; run the command again.',
+      );
     const upload = { secrets: secrets.upload, vars: variablesOf(terms, id), deferred: deploying.deferred };
     const hosts = await uploadWithBucket(account, environment, upload, deploying.hasFiles).catch(async (error) => {
-      const tell = (step: string): Promise<unknown> => askAsAdmin(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.kept), { epoch: terms.epoch });
+      const tell = (step: string): Promise<unknown> =>
+        askAsAdmin(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.kept), { epoch: terms.epoch });
       if (terms.retire && (await isAsRead(deploying).catch(() => false)))
         for (const step of running?.state?.isClosed ? ['unretire'] : ['unretire', 'reopen']) await tell(step);
       throw error;
     });
     deploying.url ||= `https://${hosts[0]}`;
     const list = secrets.knowsEndpoints && secrets.kept.APP_WEBHOOK_SECRETS;
-    const noted = { workerUrl: deploying.url, worker: environment.config.name, filesAt: environment.filesAt, database: environment.database };
-    writeKept(environment, Object.assign(secrets.kept, noted, { firstBegunAt: undefined }, list && { appWebhookSha256: sha256(list) }));
+    const noted = {
+      workerUrl: deploying.url,
+      worker: environment.config.name,
+      filesAt: environment.filesAt,
+      database: environment.database,
+    };
+    writeKept(
+      environment,
+      Object.assign(secrets.kept, noted, { firstBegunAt: undefined }, list && { appWebhookSha256: sha256(list) }),
+    );
     sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
     await until(deploying, () => undefined);
     // A database that an earlier deployment has left is closed. The Worker opens it only if it is empty.
@@ -85,7 +102,8 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
   },
 
   async events(deploying) {
-    for (const { afterUpload } of needsOf(deploying.settings)) deploying.left.push(...[(await afterUpload?.(deploying)) ?? []].flat());
+    for (const { afterUpload } of needsOf(deploying.settings))
+      deploying.left.push(...[(await afterUpload?.(deploying)) ?? []].flat());
   },
 
   // The app sends, and its events wait. The next run finds the app, and leaves it alone.
@@ -104,12 +122,15 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
     const [api, again] = [await account.api(), environment.command('deploy')];
     for (const { binding, service } of deferred) {
       if (await api.deployed(service)) continue;
-      const cure = due?.worker === service ? howToDeploy(due) : 'Deploy that app, or correct its name in wrangler.toml.';
+      const cure =
+        due?.worker === service ? howToDeploy(due) : 'Deploy that app, or correct its name in wrangler.toml.';
       throw new Failure(
         `The Worker was uploaded, but without ${binding}, since Cloudflare has no Worker ${service}. Its events wait. ${cure} Then run:\n  ${again}`,
       );
     }
-    if ((await api.bindings(environment.config.name))?.find(({ name }) => name === 'DEPLOYMENT_ID')?.text !== deploying.id)
+    if (
+      (await api.bindings(environment.config.name))?.find(({ name }) => name === 'DEPLOYMENT_ID')?.text !== deploying.id
+    )
       throw new Failure(`The Worker was uploaded, but somebody has replaced it since. Run \`${again}\` again.`);
     deploying.id = randomUUID();
     await uploadWithBucket(account, environment, { vars: variablesOf(terms, deploying.id) }, deploying.hasFiles);
@@ -119,7 +140,9 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
 
   // The Worker gives an event up after a day. Without this step, its alarm asks a person to do the same.
   async retry({ environment, url, secrets }) {
-    const { status } = await askAsAdmin(`${url}/v1/webhook/retry`, adminTokens(secrets.kept), { note: 'deploy has bound the app' });
+    const { status } = await askAsAdmin(`${url}/v1/webhook/retry`, adminTokens(secrets.kept), {
+      note: 'deploy has bound the app',
+    });
     const byHand = `those that have waited for more than a day need \`npx sealpost retry-events --env ${environment.title}\``;
     sayPart('events', status === 200 ? 'any that have waited for the app are on their way' : byHand);
   },
@@ -133,13 +156,19 @@ async function isAsRead({ account, environment, bindings }: Deploying): Promise<
 /** Waits until the uploaded version has no trouble that the plan does not expect. Returns its troubles. */
 export async function untilItWorks(deploying: Deploying): Promise<string[]> {
   const { url, terms, shell } = deploying;
-  const expected = [isBackup(terms.awaited) ? 'database_closed' : '', isWorkersBuilds(shell) ? 'producer_door_closed' : ''];
+  const expected = [
+    isBackup(terms.awaited) ? 'database_closed' : '',
+    isWorkersBuilds(shell) ? 'producer_door_closed' : '',
+  ];
   const { troubles = [] } = await until(deploying, (health) => faultOf(url, health, ...expected));
   return troubles;
 }
 
 /** Asks until the uploaded version itself answers without a fault. For a while the version before may answer, or nothing. */
-async function until({ environment, url, id, waitMs }: Deploying, faultIn: (health: Answer<Health>) => string | undefined): Promise<Partial<Health>> {
+async function until(
+  { environment, url, id, waitMs }: Deploying,
+  faultIn: (health: Answer<Health>) => string | undefined,
+): Promise<Partial<Health>> {
   const another = `another Sealpost answers at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
   for (let deadline = Date.now() + waitMs, tries = 0; ; tries += 1) {
     const health = await ask<Health>(`${url}/health`);
@@ -147,12 +176,22 @@ async function until({ environment, url, id, waitMs }: Deploying, faultIn: (heal
       health.body.deployment === id,
       health.status === 0 && health.error !== BOT_CHALLENGE ? '. A new name can take some minutes to work' : '',
     ];
-    const fault = isOurs ? faultIn(health) : health.body.troubles ? another : `${faultOf(url, health) ?? another}${isNew}`;
+    const fault = isOurs
+      ? faultIn(health)
+      : health.body.troubles
+        ? another
+        : `${faultOf(url, health) ?? another}${isNew}`;
     if (!fault) return health.body;
     // Of its own faults, only a database that does not answer passes by itself.
-    if (Date.now() >= deadline || (isOurs && !/database_(ambiguous|statement_failed)|schema_mismatch/.test(String(health.body.troubles))))
-      throw new Failure(`The Worker was uploaded, but ${fault}.\nThen run \`${environment.command('deploy')}\` again; --wait gives it more seconds.`);
-    if (tries % 10 === 0) sayPart('worker', `waiting up to ${Math.ceil((deadline - Date.now()) / 1_000)} s for the new version at ${url}`);
+    if (
+      Date.now() >= deadline ||
+      (isOurs && !/database_(ambiguous|statement_failed)|schema_mismatch/.test(String(health.body.troubles)))
+    )
+      throw new Failure(
+        `The Worker was uploaded, but ${fault}.\nThen run \`${environment.command('deploy')}\` again; --wait gives it more seconds.`,
+      );
+    if (tries % 10 === 0)
+      sayPart('worker', `waiting up to ${Math.ceil((deadline - Date.now()) / 1_000)} s for the new version at ${url}`);
     await sleep(POLL_MS);
   }
 }

@@ -3,7 +3,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { projectConfig } from '../lib/wrangler.mjs';
 
 /** Replaces what `pattern` finds in each line of the tables with this name. */
-export function replaceIn(table: string, pattern: RegExp, replacement: (found: string, ...groups: string[]) => string): void {
+export function replaceIn(
+  table: string,
+  pattern: RegExp,
+  replacement: (found: string, ...groups: string[]) => string,
+): void {
   let current = '';
   const text = readFileSync(projectConfig, 'utf8').replace(/[^\r\n]+/g, (line) => {
     current = /^\s*\[+([^\]]+)\]/.exec(line)?.[1]?.replace(/[\s"']/g, '') ?? current;

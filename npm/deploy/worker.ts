@@ -26,18 +26,36 @@ export interface Health {
 
 /** Troubles of `/health` with which a deployment is of no use, and what to do. */
 const FATAL: Record<string, string> = {
-  database_refused: 'the database refuses it: check the usage of your plan, and for Turso DATABASE_URL and DATABASE_TOKEN',
-  database_ambiguous: 'the database does not answer it: check the status of Cloudflare or Turso, and for Turso DATABASE_URL',
+  database_refused:
+    'the database refuses it: check the usage of your plan, and for Turso DATABASE_URL and DATABASE_TOKEN',
+  database_ambiguous:
+    'the database does not answer it: check the status of Cloudflare or Turso, and for Turso DATABASE_URL',
   database_statement_failed: "its database has not got Sealpost's tables: check DATABASE_URL",
   schema_mismatch: "its database's schema belongs to another version",
-  database_closed: 'its database is closed: `npx sealpost check`, with the name of the environment, says why and what to do',
+  database_closed:
+    'its database is closed: `npx sealpost check`, with the name of the environment, says why and what to do',
   producer_door_closed: 'no app has a token: run `npx sealpost token add NAME --app` with --env',
 };
 
 /** One request, by default a POST where it has a body. It never fails. */
-export async function ask<Body>(url: string, token?: string, body?: unknown, method = body ? 'POST' : 'GET'): Promise<Answer<Body>> {
-  const headers = { 'content-type': 'application/json', 'user-agent': 'sealpost', ...(token && { authorization: `Bearer ${token}` }) };
-  const request = { method, headers, body: body ? JSON.stringify(body) : undefined, timeoutMs: ANSWER_MS, bytesMax: ANSWER_BYTES_MAX };
+export async function ask<Body>(
+  url: string,
+  token?: string,
+  body?: unknown,
+  method = body ? 'POST' : 'GET',
+): Promise<Answer<Body>> {
+  const headers = {
+    'content-type': 'application/json',
+    'user-agent': 'sealpost',
+    ...(token && { authorization: `Bearer ${token}` }),
+  };
+  const request = {
+    method,
+    headers,
+    body: body ? JSON.stringify(body) : undefined,
+    timeoutMs: ANSWER_MS,
+    bytesMax: ANSWER_BYTES_MAX,
+  };
   try {
     const { status, text } = (await exchange(url, request)) as { status: number; text: string };
     return { status, body: parsed(text) };
@@ -47,7 +65,11 @@ export async function ask<Body>(url: string, token?: string, body?: unknown, met
 }
 
 /** The same with each of these tokens, until one is not refused. */
-export async function askAsAdmin<Body>(url: string, [token, ...others]: string[], body?: unknown): Promise<Answer<Body>> {
+export async function askAsAdmin<Body>(
+  url: string,
+  [token, ...others]: string[],
+  body?: unknown,
+): Promise<Answer<Body>> {
   const answer = await ask<Body>(url, token, body);
   return [401, 403].includes(answer.status) && others.length > 0 ? askAsAdmin(url, others, body) : answer;
 }
@@ -60,7 +82,11 @@ export function obstacleOf({ status, error }: Pick<Answer<Health>, 'status' | 'e
 }
 
 /** Why the Worker that gave this answer to `/health` cannot take a mail; nothing where it can, but for the `expected` troubles. */
-export function faultOf(url: string, { status, body, error }: Answer<Health>, ...expected: (string | undefined)[]): string | undefined {
+export function faultOf(
+  url: string,
+  { status, body, error }: Answer<Health>,
+  ...expected: (string | undefined)[]
+): string | undefined {
   if (body.code?.startsWith('setting')) return `${url} answers 503 to everything: ${body.detail}`;
   if (body.status !== 'ok' && body.status !== 'troubled') {
     const obstacle = obstacleOf({ status, error });

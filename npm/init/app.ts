@@ -22,6 +22,13 @@ export function readApp(folder: string): App | undefined {
   const text = viteConfig ? textOf(viteConfig) : '';
   const named = text.includes(CLOUDFLARE_PLUGIN) ? configPathIn(text) : '';
   const path = named === '' ? firstIn(folder, WRANGLER_CONFIGS) : named && resolve(folder, named);
-  const hasCloudflarePlugin = Boolean(viteConfig) && [text, dependenciesIn(folder)].some((each) => each.includes(CLOUDFLARE_PLUGIN));
-  return { folder, viteConfig, wranglerConfig: path && existsSync(path) ? path : undefined, hasCloudflarePlugin, hasPlugin: hasPlugin(text) };
+  const hasCloudflarePlugin =
+    Boolean(viteConfig) && [text, dependenciesIn(folder)].some((each) => each.includes(CLOUDFLARE_PLUGIN));
+  return {
+    folder,
+    viteConfig,
+    wranglerConfig: path && existsSync(path) ? path : undefined,
+    hasCloudflarePlugin,
+    hasPlugin: hasPlugin(text),
+  };
 }

@@ -3,7 +3,14 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { findNodeAtLocation, type ParseError, parse, parseTree, printParseErrorCode, stripComments } from 'jsonc-parser';
+import {
+  findNodeAtLocation,
+  type ParseError,
+  parse,
+  parseTree,
+  printParseErrorCode,
+  stripComments,
+} from 'jsonc-parser';
 import { programDir } from '../lib/paths.mjs';
 import { Failure } from '../lib/say.mjs';
 import { append, indentAt, insert } from './text.ts';
@@ -58,9 +65,12 @@ export function parseConfig(path: string, text: string): Written | string {
 export function readWrangler(path: string): Written {
   const text = readFileSync(path, 'utf8');
   const read = text.includes('\0') ? 'save it as UTF-8' : parseConfig(path, text);
-  const isSound = (table: Written | null): boolean => Boolean(table) && Array.isArray(table?.services ?? []) && (table?.services ?? []).every(Boolean);
+  const isSound = (table: Written | null): boolean =>
+    Boolean(table) && Array.isArray(table?.services ?? []) && (table?.services ?? []).every(Boolean);
   if (typeof read !== 'string' && [read, ...Object.values(read.env ?? {})].every(isSound)) return read;
-  throw new Failure(`${relative('', path)} cannot be read: ${typeof read === 'string' ? read : '`services` must be a list of bindings'}. Nothing was written.`);
+  throw new Failure(
+    `${relative('', path)} cannot be read: ${typeof read === 'string' ? read : '`services` must be a list of bindings'}. Nothing was written.`,
+  );
 }
 
 function inline(value: unknown, asToml = false): string {
@@ -73,16 +83,23 @@ const pairs = (table: object, asToml: boolean): string[] =>
 
 /** A list with one item, in the format of this file. */
 export function listLines(path: string, keys: string[], item: object | string): string {
-  return isToml(path) ? [`[[${keys.join('.')}]]`, ...pairs(item as object, true)].join('\n') : `"${keys.at(-1)}": [${inline(item)}]`;
+  return isToml(path)
+    ? [`[[${keys.join('.')}]]`, ...pairs(item as object, true)].join('\n')
+    : `"${keys.at(-1)}": [${inline(item)}]`;
 }
 
 /** Adds an item to the list at `keys`, which may be missing. Nothing unless the new text says just that more. */
 export function withItem(path: string, text: string, keys: string[], item: object | string): string | undefined {
   const changed = isToml(path) ? append(text, listLines(path, keys, item)) : withJsonItem(text, keys, item);
   const expected = parseConfig(path, text);
-  const list = keys.reduce((table: unknown, key, at) => (Object(table)[key] ??= at < keys.length - 1 ? {} : []), expected);
+  const list = keys.reduce(
+    (table: unknown, key, at) => (Object(table)[key] ??= at < keys.length - 1 ? {} : []),
+    expected,
+  );
   if (Array.isArray(list)) list.push(item);
-  return changed !== text && typeof expected !== 'string' && isDeepStrictEqual(parseConfig(path, changed), expected) ? changed : undefined;
+  return changed !== text && typeof expected !== 'string' && isDeepStrictEqual(parseConfig(path, changed), expected)
+    ? changed
+    : undefined;
 }
 
 /** The library's own `modify` would lay out the neighbouring lines anew, and part a line from the comment at its end. */

@@ -42,7 +42,12 @@ export function openApp(folder: string): WorkerApp {
   const config = path ? readWrangler(path) : {};
   const main = resolve(dirname(path ?? folder), String(config.main));
   const name = String(config.name || appName(basename(folder)));
-  return { ...app, config: { ...config, name }, isNamed: Boolean(app.wranglerConfig && config.name), main: isSource(folder, main) ? main : undefined };
+  return {
+    ...app,
+    config: { ...config, name },
+    isNamed: Boolean(app.wranglerConfig && config.name),
+    main: isSource(folder, main) ? main : undefined,
+  };
 }
 
 /** A Worker's name as one that an app, a queue and a bucket may have. Different Workers get different ones. */
@@ -57,16 +62,21 @@ export function workerOf(config: Written, env: string): string {
   return env ? (config.env?.[env]?.name ?? `${config.name}-${env}`) : String(config.name);
 }
 
-export const environmentsOf = (config: Written): [string, Written][] => [['', config], ...Object.entries(config.env ?? {})];
+export const environmentsOf = (config: Written): [string, Written][] => [
+  ['', config],
+  ...Object.entries(config.env ?? {}),
+];
 
-export const bindingIn = (table: Written | undefined, name: string): Service | undefined => table?.services?.find(({ binding }) => binding === name);
+export const bindingIn = (table: Written | undefined, name: string): Service | undefined =>
+  table?.services?.find(({ binding }) => binding === name);
 
 /** Gathers what the app lacks to use the project of `folder`. */
 export function connect(app: WorkerApp, folder: string, project: Written, changes: Changes): void {
   const dir = pathFrom(app.folder, folder);
   const call = pluginCall(app.folder, folder);
   const lines = `${PLUGIN_IMPORT}\nplugins: [${call}, cloudflare(…), …]`;
-  if (app.viteConfig && app.hasCloudflarePlugin && !app.hasPlugin) changes.add(app.viteConfig, `the plugin ${call}`, lines, (text) => withPlugin(text, call));
+  if (app.viteConfig && app.hasCloudflarePlugin && !app.hasPlugin)
+    changes.add(app.viteConfig, `the plugin ${call}`, lines, (text) => withPlugin(text, call));
   for (const [env, table] of environmentsOf(app.config))
     bind(app, env, bindingIn(table, 'SEALPOST'), project, relative('', join(folder, 'wrangler.toml')), changes);
   if (app.main && bindingIn(project, 'APP_EVENTS')?.entrypoint === HANDLER_CLASS) addHandler(app.main, changes);
@@ -86,18 +96,33 @@ function excludeFromAssets({ config, wranglerConfig }: WorkerApp, project: strin
 }
 
 /** An environment is bound only to the project's environment of the same name, and a binding that is there is never changed. */
-function bind(app: WorkerApp, env: string, present: Service | undefined, project: Written, projectFile: string, changes: Changes): void {
+function bind(
+  app: WorkerApp,
+  env: string,
+  present: Service | undefined,
+  project: Written,
+  projectFile: string,
+  changes: Changes,
+): void {
   if (present?.entrypoint) return;
   const own = env ? project.env?.[env] : project;
   const [prefix, where] = env ? [['env', env], ` in env.${env}`] : [[], ''];
   const allowed: string[] = String((own ?? project).vars?.BINDING_APPS ?? '').match(/[\w-]+/g) ?? [];
   const name = allowed.length > 1 ? `one of ${allowed.join(', ')}` : (allowed[0] ?? 'app');
-  const binding = { binding: 'SEALPOST', service: present?.service ?? workerOf(project, own ? env : ''), entrypoint: 'SealpostBinding', props: { app: name } };
+  const binding = {
+    binding: 'SEALPOST',
+    service: present?.service ?? workerOf(project, own ? env : ''),
+    entrypoint: 'SealpostBinding',
+    props: { app: name },
+  };
   const [path, keys] = [app.wranglerConfig, [...prefix, 'services']];
   const [file, lines] = [path ? relative('', path) : "the app's wrangler file", listLines(path ?? '', keys, binding)];
 
   if (!own && !present && env !== 'production') {
-    changes.leave(`The app's env.${env} has no binding SEALPOST. If it sends mail, give it a Sealpost of its own:`, `npx sealpost init --env ${env}`);
+    changes.leave(
+      `The app's env.${env} has no binding SEALPOST. If it sends mail, give it a Sealpost of its own:`,
+      `npx sealpost init --env ${env}`,
+    );
   } else if (allowed.length === 0) {
     const table = own ? prefix : [];
     changes.leave(
@@ -114,7 +139,9 @@ function bind(app: WorkerApp, env: string, present: Service | undefined, project
       lines,
     );
   } else {
-    changes.add(path, `the binding SEALPOST${where} to ${binding.service}`, lines, (text) => withItem(path, text, keys, binding));
+    changes.add(path, `the binding SEALPOST${where} to ${binding.service}`, lines, (text) =>
+      withItem(path, text, keys, binding),
+    );
   }
 }
 
@@ -129,11 +156,18 @@ function includeTypes({ folder, main }: WorkerApp, dir: string, changes: Changes
       if ([config[key]].flat().some((each) => each === item || each === `./${item}`)) return;
       changes.add(path, what, listLines(path, [key], item), (text) => withItem(path, text, [key], item));
     };
-    const starts = [config.include ?? []].flat().map((pattern) => String(pattern).replace(/^\.\//, '').split('/')[0] ?? '');
+    const starts = [config.include ?? []]
+      .flat()
+      .map((pattern) => String(pattern).replace(/^\.\//, '').split('/')[0] ?? '');
     // An `include` here would replace the inherited one. A base in a hidden folder is generated, and may not be there yet.
     const inherits =
-      !config.include && [config.extends ?? []].flat().some((base) => /^\.\/\./.test(base) || (base.endsWith('.json') && read(resolve(folder, base)).include));
-    if (inherits || starts.some((start) => tops.includes(start))) add(inherits ? 'files' : 'include', "your families' types", `${dir}/sealpost.d.ts`);
-    if (config.exclude && config.include?.includes('**/*')) add('exclude', `an exception for ${dir}/build/`, `${dir}/build`);
+      !config.include &&
+      [config.extends ?? []]
+        .flat()
+        .some((base) => /^\.\/\./.test(base) || (base.endsWith('.json') && read(resolve(folder, base)).include));
+    if (inherits || starts.some((start) => tops.includes(start)))
+      add(inherits ? 'files' : 'include', "your families' types", `${dir}/sealpost.d.ts`);
+    if (config.exclude && config.include?.includes('**/*'))
+      add('exclude', `an exception for ${dir}/build/`, `${dir}/build`);
   }
 }

@@ -15,22 +15,31 @@ export function withEnvironment(text: string, env: string, given: Choices, app?:
   const [worker, vars] = [workerOf(top, env), top.vars ?? {}];
   const refusal = (why: string): Failure => new Failure(`--env ${env}: ${why}. Nothing was written.`);
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(env) || worker.length > WORKER_CHARS_MAX)
-    throw refusal(`queues are named after the Worker ${worker}, which therefore may have up to ${WORKER_CHARS_MAX} small letters, digits and hyphens`);
+    throw refusal(
+      `queues are named after the Worker ${worker}, which therefore may have up to ${WORKER_CHARS_MAX} small letters, digits and hyphens`,
+    );
   if (env === vars.ENVIRONMENT) throw refusal("that is the top level of Sealpost's wrangler.toml");
-  if (app?.wranglerConfig && !app.config.env?.[env]) throw refusal(`the app has no such environment, so add env.${env} to its wrangler file first`);
+  if (app?.wranglerConfig && !app.config.env?.[env])
+    throw refusal(`the app has no such environment, so add env.${env} to its wrangler file first`);
   const choices = {
     database: vars.DATABASE_URL ? 'turso' : 'cloudflare',
     provider: vars.PROVIDER,
     from: vars.MAIL_FROM,
-    jurisdiction: vars.DATABASE_JURISDICTION ?? top.r2_buckets?.find(({ binding }) => binding === 'FILES')?.jurisdiction,
+    jurisdiction:
+      vars.DATABASE_JURISDICTION ?? top.r2_buckets?.find(({ binding }) => binding === 'FILES')?.jurisdiction,
     region: vars.SES_REGION,
     ...given,
   };
   const appWorker = app && bindingIn(top, 'APP_EVENTS') && workerOf(app.config, env);
   const changed = append(
     text,
-    environmentToml(choices, { env, title: env, worker, apps: vars.BINDING_APPS, appWorker }, !('migrations' in top || 'exports' in top)),
+    environmentToml(
+      choices,
+      { env, title: env, worker, apps: vars.BINDING_APPS, appWorker },
+      !('migrations' in top || 'exports' in top),
+    ),
   );
-  if (typeof parseConfig('wrangler.toml', changed) === 'string') throw refusal('wrangler.toml has `env` as an inline table, so write that as sections first');
+  if (typeof parseConfig('wrangler.toml', changed) === 'string')
+    throw refusal('wrangler.toml has `env` as an inline table, so write that as sections first');
   return changed;
 }

@@ -39,17 +39,24 @@ export function isSource(app: string, path: string): boolean {
 }
 
 /** Why the handler is not added. It imports `cloudflare:workers`, which Node.js cannot load. */
-export function whyNoHandler({ folder, viteConfig, hasCloudflarePlugin }: App, main: string | undefined): string | undefined {
+export function whyNoHandler(
+  { folder, viteConfig, hasCloudflarePlugin }: App,
+  main: string | undefined,
+): string | undefined {
   if (!main) return 'it has no main module of its own';
   const code = textOf(main);
   if (/['"](cloudflare|virtual):/.test(code) || hasExport(code, HANDLER_CLASS)) return undefined;
   if (!/\bexport\b/.test(code)) return 'its main module is no ES module';
-  if (/\bexport type \w+ = typeof\b/.test(code)) return "a front end without Workers' types may import a type of its main module";
-  const hasTests = Object.entries(manifestIn(folder).scripts ?? {}).some(([name, line]) => /^test/.test(name) && !/^echo/.test(line));
+  if (/\bexport type \w+ = typeof\b/.test(code))
+    return "a front end without Workers' types may import a type of its main module";
+  const hasTests = Object.entries(manifestIn(folder).scripts ?? {}).some(
+    ([name, line]) => /^test/.test(name) && !/^echo/.test(line),
+  );
   if (hasTests && poolConfigsIn(folder).length === 0) return 'its tests may load the main module in Node.js';
   if (hasCloudflarePlugin) return undefined;
   if (viteConfig) return 'Vite may load its main module in Node.js';
-  const hasTypes = dependsOn(folder, '@cloudflare/workers-types') || existsSync(join(folder, 'worker-configuration.d.ts'));
+  const hasTypes =
+    dependsOn(folder, '@cloudflare/workers-types') || existsSync(join(folder, 'worker-configuration.d.ts'));
   return isTyped(main) && !hasTypes ? 'it lacks the types that `wrangler types` writes' : undefined;
 }
 
@@ -58,7 +65,10 @@ export function addHandler(main: string, changes: Changes): void {
   const path = join(dirname(main), isTyped(main) ? 'mail-events.ts' : 'mail-events.js');
   const code = inStyleOf(textOf(main), isTyped(main) ? HANDLER : HANDLER.replace(/^import type.*\n|: MailEvent/gm, ''));
   const isThere =
-    hasExport(textOf(path), HANDLER_CLASS) || changes.add(path, "the handler of your mails' events", code, () => (existsSync(path) ? undefined : code));
+    hasExport(textOf(path), HANDLER_CLASS) ||
+    changes.add(path, "the handler of your mails' events", code, () => (existsSync(path) ? undefined : code));
   const line = `export { ${HANDLER_CLASS} } from './mail-events';`;
-  changes.add(main, `the export ${HANDLER_CLASS}`, line, (text) => (isThere ? withExport(text, HANDLER_CLASS, './mail-events') : undefined));
+  changes.add(main, `the export ${HANDLER_CLASS}`, line, (text) =>
+    isThere ? withExport(text, HANDLER_CLASS, './mail-events') : undefined,
+  );
 }

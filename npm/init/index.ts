@@ -1,5 +1,14 @@
 // `sealpost init`: writes a project, adds an environment to one, and connects an app to it. Every refusal comes before the first write.
-import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { senderFault } from '../deploy/settings.ts';
 import { appAround, isProject, MAIL_FOLDER } from '../lib/folders.mjs';
@@ -31,12 +40,20 @@ const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules', '/.dev.v
 /** Where an app has its variables. */
 const SETTINGS_FILE = /^(\.dev\.vars|\.env|wrangler\.)/;
 
-export async function init({ 'in-app': inApp, env, ...given }: Choices & { 'in-app'?: string; env?: string }): Promise<void> {
+export async function init({
+  'in-app': inApp,
+  env,
+  ...given
+}: Choices & { 'in-app'?: string; env?: string }): Promise<void> {
   const here = process.cwd();
-  const kept = (inApp === 'true' || env) && isProject(project) && existsSync(projectConfig) ? readWrangler(projectConfig) : undefined;
+  const kept =
+    (inApp === 'true' || env) && isProject(project) && existsSync(projectConfig)
+      ? readWrangler(projectConfig)
+      : undefined;
   const around = kept && appAround(dirname(project))?.folder;
   const app = inApp === 'true' || (around && kept?.vars?.BINDING_APPS) ? openApp(around ?? here) : undefined;
-  if (given.from && senderFault(given.from)) throw new Failure(`--from ${senderFault(given.from)}. Nothing was written.`);
+  if (given.from && senderFault(given.from))
+    throw new Failure(`--from ${senderFault(given.from)}. Nothing was written.`);
 
   const changes = new Changes();
   const folder = kept || project !== here ? project : join(here, MAIL_FOLDER);
@@ -50,7 +67,8 @@ export async function init({ 'in-app': inApp, env, ...given }: Choices & { 'in-a
   if (kept && changes.files.size === 0) say('Nothing was changed.');
   changes.sayLeft();
   if (!app) say(`Next: npx sealpost ${kept && env ? `deploy ${env}` : 'dev'}`);
-  else if (kept && env) say(`Next: restart the app's dev server. Only if you deploy its env.${env}, first run: npx sealpost deploy ${env}`);
+  else if (kept && env)
+    say(`Next: restart the app's dev server. Only if you deploy its env.${env}, first run: npx sealpost deploy ${env}`);
   else say(firstMail(app));
 }
 
@@ -73,12 +91,23 @@ function extend(env: string | undefined, given: Choices, app: WorkerApp | undefi
   const before = textOf(projectConfig);
   const text = env ? withEnvironment(before, env, given, app) : before;
   const flags = Object.keys(given).map((name) => `--${name}`);
-  if (text !== before) changes.add(projectConfig, `the environment ${env}`, text.slice(before.length).trim(), () => text);
-  else sayPart('kept', `${relative('', projectConfig)}${flags.length > 0 ? `, so this has no effect: ${flags.join(' ')}` : ''}`);
+  if (text !== before)
+    changes.add(projectConfig, `the environment ${env}`, text.slice(before.length).trim(), () => text);
+  else
+    sayPart(
+      'kept',
+      `${relative('', projectConfig)}${flags.length > 0 ? `, so this has no effect: ${flags.join(' ')}` : ''}`,
+    );
   if (app) connect(app, project, parseConfig(projectConfig, text) as Written, changes);
 }
 
-async function create(folder: string, env: string | undefined, given: Choices, app: WorkerApp | undefined, changes: Changes): Promise<void> {
+async function create(
+  folder: string,
+  env: string | undefined,
+  given: Choices,
+  app: WorkerApp | undefined,
+  changes: Changes,
+): Promise<void> {
   const name = app && appName(app.config.name);
   const worker = name ? `${name}-mail` : 'sealpost';
   if (app) checkApp(app, folder, worker);
@@ -98,7 +127,10 @@ async function create(folder: string, env: string | undefined, given: Choices, a
   const path = join(folder, 'wrangler.toml');
   mkdirSync(folder, { recursive: true });
   if (app) connect(app, folder, parseConfig(path, text) as Written, changes);
-  if (app && !app.isNamed) changes.leave(`Check that the app's Worker is called ${app.config.name}. If not, change that name in ${relative('', path)}.`);
+  if (app && !app.isNamed)
+    changes.leave(
+      `Check that the app's Worker is called ${app.config.name}. If not, change that name in ${relative('', path)}.`,
+    );
 
   // The plugin guards only its own app's server, and every Vite server of a workspace serves all of it.
   const isGuarded = app?.hasPlugin || changes.files.has(app?.viteConfig ?? '');
@@ -110,9 +142,13 @@ async function create(folder: string, env: string | undefined, given: Choices, a
   if (choices.jurisdiction) sayJurisdiction(choices);
   if (!app) return say('wrote wrangler.toml, families.toml and templates/.');
   sayPart('wrote', `${relative('', folder)}/: wrangler.toml for the Worker ${worker}, families.toml and templates/`);
-  if (hasOuterHome(folder) && !process.env.SEALPOST_HOME) sayPart('secrets', `will be in ${homeOf(folder)}, where no dev server serves them`);
+  if (hasOuterHome(folder) && !process.env.SEALPOST_HOME)
+    sayPart('secrets', `will be in ${homeOf(folder)}, where no dev server serves them`);
   if (withoutEvents)
-    sayPart('events', `the app can send, but gets no handler for them, since ${withoutEvents}. To add one, see node_modules/sealpost/docs/events.md.`);
+    sayPart(
+      'events',
+      `the app can send, but gets no handler for them, since ${withoutEvents}. To add one, see node_modules/sealpost/docs/events.md.`,
+    );
   const { code } = (await run(process.execPath, [sealpostCommand, 'build'], { cwd: folder })) as { code: number };
   if (code !== 0) changes.leave("Write your families' types:", 'npx sealpost build');
 }
@@ -127,17 +163,26 @@ function checkFolder(folder: string): void {
   }
   const taken = ['wrangler.toml', 'families.toml', 'templates'].filter((name) => existsSync(join(folder, name)));
   if (taken.length > 0)
-    throw new Failure(`${taken.join(', ')}: there already. Nothing was written; move them away, or run \`npx sealpost dev\` with what is there. ${inApp}`);
+    throw new Failure(
+      `${taken.join(', ')}: there already. Nothing was written; move them away, or run \`npx sealpost dev\` with what is there. ${inApp}`,
+    );
 }
 
 function checkApp(app: WorkerApp, folder: string, worker: string): void {
-  if (existsSync(folder) && !(statSync(folder).isDirectory() && readdirSync(folder).every((name) => name.startsWith('.')))) {
+  if (
+    existsSync(folder) &&
+    !(statSync(folder).isDirectory() && readdirSync(folder).every((name) => name.startsWith('.')))
+  ) {
     throw new Failure(
       `${relative('', folder)} is there, and is no Sealpost project. Nothing was written. Move it away, or take another folder: ${withVariables({ SEALPOST_PROJECT: 'outbox' }, 'npx sealpost init --in-app')}`,
     );
   }
-  const settings = readdirSync(app.folder, { withFileTypes: true }).filter((entry) => entry.isFile() && SETTINGS_FILE.test(entry.name));
-  const naming = settings.find(({ name }) => /\b(SEALPOST_URL|SEALPOST_TOKEN|RESEND_BASE_URL)\b/.test(readFileSync(join(app.folder, name), 'utf8')));
+  const settings = readdirSync(app.folder, { withFileTypes: true }).filter(
+    (entry) => entry.isFile() && SETTINGS_FILE.test(entry.name),
+  );
+  const naming = settings.find(({ name }) =>
+    /\b(SEALPOST_URL|SEALPOST_TOKEN|RESEND_BASE_URL)\b/.test(readFileSync(join(app.folder, name), 'utf8')),
+  );
   if (naming) {
     throw new Failure(
       `${naming.name} has SEALPOST_URL, SEALPOST_TOKEN or RESEND_BASE_URL. If that leads to a Sealpost, a new project would not know its mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or else take the setting out while you run this command.`,
@@ -154,8 +199,14 @@ function checkApp(app: WorkerApp, folder: string, worker: string): void {
 
 function sayJurisdiction({ jurisdiction, database, provider }: Choices): void {
   const hasObject = database === 'cloudflare';
-  const covered = [hasObject ? 'the database' : [], 'the bucket of large files', provider === 'cloudflare' ? "the queue of Cloudflare's mail events" : []];
-  say(`The jurisdiction ${jurisdiction} holds for ${new Intl.ListFormat('en-GB').format(covered.flat())}, also in staging. It does not cover:`);
+  const covered = [
+    hasObject ? 'the database' : [],
+    'the bucket of large files',
+    provider === 'cloudflare' ? "the queue of Cloudflare's mail events" : [],
+  ];
+  say(
+    `The jurisdiction ${jurisdiction} holds for ${new Intl.ListFormat('en-GB').format(covered.flat())}, also in staging. It does not cover:`,
+  );
   if (!hasObject) say('  the database with your mails: choose its location when you create it at Turso');
   say(`  the provider, which gets every mail
   the Worker, which handles mails wherever Cloudflare runs it
@@ -169,14 +220,22 @@ function writeDevVariables(folder: string): void {
   // The app's dev server would serve the file.
   if (existsSync(path) || hasOuterHome(folder)) return;
   mkdirSync(home, { recursive: true, mode: 0o700 });
-  const { DATABASE_URL, DATABASE_TOKEN, MAIL_FROM, ...variables } = workerVariables(readSettings({}), loadSecrets(home));
+  const { DATABASE_URL, DATABASE_TOKEN, MAIL_FROM, ...variables } = workerVariables(
+    readSettings({}),
+    loadSecrets(home),
+  );
   writeEnvFile(path, { ...variables, ...SES_EVENTS });
-  appendFileSync(path, '# For a plain `wrangler dev`; no deployment gets these. The tokens are in .sealpost/secrets.json.\n');
+  appendFileSync(
+    path,
+    '# For a plain `wrangler dev`; no deployment gets these. The tokens are in .sealpost/secrets.json.\n',
+  );
 }
 
 function ignore(folder: string): void {
   const path = join(folder, '.gitignore');
   const known = textOf(path);
-  const lines = IGNORED.filter((line) => !known.split(/\r?\n/).some((each) => each === line || `/${each.replaceAll('/', '')}` === line));
+  const lines = IGNORED.filter(
+    (line) => !known.split(/\r?\n/).some((each) => each === line || `/${each.replaceAll('/', '')}` === line),
+  );
   if (lines.length > 0) appendFileSync(path, `${known && !known.endsWith('\n') ? '\n' : ''}${lines.join('\n')}\n`);
 }

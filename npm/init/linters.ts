@@ -20,7 +20,12 @@ const ESLINT_8_CONFIGS = ['', '.js', '.cjs', '.json', '.yaml', '.yml'].map((endi
 /** `mute` turns a tool off for a file. The formatters come last, to lay out what a linter has fixed. */
 const TOOLS = [
   { name: 'eslint', check: ['--max-warnings=0'], fix: ['--fix', '--max-warnings=0'], mute: '/* eslint-disable */' },
-  { name: BIOME, check: ['check'], fix: ['check', '--write', '--no-errors-on-unmatched'], mute: '// biome-ignore-all lint: This is a sample.' },
+  {
+    name: BIOME,
+    check: ['check'],
+    fix: ['check', '--write', '--no-errors-on-unmatched'],
+    mute: '// biome-ignore-all lint: This is a sample.',
+  },
   { name: 'prettier', check: ['--check'], fix: ['--write'] },
   { name: 'oxfmt', check: ['--check'], fix: [] },
 ];
@@ -45,17 +50,21 @@ export function excludeProject(app: string, project: string, changes: Changes): 
     const dir = `${pathFrom(folder, project)}/`;
     const edit = (names: string[], lines: string, change: (text: string) => string | undefined): void => {
       const path = firstIn(folder, names);
-      if (path && !textOf(path).split(/['"]/).includes(dir)) changes.add(path, `an exception for ${dir}`, lines, change);
+      if (path && !textOf(path).split(/['"]/).includes(dir))
+        changes.add(path, `an exception for ${dir}`, lines, change);
     };
     edit(ESLINT_CONFIGS, `{ ignores: ['${dir}'] },`, (text) => withIgnored(text, dir));
     if (firstIn(folder, ESLINT_8_CONFIGS)) addOwn('.eslintrc.json', '{ "root": true, "ignorePatterns": ["*"] }\n');
     if (isBiome1) {
       const keys = ['files', 'ignore'];
-      edit(['biome.json', 'biome.jsonc'], `"files": { ${listLines('', keys, dir)} }`, (text) => withItem('', text, keys, dir));
+      edit(['biome.json', 'biome.jsonc'], `"files": { ${listLines('', keys, dir)} }`, (text) =>
+        withItem('', text, keys, dir),
+      );
     }
 
     const scripts = Object.values(manifestIn(folder).scripts ?? {}).join('\n');
-    const formats = dependsOn(folder, 'prettier', 'oxfmt') || /\bprettier\b/.test(scripts) || firstIn(folder, ['.prettierrc']);
+    const formats =
+      dependsOn(folder, 'prettier', 'oxfmt') || /\bprettier\b/.test(scripts) || firstIn(folder, ['.prettierrc']);
     if (formats && firstIn(folder, ['package.json'])) changes.ignore(join(folder, '.prettierignore'), project);
     // With that option, Prettier reads no .prettierignore. Its JSON parser would not ask for the pragma.
     if (/prettier .*--ignore-path/.test(scripts)) addOwn('.prettierrc', 'requirePragma: true\nparser: yaml\n');
@@ -64,7 +73,9 @@ export function excludeProject(app: string, project: string, changes: Changes): 
 
 /** Writes the changes. A tool fixes only files that are new or have passed it before, so that only the new lines move. */
 export async function writeInStyle(app: string, project: string, changes: Changes): Promise<void> {
-  const paths = [...changes.files.keys()].filter((path) => dirname(path) !== project && /\.([cm]?[jt]sx?|jsonc?)$/.test(path));
+  const paths = [...changes.files.keys()].filter(
+    (path) => dirname(path) !== project && /\.([cm]?[jt]sx?|jsonc?)$/.test(path),
+  );
   const fixes: (() => Promise<void>)[] = [];
   for (const { name, check, fix, mute } of TOOLS) {
     const folder = dependsOn(app, name) && installedFor(app, name);
@@ -73,7 +84,9 @@ export async function writeInStyle(app: string, project: string, changes: Change
     const program = join(folder, (typeof bin === 'string' ? bin : bin?.[basename(name)]) ?? '');
     const exitCode = async (words: string[], path: string): Promise<number> => {
       const cwd = pathFrom(app, path).startsWith('../') ? dirname(path) : app;
-      return ((await run(process.execPath, [program, ...words, path], { cwd, timeoutMs: TOOL_MS_MAX })) as { code: number }).code;
+      return (
+        (await run(process.execPath, [program, ...words, path], { cwd, timeoutMs: TOOL_MS_MAX })) as { code: number }
+      ).code;
     };
     // ESLint takes seconds for each run, and seldom reads JSON.
     const own = paths.filter((path) => name !== 'eslint' || !/\.jsonc?$/.test(path));

@@ -21,18 +21,31 @@ export function devEnvironment({ folder, config }: WorkerApp): string | undefine
 /** Leaves to a person what needs the app's package manager, or a decision. */
 export function leaveSetup({ folder, config, wranglerConfig }: WorkerApp, changes: Changes): void {
   const { scripts = {} } = manifestIn(folder);
-  if (!installedFor(folder, 'sealpost')) changes.leave('Install the package sealpost in this app, which imports its client.');
+  if (!installedFor(folder, 'sealpost'))
+    changes.leave('Install the package sealpost in this app, which imports its client.');
   for (const upgrade of upgradesFor(folder)) changes.leave(upgrade);
   if (packageManager(folder) === 'npm' && dependenciesIn(folder).includes(WORKERS_TYPES)) {
-    changes.leave("npm may have updated the app's wrangler. Only if its type check fails since then:", `npm add -D ${WORKERS_TYPES}@latest`);
+    changes.leave(
+      "npm may have updated the app's wrangler. Only if its type check fails since then:",
+      `npm add -D ${WORKERS_TYPES}@latest`,
+    );
   }
   const dev = devScriptOf(folder);
   if (dev.remote) changes.leave(dev.remote);
-  if (dev.config && dev.config !== wranglerConfig && existsSync(dev.config) && !textOf(dev.config).includes('SEALPOST')) {
-    changes.leave(`The script "${dev.name}" runs ${relative('', dev.config)}. Unless that is generated, copy the binding SEALPOST into its \`services\` too.`);
+  if (
+    dev.config &&
+    dev.config !== wranglerConfig &&
+    existsSync(dev.config) &&
+    !textOf(dev.config).includes('SEALPOST')
+  ) {
+    changes.leave(
+      `The script "${dev.name}" runs ${relative('', dev.config)}. Unless that is generated, copy the binding SEALPOST into its \`services\` too.`,
+    );
   }
   if (config.pages_build_output_dir) {
-    changes.leave("Once deployed, Pages may drop the binding's `props`, and Sealpost then refuses the app. Move it to Workers, or give it a token.");
+    changes.leave(
+      "Once deployed, Pages may drop the binding's `props`, and Sealpost then refuses the app. Move it to Workers, or give it a token.",
+    );
   }
   if (!wranglerConfig || !changes.files.has(wranglerConfig) || !existsSync(join(folder, 'tsconfig.json'))) return;
   const typing = Object.entries(scripts).filter(([, line]) => /wrangler types(?!.*--check)/.test(line));
@@ -40,7 +53,9 @@ export function leaveSetup({ folder, config, wranglerConfig }: WorkerApp, change
   const types = /[\w./-]+\.d\.ts/.exec(line)?.[0] ?? 'worker-configuration.d.ts';
   changes.leave(
     'Give env.SEALPOST its type. If you write the type of your bindings yourself, add `SEALPOST: Fetcher`.\nOtherwise generate it again. If the app has secrets, their .dev.vars must be there, or the type loses them:',
-    [script ? `${packageManager(folder)} run ${script}` : 'npx wrangler types', ...formatCommands(folder, types)].join('\n'),
+    [script ? `${packageManager(folder)} run ${script}` : 'npx wrangler types', ...formatCommands(folder, types)].join(
+      '\n',
+    ),
   );
 }
 

@@ -40,7 +40,9 @@ function foldersAbove(folder: string): string[] {
 }
 
 export function workspaceAround(folder: string): string | undefined {
-  return foldersAbove(folder).find((each) => firstIn(each, ['pnpm-workspace.yaml', 'lerna.json']) || manifestIn(each).workspaces);
+  return foldersAbove(folder).find(
+    (each) => firstIn(each, ['pnpm-workspace.yaml', 'lerna.json']) || manifestIn(each).workspaces,
+  );
 }
 
 /** A folder and those above it, up to the root of its workspace or repository. */

@@ -8,7 +8,10 @@ import type { Choices } from './template.ts';
 const QUESTIONS = {
   database: {
     question: 'Where shall the mails be stored?',
-    choices: { cloudflare: 'in your Cloudflare account; you can move to Turso later', turso: 'at Turso, for more than 10 GB or for the letterbox' },
+    choices: {
+      cloudflare: 'in your Cloudflare account; you can move to Turso later',
+      turso: 'at Turso, for more than 10 GB or for the letterbox',
+    },
   },
   provider: {
     question: 'Which provider shall send the mails?',
@@ -35,9 +38,16 @@ export async function asked(given: Choices): Promise<Choices> {
   for (const name of ['database', 'provider'] as const) {
     const { question, choices } = QUESTIONS[name];
     const words = Object.keys(choices);
-    if (!chosen[name]) say([question, ...Object.entries(choices).map(([word, meaning], place) => `  ${place + 1}. ${word}: ${meaning}`)].join('\n'));
+    if (!chosen[name])
+      say(
+        [
+          question,
+          ...Object.entries(choices).map(([word, meaning], place) => `  ${place + 1}. ${word}: ${meaning}`),
+        ].join('\n'),
+      );
     while (!chosen[name]) {
-      const answer = (await ask(`${words.slice(0, -1).join(', ')} or ${words.at(-1)} [${words[0]}]: `)).toLowerCase() || '1';
+      const answer =
+        (await ask(`${words.slice(0, -1).join(', ')} or ${words.at(-1)} [${words[0]}]: `)).toLowerCase() || '1';
       chosen[name] = words.find((word, place) => word.startsWith(answer) || answer === String(place + 1));
     }
   }

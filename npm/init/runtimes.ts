@@ -66,7 +66,8 @@ function cureFor({ name, oldest, parent }: Runtime, app: string): string {
   const flag = manifestIn(app).devDependencies?.[parent] ? ' -D' : '';
   const { version } = manifestIn(installedFor(app, parent) ?? app);
   // npm applies a new override only to a package that it installs anew.
-  const install = manager === 'npm' ? [`npm remove ${parent}`, `npm add${flag} ${parent}@${version}`] : [`${manager} install`];
+  const install =
+    manager === 'npm' ? [`npm remove ${parent}`, `npm add${flag} ${parent}@${version}`] : [`${manager} install`];
   const prefix = relative('', root) && ` --prefix "${relative('', root)}"`;
   const lines = [`npm pkg set "${keys[manager]}=^${oldest}"${prefix}`, ...install];
   return `Upgrade that package, or override its ${name}:\n  ${lines.join('\n  ')}`;

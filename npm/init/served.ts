@@ -19,7 +19,9 @@ export function pluginCall(app: string, folder: string): string {
 /** A warning with its cure for each app that serves the project or its secrets, and lacks the plugin. */
 export function servedWarnings(folder: string = project, home: string = stackHome): string[] {
   if (hasOuterHome(folder) && home === homeOf(folder)) {
-    const inside = globSync('{.sealpost/deployed*.json,*.db}', { cwd: folder }).map((path) => relative('', join(folder, path)));
+    const inside = globSync('{.sealpost/deployed*.json,*.db}', { cwd: folder }).map((path) =>
+      relative('', join(folder, path)),
+    );
     return inside.map((path) => `your app's dev server may hand out ${path}. Move it to ${home}.`);
   }
   const servingHome = appsServing(home);
@@ -44,7 +46,8 @@ function configLackingPlugin(folder: string): string | undefined {
   const app = readApp(folder);
   if (app?.viteConfig) return app.hasPlugin ? undefined : relative('', app.viteConfig);
   const configs = globSync('*.config.*', { cwd: folder }).map((name) => join(folder, name));
-  const bringsVite = (name: string) => name !== 'vitest' && manifestIn(installedFor(folder, name) ?? folder).dependencies?.vite;
+  const bringsVite = (name: string) =>
+    name !== 'vitest' && manifestIn(installedFor(folder, name) ?? folder).dependencies?.vite;
   if (!dependenciesIn(folder).some(bringsVite) || configs.some((path) => hasPlugin(textOf(path)))) return undefined;
   return `the option \`vite\` of the framework in ${relative('', folder) || 'this folder'}`;
 }

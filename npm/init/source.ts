@@ -11,7 +11,11 @@ function programOf(text: string): Program | undefined {
   // A cast such as `<T>value` and JSX exclude each other.
   for (const jsx of [[], ['jsx' as const]]) {
     try {
-      return parse(text, { sourceType: 'module', createParenthesizedExpressions: true, plugins: ['typescript', 'decorators', ...jsx] }).program;
+      return parse(text, {
+        sourceType: 'module',
+        createParenthesizedExpressions: true,
+        plugins: ['typescript', 'decorators', ...jsx],
+      }).program;
     } catch {}
   }
   return undefined;
@@ -19,11 +23,13 @@ function programOf(text: string): Program | undefined {
 
 /** Every node, with its parent. */
 function parentsIn(node: Node, found = new Map<Node, Node>()): Map<Node, Node> {
-  for (const child of Object.values(node).flat()) if (typeof child?.type === 'string') parentsIn(child, found.set(child, node));
+  for (const child of Object.values(node).flat())
+    if (typeof child?.type === 'string') parentsIn(child, found.set(child, node));
   return found;
 }
 
-const nameOf = (node?: Node | null): string | undefined => (node?.type === 'Identifier' ? node.name : node?.type === 'StringLiteral' ? node.value : undefined);
+const nameOf = (node?: Node | null): string | undefined =>
+  node?.type === 'Identifier' ? node.name : node?.type === 'StringLiteral' ? node.value : undefined;
 
 const importsOf = (program: Program) => program.body.filter((node) => node.type === 'ImportDeclaration');
 
@@ -31,7 +37,9 @@ const importsOf = (program: Program) => program.body.filter((node) => node.type 
 function callsOf(program: Program, from: string, name: string): CallExpression[] {
   const nodes = [...parentsIn(program).keys()];
   if (!nodes.some((node) => nameOf(node) === from)) return [];
-  const local = nodes.filter((node) => node.type === 'ImportSpecifier').find(({ imported }) => nameOf(imported) === name)?.local.name ?? name;
+  const local =
+    nodes.filter((node) => node.type === 'ImportSpecifier').find(({ imported }) => nameOf(imported) === name)?.local
+      .name ?? name;
   return nodes
     .filter((node) => node.type === 'CallExpression')
     .filter(({ callee }) => nameOf(callee.type === 'MemberExpression' ? callee.property : callee) === local);
@@ -39,7 +47,8 @@ function callsOf(program: Program, from: string, name: string): CallExpression[]
 
 function property(object: Node | undefined, name: string): Node | undefined {
   if (object?.type !== 'ObjectExpression') return undefined;
-  return object.properties.filter((each) => each.type === 'ObjectProperty').findLast(({ key }) => nameOf(key) === name)?.value;
+  return object.properties.filter((each) => each.type === 'ObjectProperty').findLast(({ key }) => nameOf(key) === name)
+    ?.value;
 }
 
 export function hasPlugin(text: string): boolean {
@@ -51,9 +60,14 @@ export function hasPlugin(text: string): boolean {
 export function configPathIn(text: string): string | undefined {
   const program = programOf(text);
   // The path counts from Vite's `root`.
-  if (!program || [...parentsIn(program).keys()].some((node) => property(node, 'plugins') && property(node, 'root'))) return undefined;
+  if (!program || [...parentsIn(program).keys()].some((node) => property(node, 'plugins') && property(node, 'root')))
+    return undefined;
   const paths = callsOf(program, CLOUDFLARE_PLUGIN, 'cloudflare').map(({ arguments: [options] }) => {
-    if (options && (options.type !== 'ObjectExpression' || options.properties.some(({ type }) => type === 'SpreadElement'))) return undefined;
+    if (
+      options &&
+      (options.type !== 'ObjectExpression' || options.properties.some(({ type }) => type === 'SpreadElement'))
+    )
+      return undefined;
     const path = property(options, 'configPath');
     if (!path) return '';
     return path.type === 'StringLiteral' ? path.value : undefined;
@@ -82,7 +96,8 @@ function importAfter(last: Node, line: string, text: string): Insertion {
 
 /** Puts code before an item of a list or an object. A comment above that item stays with it. */
 function itemBefore(item: Node, code: string, text: string): Insertion {
-  const at = item.leadingComments?.find(({ start }) => indentAt(text, start ?? 0) !== undefined)?.start ?? item.start ?? 0;
+  const at =
+    item.leadingComments?.find(({ start }) => indentAt(text, start ?? 0) !== undefined)?.start ?? item.start ?? 0;
   const indent = indentAt(text, at);
   return [at, `${inStyleOf(text, code)},${indent === undefined ? ' ' : `\n${indent}`}`];
 }
@@ -93,9 +108,14 @@ export const PLUGIN_IMPORT = `import { sealpost } from '${OWN_PLUGIN}';`;
 /** What holds a plugin in the outermost list around it, with all its conditions. */
 function outermostItem(node: Node, parents: Map<Node, Node>): Node | undefined {
   const parent = parents.get(node);
-  if (parent?.type === 'CallExpression' && parent.callee.type === 'MemberExpression' && /^(push|unshift)$/.test(nameOf(parent.callee.property) ?? ''))
+  if (
+    parent?.type === 'CallExpression' &&
+    parent.callee.type === 'MemberExpression' &&
+    /^(push|unshift)$/.test(nameOf(parent.callee.property) ?? '')
+  )
     return node;
-  if (!parent || !/^(SpreadElement|(Array|Logical|Conditional|Parenthesized|TSAs)Expression)$/.test(parent.type)) return undefined;
+  if (!parent || !/^(SpreadElement|(Array|Logical|Conditional|Parenthesized|TSAs)Expression)$/.test(parent.type))
+    return undefined;
   return outermostItem(parent, parents) ?? (parent.type === 'ArrayExpression' ? node : undefined);
 }
 
@@ -121,9 +141,14 @@ export function withPlugin(text: string, call: string): string | undefined {
 
 export function hasExport(text: string, name: string): boolean {
   const isNamed = (node: Node | null | undefined): boolean =>
-    node?.type === 'VariableDeclaration' ? node.declarations.some(isNamed) : Boolean(node && 'id' in node && nameOf(node.id) === name);
+    node?.type === 'VariableDeclaration'
+      ? node.declarations.some(isNamed)
+      : Boolean(node && 'id' in node && nameOf(node.id) === name);
   const exports = programOf(text)?.body.filter((node) => node.type === 'ExportNamedDeclaration') ?? [];
-  return exports.some(({ specifiers, declaration }) => isNamed(declaration) || specifiers.some(({ exported }) => nameOf(exported) === name));
+  return exports.some(
+    ({ specifiers, declaration }) =>
+      isNamed(declaration) || specifiers.some(({ exported }) => nameOf(exported) === name),
+  );
 }
 
 /** Exports a name of another module, whose path has no ending. Nothing where that is not safe. */
@@ -139,7 +164,8 @@ export function withExport(text: string, name: string, path: string): string | u
 
 /** Sets a nested property. Nothing where an object on the way is computed, or a spread could replace the value. */
 function propertyAt(object: Node, [key = '', ...rest]: string[], value: string, text: string): Insertion | undefined {
-  if (object.type !== 'ObjectExpression' || object.properties.some(({ type }) => type === 'SpreadElement')) return undefined;
+  if (object.type !== 'ObjectExpression' || object.properties.some(({ type }) => type === 'SpreadElement'))
+    return undefined;
   const present = property(object, key);
   if (present) return rest.length > 0 ? propertyAt(present, rest, value, text) : undefined;
   const code = `${key}: ${rest.reduceRight((inner, name) => `{ ${name}: ${inner} }`, value)}`;
@@ -173,6 +199,8 @@ export function withIgnored(text: string, dir: string): string | undefined {
   const body = programOf(text)?.body ?? [];
   const exported = body.find((node) => node.type === 'ExportDefaultDeclaration')?.declaration;
   const variables = body.flatMap((node) => (node.type === 'VariableDeclaration' ? node.declarations : []));
-  const first = firstEntry(exported?.type === 'Identifier' ? variables.find(({ id }) => nameOf(id) === exported.name)?.init : exported);
+  const first = firstEntry(
+    exported?.type === 'Identifier' ? variables.find(({ id }) => nameOf(id) === exported.name)?.init : exported,
+  );
   return first && !/['"\\]/.test(dir) ? insert(text, [itemBefore(first, `{ ignores: ['${dir}'] }`, text)]) : undefined;
 }

@@ -21,7 +21,8 @@ export const HANDLER_CLASS = 'MailEvents';
 const eventsBinding = (service: string) => ({ binding: 'APP_EVENTS', service, entrypoint: HANDLER_CLASS });
 
 /** Workers of one account share the counts of a rate limit that has the same number. */
-const limiterOf = (worker: string): number => ({ sealpost: 1001, 'sealpost-staging': 1002 })[worker] ?? crc32(worker) >>> 1;
+const limiterOf = (worker: string): number =>
+  ({ sealpost: 1001, 'sealpost-staging': 1002 })[worker] ?? crc32(worker) >>> 1;
 
 /** The variables of each provider; `worker` is the Worker's name. */
 const providerVariables = (worker: string, region = 'change-me'): Record<string, string> => ({
@@ -74,7 +75,10 @@ const lines = (...all: Line[]): string => all.filter(Boolean).join('\n');
 
 /** A string of TOML. JSON leaves these three as they are: TOML forbids the first, and the others end a line for JavaScript. */
 const quoted = (text: string): string =>
-  JSON.stringify(text).replace(/[\x7f\u2028\u2029]/g, (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  JSON.stringify(text).replace(
+    /[\x7f\u2028\u2029]/g,
+    (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 
 export function wranglerToml(choices: Choices, names: Names = { title: 'production', worker: 'sealpost' }): string {
   return `${head(names.worker)}\n${environmentToml(choices, names, true)}\n`;
@@ -91,24 +95,41 @@ export function environmentToml(
   const [outbox, dead] = [`"${worker}-outbox"`, `"${worker}-outbox-dead"`];
   /** Only the top level has the comments. */
   const noted = (comment: string, ...rest: Line[]): string => lines(!env && comment && `# ${comment}`, ...rest);
-  const table = (name: string, comment: string, ...keys: Line[]): string => `\n${noted(comment, `[[${prefix}${name}]]`, ...keys)}`;
+  const table = (name: string, comment: string, ...keys: Line[]): string =>
+    `\n${noted(comment, `[[${prefix}${name}]]`, ...keys)}`;
   const consumer = (comment: string, keys: Record<string, string | number>): string =>
-    table('queues.consumers', comment, ...Object.entries({ ...keys, max_retries: 100 }).map(([key, value]) => `${key} = ${value}`));
+    table(
+      'queues.consumers',
+      comment,
+      ...Object.entries({ ...keys, max_retries: 100 }).map(([key, value]) => `${key} = ${value}`),
+    );
   const batches = { max_batch_size: 100, max_batch_timeout: 2, max_concurrency: 2, retry_delay: 60 };
 
   return lines(
-    env && `# \`npx sealpost deploy ${env}\`. It inherits no variables or bindings, and needs a database and queues of its own.`,
+    env &&
+      `# \`npx sealpost deploy ${env}\`. It inherits no variables or bindings, and needs a database and queues of its own.`,
     `[${prefix}vars]`,
     `ENVIRONMENT = "${title}"`,
     !hasObject && `DATABASE_URL = ${placeholder}`,
-    hasObject && jurisdiction && noted('Another value is another database: the mails would have to move.', `DATABASE_JURISDICTION = ${quoted(jurisdiction)}`),
+    hasObject &&
+      jurisdiction &&
+      noted(
+        'Another value is another database: the mails would have to move.',
+        `DATABASE_JURISDICTION = ${quoted(jurisdiction)}`,
+      ),
     providerVariables(worker, region)[provider],
-    noted("This Worker's address, which goes into the links of mails. `sealpost deploy` replaces the placeholder.", `PUBLIC_URL = ${placeholder}`),
+    noted(
+      "This Worker's address, which goes into the links of mails. `sealpost deploy` replaces the placeholder.",
+      `PUBLIC_URL = ${placeholder}`,
+    ),
     `MAIL_FROM = ${quoted(from || 'Sealpost <mail@change-me.invalid>')}`,
     `QUEUE_NAME = ${outbox}`,
     `DEAD_LETTER_QUEUE_NAME = ${dead}`,
     noted("Mails that an app sends with Resend's SDK get UUIDs, as Resend's do.", 'RESEND_IDS = "uuid"'),
-    noted('The dashboard shows recipients and subjects to those who may read them, and logs that. "on_request" asks first.', 'PERSONAL_DATA = "shown"'),
+    noted(
+      'The dashboard shows recipients and subjects to those who may read them, and logs that. "on_request" asks first.',
+      'PERSONAL_DATA = "shown"',
+    ),
     env && env !== 'production' ? STAGING : 'CALLS_AT_ONCE = "6"',
     apps && noted('These apps send through a service binding, without a token.', `BINDING_APPS = ${quoted(apps)}`),
     appWorker &&
@@ -143,7 +164,12 @@ export function environmentToml(
     provider === 'cloudflare' &&
       lines(
         table('send_email', 'Cloudflare Email Service.', 'name = "EMAIL"'),
-        consumer('Its events say what became of each mail.', { queue: `"${worker}-email-events"`, ...batches, max_batch_size: 10, max_concurrency: 1 }),
+        consumer('Its events say what became of each mail.', {
+          queue: `"${worker}-email-events"`,
+          ...batches,
+          max_batch_size: 10,
+          max_concurrency: 1,
+        }),
       ),
     hasObject &&
       table(

@@ -17,5 +17,10 @@ export function withExample(config, getsEvents) {
   }
   const vars = { ...bound, APP_WEBHOOK_URL: '', APP_WEBHOOK_FORWARD: '' };
   const lines = Object.entries(EVENTS).map(([key, value]) => `${key} = "${value}"\n`);
-  return { ...config, vars: { ...config.vars, ...vars }, services: [EVENTS], added: { vars, tables: `\n[[services]]\n${lines.join('')}` } };
+  return {
+    ...config,
+    vars: { ...config.vars, ...vars },
+    services: [EVENTS],
+    added: { vars, tables: `\n[[services]]\n${lines.join('')}` },
+  };
 }

@@ -4,7 +4,10 @@
 /** These rules forbid a blanket `eslint-disable`, and are not silenced by it. */
 const RULES_AGAINST_DISABLING = [
   'unicorn/no-abusive-eslint-disable',
-  ...['eslint-comments', '@eslint-community/eslint-comments'].flatMap((plugin) => [`${plugin}/no-unlimited-disable`, `${plugin}/disable-enable-pair`]),
+  ...['eslint-comments', '@eslint-community/eslint-comments'].flatMap((plugin) => [
+    `${plugin}/no-unlimited-disable`,
+    `${plugin}/disable-enable-pair`,
+  ]),
 ];
 
 /**

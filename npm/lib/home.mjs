@@ -18,8 +18,10 @@ export function hasOuterHome(project) {
 
 /** @param {string} project */
 export function giveOuterHome(project) {
-  const comment = "# Commit this file. It keeps Sealpost's secrets in ~/.local/state/sealpost/, where no dev server serves them.";
-  if (!hasOuterHome(project)) writeFileSync(join(project, ID_FILE), `${comment}\n${randomUUID().slice(0, HASH_CHARS)}\n`);
+  const comment =
+    "# Commit this file. It keeps Sealpost's secrets in ~/.local/state/sealpost/, where no dev server serves them.";
+  if (!hasOuterHome(project))
+    writeFileSync(join(project, ID_FILE), `${comment}\n${randomUUID().slice(0, HASH_CHARS)}\n`);
 }
 
 /** Each checkout has its own, unless `SEALPOST_HOME` names one. @param {string} project */
@@ -38,12 +40,19 @@ export function homeOf(project) {
 export function secretsLeftBehind(project) {
   if (!hasOuterHome(project) || process.env.SEALPOST_HOME) return [];
   const home = homeOf(project);
-  const hasSecrets = (/** @type {string} */ path) => existsSync(path) && readFileSync(path, 'utf8').includes('"keySecrets"');
+  const hasSecrets = (/** @type {string} */ path) =>
+    existsSync(path) && readFileSync(path, 'utf8').includes('"keySecrets"');
   const checkouts = existsSync(dirname(home)) ? readdirSync(dirname(home), { withFileTypes: true }) : [];
   return checkouts
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => join(dirname(home), name))
     .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
-    .filter((path) => /^deployed.*\.json$/.test(basename(path)) && hasSecrets(path) && !hasSecrets(join(home, basename(path))))
-    .map((path) => `this project was deployed from another folder. To use its secrets here, copy ${path} into the folder ${home}.`);
+    .filter(
+      (path) =>
+        /^deployed.*\.json$/.test(basename(path)) && hasSecrets(path) && !hasSecrets(join(home, basename(path))),
+    )
+    .map(
+      (path) =>
+        `this project was deployed from another folder. To use its secrets here, copy ${path} into the folder ${home}.`,
+    );
 }

@@ -49,7 +49,8 @@ export async function withAgent(url, send) {
 
 /** What to do about a request to the Worker that failed with this code, if a proxy or a challenge was in its way. */
 export function networkAdvice(code = '') {
-  if (code.includes(THROUGH_PROXY)) return 'Check that the proxy works and reaches this host, or add the host to NO_PROXY';
+  if (code.includes(THROUGH_PROXY))
+    return 'Check that the proxy works and reaches this host, or add the host to NO_PROXY';
   if (code !== BOT_CHALLENGE) return undefined;
   return "It can also block apps and providers' webhooks. In the domain's security settings, turn off Bot Fight Mode, or exempt this host from the rule that challenges it";
 }

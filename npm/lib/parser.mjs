@@ -23,13 +23,17 @@ import { programDir } from './paths.mjs';
 const program = () => createRequire(import.meta.url)(join(programDir, 'index.js'));
 
 /** The Worker takes any value as its text. @param {Given} given */
-const asTexts = (given) => JSON.stringify(given, (_, value) => (value === given || value === null || value === undefined ? value : String(value)));
+const asTexts = (given) =>
+  JSON.stringify(given, (_, value) =>
+    value === given || value === null || value === undefined ? value : String(value),
+  );
 
 /** @type {(given: Given) => Parsed} */
 export const parseSettings = (given) => JSON.parse(program().parseSettings(asTexts(given)));
 
 /** @type {(given: Given, families: unknown[]) => { settings?: unknown, fault?: Fault }} */
-export const checkSettings = (given, families) => JSON.parse(program().checkSettings(asTexts(given), JSON.stringify(families)));
+export const checkSettings = (given, families) =>
+  JSON.parse(program().checkSettings(asTexts(given), JSON.stringify(families)));
 
 /** @type {(name: string) => { isKnown: boolean, isSecret: boolean, nearest: string | null }} */
 export const settingName = (name) => JSON.parse(program().settingName(name));

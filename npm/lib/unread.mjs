@@ -15,7 +15,9 @@ export function unreadSettings(env, secrets = []) {
     ...Object.keys(vars).flatMap((name) => unknown(name, `under ${table}`)),
     ...secrets.flatMap((name) => unknown(name, "among the Worker's secrets")),
     // Of all environments: a line that was added at the end of the file is in a table of the last one.
-    ...misplaced({ ...top, env: environments }, []).map((what) => `${what} of wrangler.toml has no effect: settings belong under ${table}`),
+    ...misplaced({ ...top, env: environments }, []).map(
+      (what) => `${what} of wrangler.toml has no effect: settings belong under ${table}`,
+    ),
   ];
 }
 
@@ -23,31 +25,45 @@ export function unreadSettings(env, secrets = []) {
 function unknown(name, where) {
   const { isKnown, nearest } = settingName(name);
   const shown = name.replace(/[^!-~]/gu, (character) => `<${codeOf(character)}>`);
-  return isKnown ? [] : `${shown} ${where} is no setting of Sealpost, and has no effect${nearest ? `. Did you mean ${nearest}?` : ''}`;
+  return isKnown
+    ? []
+    : `${shown} ${where} is no setting of Sealpost, and has no effect${nearest ? `. Did you mean ${nearest}?` : ''}`;
 }
 
 /** wrangler's own keys are in lower case. @param {object} table @param {string[]} path @returns {string[]} */
 function misplaced(table, path) {
   return Object.entries(table).flatMap(([key, value]) => {
     if (key === 'vars' && (path.length === 0 || (path.length === 2 && path[0] === 'env'))) return [];
-    if (key === key.toUpperCase() && settingName(key).nearest) return `${key} ${path.length > 0 ? `under [${path.join('.')}]` : 'at the top'}`;
+    if (key === key.toUpperCase() && settingName(key).nearest)
+      return `${key} ${path.length > 0 ? `under [${path.join('.')}]` : 'at the top'}`;
     return typeof value === 'object' ? misplaced(value, Array.isArray(table) ? path : [...path, key]) : [];
   });
 }
 
 /** Warnings about the files beside wrangler.toml. @param {string} env */
 export function unreadFiles(env) {
-  const warnings = otherConfigs().map((file) => `${file} is not read: Sealpost uses only wrangler.toml, whereas wrangler without --config takes ${file}`);
+  const warnings = otherConfigs().map(
+    (file) => `${file} is not read: Sealpost uses only wrangler.toml, whereas wrangler without --config takes ${file}`,
+  );
   for (const file of envFiles(env || 'production')) {
-    const unused = Object.entries(readEnvFiles([file])).flatMap(([name, value]) => (value && value !== process.env[name] ? name : []));
+    const unused = Object.entries(readEnvFiles([file])).flatMap(([name, value]) =>
+      value && value !== process.env[name] ? name : [],
+    );
     /** @type {[string, (name: string) => boolean][]} */
     const cures = [
-      ['secrets and SEALPOST_ variables come from the environment of the command', (name) => settingName(name).isSecret || name.startsWith('SEALPOST_')],
+      [
+        'secrets and SEALPOST_ variables come from the environment of the command',
+        (name) => settingName(name).isSecret || name.startsWith('SEALPOST_'),
+      ],
       ['settings belong in wrangler.toml', (name) => settingName(name).isKnown && !settingName(name).isSecret],
-      ['for the top level of wrangler.toml, wrangler reads only .env and .env.local', (name) => OF_WRANGLER.test(name) && !envFiles(env).includes(file)],
+      [
+        'for the top level of wrangler.toml, wrangler reads only .env and .env.local',
+        (name) => OF_WRANGLER.test(name) && !envFiles(env).includes(file),
+      ],
     ];
     for (const [cure, applies] of cures)
-      if (unused.some(applies)) warnings.push(`Sealpost does not use ${unused.filter(applies).join(', ')} of ${file}: ${cure}`);
+      if (unused.some(applies))
+        warnings.push(`Sealpost does not use ${unused.filter(applies).join(', ')} of ${file}: ${cure}`);
   }
   return warnings;
 }

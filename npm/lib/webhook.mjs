@@ -15,7 +15,9 @@ const BOUND_URL = 'https://app/';
  */
 export function endpointsOf({ vars, services = [] }) {
   const APP_WEBHOOK = services.find(({ binding }) => binding === 'APP_WEBHOOK')?.binding;
-  return parseSettings({ APP_WEBHOOK_URL: vars.APP_WEBHOOK_URL, APP_WEBHOOK }).endpoints.map(({ types, ...endpoint }) => endpoint);
+  return parseSettings({ APP_WEBHOOK_URL: vars.APP_WEBHOOK_URL, APP_WEBHOOK }).endpoints.map(
+    ({ types, ...endpoint }) => endpoint,
+  );
 }
 
 /** The endpoints that an app's `onEvent` serves, which need no address and no secret. */
@@ -30,7 +32,9 @@ export function handlersOf({ vars, services = [] }) {
  */
 export function withSecrets(endpoints, known = '') {
   const { signed } = parseSettings({ APP_WEBHOOK_SECRETS: known });
-  const added = listOf(endpoints.filter(({ name }) => !signed.includes(name)).map(({ name }) => [name, newSigningSecret()]));
+  const added = listOf(
+    endpoints.filter(({ name }) => !signed.includes(name)).map(({ name }) => [name, newSigningSecret()]),
+  );
   return [known, added].filter(Boolean).join(',');
 }
 
@@ -41,13 +45,18 @@ export function withSecrets(endpoints, known = '') {
  */
 export function localEndpoints(config, appPort, given, apps = []) {
   if (given && (!isOnThisMachine(given) || /[,\n]/.test(given))) {
-    throw new Failure('SEALPOST_WEBHOOK_URL must be one address on this machine, such as http://localhost:3000/webhooks/sealpost.');
+    throw new Failure(
+      'SEALPOST_WEBHOOK_URL must be one address on this machine, such as http://localhost:3000/webhooks/sealpost.',
+    );
   }
   const own = endpointsOf(config).filter(({ name }) => ['', 'app', ...apps].includes(name));
   if (given) return (own.length > 0 ? own : [{ name: '' }]).map(({ name }) => ({ name, url: given }));
   return own.map(({ name, url = BOUND_URL }) => {
     if (isOnThisMachine(url)) return { name, url };
-    if (!URL.canParse(url)) throw new Failure('wrangler.toml: APP_WEBHOOK_URL must be a whole address, such as https://app.example.com/webhooks/sealpost.');
+    if (!URL.canParse(url))
+      throw new Failure(
+        'wrangler.toml: APP_WEBHOOK_URL must be a whole address, such as https://app.example.com/webhooks/sealpost.',
+      );
     const { pathname, search } = new URL(url);
     return { name, url: `http://localhost:${appPort}${pathname}${search}` };
   });
@@ -62,7 +71,9 @@ export function localEndpoints(config, appPort, given, apps = []) {
  */
 export function webhookVariables(endpoints, secret, types, handlers = []) {
   const APP_WEBHOOK_URL = listOf([...endpoints, ...handlers].map(({ name, url = BOUND_URL }) => [name, url]));
-  const wanted = parseSettings({ APP_WEBHOOK_URL, APP_WEBHOOK_EVENTS: types }).endpoints.flatMap((one) => one.types.map((type) => [one.name, type]));
+  const wanted = parseSettings({ APP_WEBHOOK_URL, APP_WEBHOOK_EVENTS: types }).endpoints.flatMap((one) =>
+    one.types.map((type) => [one.name, type]),
+  );
   return {
     // Those of the common endpoint have no name, and so must come first.
     ...(types && { APP_WEBHOOK_EVENTS: listOf(wanted.sort(([a], [b]) => a.localeCompare(b))) }),

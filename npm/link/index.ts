@@ -53,7 +53,8 @@ function wranglerRegistry(): string {
 /** The registries in which an app may look for Workers. Cloudflare's Vite plugin takes Miniflare's, which has moved between versions. */
 export function registriesOf(app: string): Registries[] {
   const given = REGISTRY_VARIABLES.flatMap((name) => process.env[name] || []);
-  const ofMiniflare = (from: string): string[] => runtimesOf(from).flatMap(({ folder }) => defaultRegistryOf(folder) ?? []);
+  const ofMiniflare = (from: string): string[] =>
+    runtimesOf(from).flatMap(({ folder }) => defaultRegistryOf(folder) ?? []);
   const paths = given.length > 0 ? given : [wranglerRegistry(), ...ofMiniflare(root), ...ofMiniflare(app)];
   return [...new Set(paths.map((path) => resolve(path)))].map((path) => new Registries(path));
 }
@@ -72,14 +73,21 @@ function bindingsTo(project: string, app: string): (Service & { file: string })[
 /** Says what to do where the app would call the deployed Sealpost. */
 export function remoteBinding(project: string, app: string): string | undefined {
   const found = bindingsTo(project, app).find(({ remote }) => remote);
-  return found && `${found.file}: remove \`remote\` from the binding ${found.binding}. With it, the dev server would send real mail.`;
+  return (
+    found &&
+    `${found.file}: remove \`remote\` from the binding ${found.binding}. With it, the dev server would send real mail.`
+  );
 }
 
 /** The last words of a start. They say "ready" only if nothing is known to keep the app's binding from this stack. */
 export function readiness(project: string, app: string, taken: string[] = []): string {
   const isBound = bindingsTo(project, app).length > 0;
-  const obstacles = new Set(isBound ? [upgradesFor(app), remoteBinding(project, app) ?? devScriptOf(app).remote ?? [], taken].flat() : []);
-  return obstacles.size === 0 ? 'sealpost ready' : ['Sealpost runs, but the app cannot send through it.', ...obstacles].join('\n');
+  const obstacles = new Set(
+    isBound ? [upgradesFor(app), remoteBinding(project, app) ?? devScriptOf(app).remote ?? [], taken].flat() : [],
+  );
+  return obstacles.size === 0
+    ? 'sealpost ready'
+    : ['Sealpost runs, but the app cannot send through it.', ...obstacles].join('\n');
 }
 
 /** Keeps the stack of `sealpost dev` connected until this process ends. Returns its `readiness`. */
@@ -93,7 +101,8 @@ export function linkStack(project: string, home: string): string {
   setInterval(() => {
     const before = taken;
     taken = joinAll();
-    if (taken[0] !== before[0]) sayPart('binding', taken[0] ?? 'the other stack has ended, and the app now reaches this one');
+    if (taken[0] !== before[0])
+      sayPart('binding', taken[0] ?? 'the other stack has ended, and the app now reaches this one');
   }, POLL_MS).unref();
   process.once('exit', () => {
     for (const each of registries) each.part();

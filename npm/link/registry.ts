@@ -41,27 +41,40 @@ export class Registries {
     if (taken && !this.#app) {
       this.part();
       const pid = machine.get(taken)?.owner?.pid;
-      return [`Another ${taken} runs on this machine${pid ? ` (process ${pid})` : ''}, and gets the app's mails. End it, and this stack takes over.`];
+      return [
+        `Another ${taken} runs on this machine${pid ? ` (process ${pid})` : ''}, and gets the app's mails. End it, and this stack takes over.`,
+      ];
     }
     for (const name of own.keys()) this.#appNames.add(name);
     const knowsApp = !this.#app || this.#appNames.size > 0;
-    const others = new Map([...machine].filter(([name]) => knowsApp && !this.#appNames.has(name) && !names.includes(name)));
+    const others = new Map(
+      [...machine].filter(([name]) => knowsApp && !this.#appNames.has(name) && !names.includes(name)),
+    );
     const found = this.#originals(stack).get(workerOf(project, ''));
-    if (found) this.#worker = { ...found, text: JSON.stringify({ ...JSON.parse(found.text), sealpost: { stack, pid: process.pid } }) };
+    if (found)
+      this.#worker = {
+        ...found,
+        text: JSON.stringify({ ...JSON.parse(found.text), sealpost: { stack, pid: process.pid } }),
+      };
     const worker = this.#worker;
-    const sealpost = worker ? names.filter((name) => !this.#appNames.has(name)).map((name) => [name, worker] as const) : [];
+    const sealpost = worker
+      ? names.filter((name) => !this.#appNames.has(name)).map((name) => [name, worker] as const)
+      : [];
 
     const warnings: string[] = [];
     const wanted = new Map<string, Entry>();
     if (this.#app) for (const [name, entry] of [...others, ...sealpost]) wanted.set(join(this.#app, name), entry);
-    for (const [name, entry] of [...own, ...sealpost]) if (!machine.has(name)) wanted.set(join(this.#machine, name), entry);
+    for (const [name, entry] of [...own, ...sealpost])
+      if (!machine.has(name)) wanted.set(join(this.#machine, name), entry);
     for (const { binding, service } of project.services ?? []) {
       // The stack runs the top level, and the app may run any environment.
       const targets = environmentsOf(project).map(([, table]) => bindingIn(table, binding)?.service ?? '');
       const entry = [own, others].flatMap((entries) => targets.flatMap((name) => entries.get(name) ?? []))[0];
       if (entry) wanted.set(join(stack, String(service)), entry);
       else if (/^APP_EVENTS/.test(binding) && own.size > 0) {
-        warnings.push(`${binding} names the Worker ${service}, which does not run here, so its events wait. Vite runs ${[...own.keys()].join(', ')}.`);
+        warnings.push(
+          `${binding} names the Worker ${service}, which does not run here, so its events wait. Vite runs ${[...own.keys()].join(', ')}.`,
+        );
       }
     }
     this.#keep(wanted);
@@ -82,7 +95,8 @@ export class Registries {
     for (const [path, entry] of wanted) {
       const [present, last] = [entryAt(path), this.#copies.get(path)];
       // Of two dev servers on one stack, the later one keeps the events.
-      if (present && last?.text === entry.text && (present.text !== entry.text || +last.touched === +entry.touched)) continue;
+      if (present && last?.text === entry.text && (present.text !== entry.text || +last.touched === +entry.touched))
+        continue;
       unlessGone(() => {
         mkdirSync(dirname(path), { recursive: true });
         if (present?.text !== entry.text) writeFileSync(path, entry.text);
@@ -109,7 +123,9 @@ function entryAt(path: string): Entry | undefined {
     const [touched, text] = [statSync(path).mtime, readFileSync(path, 'utf8')];
     return { touched, text, owner: JSON.parse(text).sealpost };
   });
-  return entry && Date.now() - +entry.touched < STALE_MS && (!entry.owner || lives(entry.owner.pid)) ? entry : undefined;
+  return entry && Date.now() - +entry.touched < STALE_MS && (!entry.owner || lives(entry.owner.pid))
+    ? entry
+    : undefined;
 }
 
 export const lives = (pid: number): boolean => unlessGone(() => process.kill(pid, 0)) ?? false;

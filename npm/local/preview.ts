@@ -46,7 +46,10 @@ export class Preview {
     const family = named || previews[0]?.family;
     const own = previews.filter((each) => each.family === family);
     const mail = pick(url, own);
-    if (part) return mail && part === 'html' ? framed(url, mail.html, { key: PICTURES, sandbox: MEASURED }) : json({ error: 'there is no such preview' }, 404);
+    if (part)
+      return mail && part === 'html'
+        ? framed(url, mail.html, { key: PICTURES, sandbox: MEASURED })
+        : json({ error: 'there is no such preview' }, 404);
 
     const families = [...Map.groupBy(previews, (each) => each.family)].map(([name, all]) => {
       const line = html`<strong>${name}</strong><span class="line soft" dir="auto">${pick(url, all)?.subject}</span>`;
@@ -85,7 +88,10 @@ ${mail && 'Below is the last version that did.'}</p><pre>${this.#mistakes}</pre>
 /** A text that is another after each change of the project's files. */
 function stampOf(folder: string): string {
   try {
-    const paths = ['families.toml', ...filesIn(join(folder, 'templates')).map((name: string) => join('templates', name))];
+    const paths = [
+      'families.toml',
+      ...filesIn(join(folder, 'templates')).map((name: string) => join('templates', name)),
+    ];
     const stamps = paths.map((path) => {
       const stats = statSync(join(folder, path), { throwIfNoEntry: false });
       return [path, stats?.ino, stats?.size, stats?.ctimeMs];

@@ -14,7 +14,12 @@ export function isForSite({ url = '' }: IncomingMessage): boolean {
   return PATHS.test(url);
 }
 
-export async function answerSite(inbox: Inbox, preview: Preview | undefined, request: IncomingMessage, response: ServerResponse): Promise<void> {
+export async function answerSite(
+  inbox: Inbox,
+  preview: Preview | undefined,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
   const { status, headers, body } = await reply(inbox, preview, request).catch((error) => {
     if (error instanceof Failure) return json({ error: error.message }, 503);
     throw error;
@@ -30,11 +35,13 @@ async function reply(inbox: Inbox, preview: Preview | undefined, request: Incomi
   const method = request.method === 'HEAD' ? 'GET' : (request.method ?? '');
   const isPreview = url.pathname.startsWith('/preview');
   // As under the model's own `/_/`: any site in the same browser could send this, or lead a name of its own here.
-  const isOurs = ['127.0.0.1', 'localhost', '[::1]'].includes(url.hostname) && (origin === undefined || origin === url.origin);
+  const isOurs =
+    ['127.0.0.1', 'localhost', '[::1]'].includes(url.hostname) && (origin === undefined || origin === url.origin);
   if (!isOurs && (method !== 'GET' || isPreview || url.pathname.startsWith('/_/'))) {
     return json({ error: 'this is only answered at 127.0.0.1 or localhost, and not to a page of another origin' }, 403);
   }
   const answer = isPreview ? preview?.answer(url) : await inbox.answer(method, url);
-  if (!answer) return json({ error: 'there is no project to preview: run sealpost dev, or name one with --project' }, 404);
+  if (!answer)
+    return json({ error: 'there is no project to preview: run sealpost dev, or name one with --project' }, 404);
   return 'body' in answer ? answer : page(answer, preview !== undefined);
 }

@@ -14,7 +14,8 @@ const FILE_BYTES_MAX = 200_000_000;
 const ADDRESSES_BYTES_MAX = 56_000;
 /** Each imported suppression stores the id. */
 const ID_CHARS = 16;
-const ONE_BY_ONE = 'For such an import, check each address with `recipient`, and lift only those that it alone has suppressed.';
+const ONE_BY_ONE =
+  'For such an import, check each address with `recipient`, and lift only those that it alone has suppressed.';
 /** Codes of `crates/command/src/exit.rs`. */
 const EXIT = { done: 0, notConfirmed: 4, linesLeftOut: 7 };
 
@@ -72,7 +73,11 @@ async function run(options: Options, send: (job: Job) => Promise<Outcome>): Prom
     return EXIT.notConfirmed;
   }
   const { report, lines, code } = await send(job);
-  say(options.json === 'true' ? JSON.stringify(report) : [...lines, ...(job.dryRun ? ['This was a dry run: nothing was changed.'] : [])].join('\n'));
+  say(
+    options.json === 'true'
+      ? JSON.stringify(report)
+      : [...lines, ...(job.dryRun ? ['This was a dry run: nothing was changed.'] : [])].join('\n'),
+  );
   return code;
 }
 
@@ -104,13 +109,22 @@ async function sendSome(job: Job, waiting: Entry[], undo?: true): Promise<[Entry
   try {
     const answer = await worker.post<Answer>('suppressions/import', () => {
       addresses = fitting(waiting.slice(0, worker.rowsMax));
-      return { addresses, reason: waiting[0]?.reason, family: options.family, note: options.note, importId, undo, dryRun };
+      return {
+        addresses,
+        reason: waiting[0]?.reason,
+        family: options.family,
+        note: options.note,
+        importId,
+        undo,
+        dryRun,
+      };
     });
     return [waiting.splice(0, addresses.length), answer];
   } catch (error) {
     // A Worker up to 0.5.0 refuses `importId`.
     if (!(error instanceof Failure) || error.cause !== 'order_invalid' || !importId) throw error;
-    if (undo) throw new Failure(`The Worker is of an earlier release, whose imports cannot be taken back. ${ONE_BY_ONE}`);
+    if (undo)
+      throw new Failure(`The Worker is of an earlier release, whose imports cannot be taken back. ${ONE_BY_ONE}`);
     tell(`The Worker is of an earlier release. Only an import after ${worker.commands.deploy()} can be taken back.`);
     job.importId = undefined;
     return sendSome(job, waiting);
@@ -127,7 +141,9 @@ async function sendUndo(job: Job): Promise<Outcome> {
   const waiting = [...new Map(list.entries.map((entry) => [entry.address, entry])).values()];
   const report = { dryRun, addresses: waiting.length, undone: 0, stillSuppressed: 0 };
   while (waiting.length > 0) {
-    const [, { undone = 0, unchanged }] = await sendSome(job, waiting, true).catch((error) => Promise.reject(interrupted(error, report.undone, job)));
+    const [, { undone = 0, unchanged }] = await sendSome(job, waiting, true).catch((error) =>
+      Promise.reject(interrupted(error, report.undone, job)),
+    );
     report.undone += undone;
     report.stillSuppressed += unchanged;
     worker.progress('checked', `${figure(report.addresses - waiting.length)} of ${figure(report.addresses)} addresses`);
@@ -146,7 +162,9 @@ function undoCommand({ options, worker }: Job): string {
     if (/^[\w./:-]+$/.test(word)) return word;
     return process.platform === 'win32' ? `"${word}"` : `'${word.replaceAll("'", "'\\''")}'`;
   };
-  const flags = ['file', 'reason', 'family'].flatMap((name) => (options[name] ? [`--${name}`, quoted(options[name])] : []));
+  const flags = ['file', 'reason', 'family'].flatMap((name) =>
+    options[name] ? [`--${name}`, quoted(options[name])] : [],
+  );
   return worker.commands.command(`lift-suppression ${flags.join(' ')}`);
 }
 
@@ -165,25 +183,41 @@ async function sendImport(job: Job): Promise<Outcome> {
         worker.progress(dryRun ? 'checked' : 'imported', `${figure(done)} of ${figure(entries.length)} addresses`);
       }
     } catch (error) {
-      if (!(error instanceof Failure) || error.cause !== 'family_unknown' || options.family !== undefined) throw interrupted(error, done, job);
-      for (const { at } of waiting) report.leftOut.push({ at, why: 'it is an unsubscription, and no family has unsubscribe = true: import it with --family' });
+      if (!(error instanceof Failure) || error.cause !== 'family_unknown' || options.family !== undefined)
+        throw interrupted(error, done, job);
+      for (const { at } of waiting)
+        report.leftOut.push({
+          at,
+          why: 'it is an unsubscription, and no family has unsubscribe = true: import it with --family',
+        });
     }
   }
   report.leftOut.sort((one, other) => one.at - other.at);
   report.lifted.sort((one, other) => one - other);
-  const undo = job.importId && !dryRun && done > 0 ? [`To take it back, keep the file and run ${undoCommand(job)}.`] : [];
-  return { report, lines: [...shown(report), ...undo], code: report.leftOut.length > 0 ? EXIT.linesLeftOut : EXIT.done };
+  const undo =
+    job.importId && !dryRun && done > 0 ? [`To take it back, keep the file and run ${undoCommand(job)}.`] : [];
+  return {
+    report,
+    lines: [...shown(report), ...undo],
+    code: report.leftOut.length > 0 ? EXIT.linesLeftOut : EXIT.done,
+  };
 }
 
 /** As many of the first addresses as one request holds. */
 function fitting(entries: Entry[]): string[] {
   const addresses = entries.map(({ address }) => address);
-  return Buffer.byteLength(JSON.stringify(addresses)) <= ADDRESSES_BYTES_MAX ? addresses : fitting(entries.slice(0, entries.length / 2));
+  return Buffer.byteLength(JSON.stringify(addresses)) <= ADDRESSES_BYTES_MAX
+    ? addresses
+    : fitting(entries.slice(0, entries.length / 2));
 }
 
 function add(report: Report, reason: Reason, sent: Entry[], answer: Answer): void {
   const { suppressed = 0, unchanged = 0 } = report.reasons[reason] ?? {};
-  report.reasons[reason] = { families: answer.families, suppressed: suppressed + answer.suppressed, unchanged: unchanged + answer.unchanged };
+  report.reasons[reason] = {
+    families: answer.families,
+    suppressed: suppressed + answer.suppressed,
+    unchanged: unchanged + answer.unchanged,
+  };
   for (const [position, { at }] of sent.entries()) {
     if (answer.lifted.includes(position)) report.lifted.push(at);
     if (answer.invalid.includes(position)) report.leftOut.push({ at, why: 'its address is not valid' });

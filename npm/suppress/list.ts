@@ -1,7 +1,17 @@
 // Decides whom a file suppresses, and why. A wrong suppression loses mail, so a row in doubt is left out and named.
 import { WrongArguments } from '../lib/say.mjs';
 import { decoded, type LeftOut, type Row, refuseTooMany, rowsOf } from './rows.ts';
-import { COLUMNS, FILES, folded, MENTIONED_REASON, REASON_WORDS, REASONS, REPLIES, type Reason, WORDS } from './words.ts';
+import {
+  COLUMNS,
+  FILES,
+  folded,
+  MENTIONED_REASON,
+  REASON_WORDS,
+  REASONS,
+  REPLIES,
+  type Reason,
+  WORDS,
+} from './words.ts';
 
 const NO_REASON = 'it gives no reason that Sealpost knows: say which with --reason';
 const NOT_SUPPRESSED = 'it does not say that the address is suppressed';
@@ -9,7 +19,10 @@ const REACTIVATED = 'the file says that the address was reactivated';
 
 /** `Name <a@b>` or `a@b`, up to the next one. The Worker checks the address itself. */
 const EMAIL = String.raw`(?:mailto:)?([^\s<>@,;:"]{1,254}@[^\s<>@,;"'’”]{1,254})`;
-const MAILBOX = new RegExp(String.raw`(?:(?:"[^"]*" *|(?!\d{3})[^<>@:;"]{0,256})<${EMAIL}>|["'‘“]?${EMAIL}["'’”]?)(?:[\s,;]+|$)`, 'giy');
+const MAILBOX = new RegExp(
+  String.raw`(?:(?:"[^"]*" *|(?!\d{3})[^<>@:;"]{0,256})<${EMAIL}>|["'‘“]?${EMAIL}["'’”]?)(?:[\s,;]+|$)`,
+  'giy',
+);
 
 export interface Entry {
   at: number;
@@ -81,8 +94,12 @@ function layoutOf(names: string[], fileName: string, mentionsReason: boolean): L
   const roles = names.map((name) => Object.entries(COLUMNS).find(([, column]) => column.test(name))?.[0]);
   const [sorted, title] = [names.filter(Boolean).sort().join(' '), fileName.toLowerCase().replace(/[_\d]/g, ' ')];
   const kinds = FILES.filter(({ name, columns }) => name.test(title) || columns?.test(sorted)).map(({ kind }) => kind);
-  if (kinds.includes('allowlist')) throw new WrongArguments('By its name or its columns, this is an allowlist: its addresses must not be suppressed.');
-  const isPlain = !mentionsReason && kinds.length === 0 && roles.every((role, column) => !names[column] || role === 'address' || role === 'remark');
+  if (kinds.includes('allowlist'))
+    throw new WrongArguments('By its name or its columns, this is an allowlist: its addresses must not be suppressed.');
+  const isPlain =
+    !mentionsReason &&
+    kinds.length === 0 &&
+    roles.every((role, column) => !names[column] || role === 'address' || role === 'remark');
   return { names, roles, isPlain, reason: REASONS.find((reason) => kinds.length === 1 && kinds[0] === reason) };
 }
 
@@ -95,8 +112,10 @@ function addressesOf({ cells }: Row, { roles }: Layout): string[] | string {
   const lists = candidates.map(mailboxes).filter((list) => list.length > 0);
   if (lists.length === 0) return 'it has no address that can be read';
   const isOnlyAddresses = !hasHeader && lists.length === candidates.length;
-  if (!isOnlyAddresses && new Set(lists.map(String)).size > 1) return 'it has several addresses among other fields, and one may not be a recipient';
-  if (!hasHeader && candidates.some((cell) => /^\S*@\S*$/.test(cell) && mailboxes(cell).length === 0)) return 'one of its addresses cannot be read';
+  if (!isOnlyAddresses && new Set(lists.map(String)).size > 1)
+    return 'it has several addresses among other fields, and one may not be a recipient';
+  if (!hasHeader && candidates.some((cell) => /^\S*@\S*$/.test(cell) && mailboxes(cell).length === 0))
+    return 'one of its addresses cannot be read';
   return lists.flat();
 }
 
@@ -105,7 +124,9 @@ function mailboxes(cell: string): string[] {
   const text = cell.replace(/[\u200b\u200e\u200f\u202a-\u202e\ufeff]|^([-*•]|\d+[.)]) |\s#[^@]*$/g, '').trim();
   const matches = [...text.matchAll(MAILBOX)];
   if (matches.map(([whole]) => whole).join('') !== text || REPLIES.noSuchAddress.test(text)) return [];
-  return matches.map(([, named, bare]) => (named ?? bare ?? '').replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase()));
+  return matches.map(([, named, bare]) =>
+    (named ?? bare ?? '').replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase()),
+  );
 }
 
 const reasonNamed = (word: string): Reason | undefined => REASONS.find((reason) => REASON_WORDS[reason].test(word));
@@ -114,14 +135,17 @@ function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { wh
   const fields = layout.names.length
     ? layout.names.map((name, column) => ({ name, role: layout.roles[column], text: cells[column] ?? '' }))
     : cells.filter((text) => text && mailboxes(text).length === 0).map((text) => ({ name: '', role: 'reason', text }));
-  const of = (role: keyof typeof COLUMNS) => fields.filter((field) => field.role === role).map(({ name, text }) => ({ name, text, word: folded(text) }));
+  const of = (role: keyof typeof COLUMNS) =>
+    fields.filter((field) => field.role === role).map(({ name, text }) => ({ name, text, word: folded(text) }));
   const isYes = ({ word }: { word: string }): boolean => WORDS.yes.test(word);
   const mayBeYes = ({ word }: { word: string }): boolean => word !== '' && !WORDS.no.test(word);
   const told = [...of('state'), ...of('reason')];
 
   const isSwitchedOff = of('inForce').some((field) => field.name === 'suppresssending' && !isYes(field));
-  if (isSwitchedOff || of('ended').some(mayBeYes) || told.some(({ word }) => WORDS.ended.test(word))) return { why: REACTIVATED };
-  if (told.some(({ text }) => REPLIES.passing.test(text))) return { why: 'it is a soft bounce or a block, so the address may be good' };
+  if (isSwitchedOff || of('ended').some(mayBeYes) || told.some(({ word }) => WORDS.ended.test(word)))
+    return { why: REACTIVATED };
+  if (told.some(({ text }) => REPLIES.passing.test(text)))
+    return { why: 'it is a soft bounce or a block, so the address may be good' };
   const harmless = told.find(({ word }) => WORDS.harmless.test(word));
   if (harmless) return { why: `"${harmless.word}" is no reason to suppress an address` };
   const unknown = of('state').find(({ word }) => word && !reasonNamed(word) && !WORDS.neutral.test(word));
@@ -130,7 +154,11 @@ function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { wh
 
   const named = REASONS.find((reason) => told.some(({ word }) => REASON_WORDS[reason].test(word)));
   // An unsubscription may be entered by hand, and Postmark writes each as a manual suppression by the recipient.
-  if (named === 'manual' && ((given ?? layout.reason) === 'unsubscribed' || told.some(({ word }) => word === 'recipient'))) return 'unsubscribed';
+  if (
+    named === 'manual' &&
+    ((given ?? layout.reason) === 'unsubscribed' || told.some(({ word }) => word === 'recipient'))
+  )
+    return 'unsubscribed';
   if (named) return named;
   const flags = of('happened');
   const flagged = flags.filter(isYes).map(({ name }) => reasonNamed(name.replace(/^(is|has)|(at|on)$/g, '')));

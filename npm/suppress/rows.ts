@@ -11,7 +11,8 @@ const RECORD_LINES_MAX = 100;
 export const ADDRESSES_MAX = 1_000_000;
 
 export function refuseTooMany(addresses: number): void {
-  if (addresses > ADDRESSES_MAX) throw new WrongArguments(`The file has more than ${ADDRESSES_MAX.toLocaleString('en')} addresses. Split it.`);
+  if (addresses > ADDRESSES_MAX)
+    throw new WrongArguments(`The file has more than ${ADDRESSES_MAX.toLocaleString('en')} addresses. Split it.`);
 }
 
 export interface Row {
@@ -49,19 +50,23 @@ export function decoded(bytes: Buffer): string {
 function* jsonRows(text: string): Iterable<Row | LeftOut> {
   // The pages of an API may follow each other in one file.
   const pages = parsedJson(`[${text}]`) ?? parsedJson(`[${text.replace(/([\]}])\s*(?=[[{])/g, '$1,')}]`);
-  if (!pages) throw new WrongArguments('The file begins as JSON, but is not valid JSON. It may be cut off: export it again.');
+  if (!pages)
+    throw new WrongArguments('The file begins as JSON, but is not valid JSON. It may be cut off: export it again.');
   let at = 0;
   const entries = pages.flatMap(entriesOf);
   refuseTooMany(entries.length);
   for (const entry of entries) {
     const isObject = typeof entry === 'object' && entry !== null;
     const names = isObject && !Array.isArray(entry) ? Object.keys(entry).map(folded) : [];
-    const cells = (isObject ? Object.values(entry) : [entry]).map((value) => (typeof value === 'string' ? value.trim() : JSON.stringify(value)));
+    const cells = (isObject ? Object.values(entry) : [entry]).map((value) =>
+      typeof value === 'string' ? value.trim() : JSON.stringify(value),
+    );
     at += 1;
     yield { at, names, cells };
   }
   const last = Object(pages.at(-1));
-  if (last.has_more || last.NextToken || last.TotalCount > at) yield { at: at + 1, why: 'the export goes on in another page: fetch and import that too' };
+  if (last.has_more || last.NextToken || last.TotalCount > at)
+    yield { at: at + 1, why: 'the export goes on in another page: fetch and import that too' };
 }
 
 function parsedJson(text: string): unknown[] | undefined {
@@ -104,7 +109,10 @@ function* textRows(lines: string[]): Iterable<Row | LeftOut> {
     const header = headerOf(line, any);
     // Exports may follow each other in one file, but a broken row with the word "Recipient" begins none.
     if (header && (!hasRows || header.isCertain || String(header.names) === String(names))) {
-      [names, delimiters] = header.names.length === 1 && COLUMNS.address.test(String(header.names)) ? [[], any] : [header.names, [header.delimiter]];
+      [names, delimiters] =
+        header.names.length === 1 && COLUMNS.address.test(String(header.names))
+          ? [[], any]
+          : [header.names, [header.delimiter]];
     } else if (index < start || /^\s*(#|\/\/)/.test(line)) {
       if (line.includes('@')) yield { at, why: 'it is a comment, or stands above the header' };
     } else {
@@ -122,13 +130,20 @@ function* textRows(lines: string[]): Iterable<Row | LeftOut> {
   }
 }
 
-function headerOf(line: string, delimiters: string[]): { names: string[]; delimiter: string; isCertain: boolean } | undefined {
+function headerOf(
+  line: string,
+  delimiters: string[],
+): { names: string[]; delimiter: string; isCertain: boolean } | undefined {
   if (line.includes('@')) return undefined;
-  const readings = delimiters.map((delimiter) => ({ delimiter, names: (cellsOf(line, [delimiter]) ?? []).map(folded) }));
+  const readings = delimiters.map((delimiter) => ({
+    delimiter,
+    names: (cellsOf(line, [delimiter]) ?? []).map(folded),
+  }));
   const { names, delimiter } = readings.reduce((best, one) => (one.names.length > best.names.length ? one : best));
   const known = names.filter((name) => Object.values(COLUMNS).some((column) => column.test(name)));
   const has = (column: RegExp): boolean => names.some((name) => column.test(name));
-  const isHeader = has(COLUMNS.address) || has(COLUMNS.sender) || (names.length > 1 && [COLUMNS.state, COLUMNS.reason].some(has));
+  const isHeader =
+    has(COLUMNS.address) || has(COLUMNS.sender) || (names.length > 1 && [COLUMNS.state, COLUMNS.reason].some(has));
   return isHeader ? { names, delimiter, isCertain: known.length > Math.max(1, names.length / 2) } : undefined;
 }
 

@@ -9,7 +9,8 @@ export const folded = (text: string): string => text.toLowerCase().replace(/[^\p
 const oneOf = (words: string): RegExp => new RegExp(`^(${words.trim().split(/\s+/).join('|')})$`);
 
 export const COLUMNS = {
-  address: oneOf(`(to|recipient|destination|suppressed|bounced|blocked|customer|user|contact|subscriber)?(e?mails?|(e?mail)?add?ress(e[sn]?)?)
+  address:
+    oneOf(`(to|recipient|destination|suppressed|bounced|blocked|customer|user|contact|subscriber)?(e?mails?|(e?mail)?add?ress(e[sn]?)?)
     to rcpt recipients? destination empfänger adressee?mail courriel correo(electrónico)?`),
   sender: oneOf('((ab)?sender|(mail)?from|replyto)(email)?(address)?'),
   /** One of a few words, so that an unknown one may mean "in good standing". */
@@ -43,7 +44,8 @@ export const WORDS = {
   neutral: oneOf('suppress(ed|ion) inactive subscriptionchange null 0?[56]\\d*'),
   ended: oneOf('reactivated resubscribed unsuppressed lifted'),
   /** These leave a line out even where any text may stand. */
-  harmless: oneOf(`(soft|transient|temporary)(bounce[ds]?|failure)? undetermined block(s|ed)? deferred delayed mailboxfull autoresponder
+  harmless:
+    oneOf(`(soft|transient|temporary)(bounce[ds]?|failure)? undetermined block(s|ed)? deferred delayed mailboxfull autoresponder
     deliver(y|ed) sent open(ed)? click(ed)? subscribed? active`),
 };
 

@@ -33,7 +33,9 @@ export function serveClients(create: () => Promise<TestClient>) {
     try {
       if (url === INBOX_URL) {
         const result = await resultOf((await request.json()) as Call, miniflare);
-        return new Response(JSON.stringify({ result }, (_, value) => (value instanceof Uint8Array ? [...value] : value)));
+        return new Response(
+          JSON.stringify({ result }, (_, value) => (value instanceof Uint8Array ? [...value] : value)),
+        );
       }
       // Miniflare has a Request class of its own, which that of Node.js cannot copy.
       const init = { method, headers: [...headers], body: request.body && (await request.arrayBuffer()) };

@@ -1,6 +1,13 @@
 // `sealpost/testing`: a Sealpost in memory, for an app's own tests.
 import { createHmac, randomUUID } from 'node:crypto';
-import { type Client, createClient, type EventDetails, type EventType, type FamilyName, type MailEvent } from 'sealpost';
+import {
+  type Client,
+  createClient,
+  type EventDetails,
+  type EventType,
+  type FamilyName,
+  type MailEvent,
+} from 'sealpost';
 import { findProject } from '../lib/folders.mjs';
 import { parseSettings } from '../lib/parser.mjs';
 import { serveClients } from './binding.ts';
@@ -66,7 +73,11 @@ const WEBHOOK_URL = 'http://localhost/webhooks/sealpost';
 
 /** Makes a client whose Sealpost is new, empty and in memory. It runs the Worker's own code, and uses no port and no file of its own. */
 export async function createTestClient(settings: TestSettings = {}): Promise<TestClient> {
-  const { core, host } = await openMemory(settings.project ?? findProject(), settings.vars ?? {}, settings.now?.getTime() ?? Date.now());
+  const { core, host } = await openMemory(
+    settings.project ?? findProject(),
+    settings.vars ?? {},
+    settings.now?.getTime() ?? Date.now(),
+  );
   const { producerToken: token, webhookSecret: providerSecret, appWebhookSecret } = host.secrets;
   const secret = settings.secret ?? appWebhookSecret;
   const mails: TestMail[] = [];
@@ -81,7 +92,14 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   async function answer(request: Request, app: string | undefined): Promise<Response> {
     const { pathname, search } = new URL(request.url);
     const bytes = new Uint8Array(await request.arrayBuffer());
-    const text = await core.respond(request.method, pathname, search.slice(1) || undefined, [...request.headers].flat(), bytes, app);
+    const text = await core.respond(
+      request.method,
+      pathname,
+      search.slice(1) || undefined,
+      [...request.headers].flat(),
+      bytes,
+      app,
+    );
     const { status, headers, body } = JSON.parse(text) as { status: number; headers: [string, string][]; body: string };
     return new Response(body || null, { status, headers });
   }
@@ -126,16 +144,30 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
 
   async function report({ id }: { id: string }, type: ReportType, details?: unknown): Promise<Request> {
     const mail = host.accepted.find((each) => idOf(each) === id);
-    if (!mail) throw new Error(`No mail with the id ${id} has gone out, so no provider can report on it. \`status\` says where it stands.`);
+    if (!mail)
+      throw new Error(
+        `No mail with the id ${id} has gone out, so no provider can report on it. \`status\` says where it stands.`,
+      );
     // Of two reports at one time, neither would be the later one.
     host.pass(1);
     const at = new Date(host.nowMs()).toISOString();
-    const usual = { bounce: { type: 'Permanent', subType: 'General' }, click: { link: linksOf(mail.html, mail.text)[0], timestamp: at } };
+    const usual = {
+      bounce: { type: 'Permanent', subType: 'General' },
+      click: { link: linksOf(mail.html, mail.text)[0], timestamp: at },
+    };
     const tags = Object.fromEntries(mail.tags.map(({ name, value }) => [name, value]));
     const data = { email_id: mail.messageId, to: [mail.to].flat(), tags, ...usual, ...(details as object) };
     const feed = client.events();
     for await (const _ of feed);
-    const response = await fetch(signed('http://localhost/v1/receipts/resend', randomUUID(), { type, created_at: at, data }, providerSecret, host.nowMs()));
+    const response = await fetch(
+      signed(
+        'http://localhost/v1/receipts/resend',
+        randomUUID(),
+        { type, created_at: at, data },
+        providerSecret,
+        host.nowMs(),
+      ),
+    );
     if (thrown.length > 0) throw thrown.shift();
     for await (const event of feed) if (event.type === type && event.data.email_id === id) return sign(event);
     throw new Error(`Sealpost makes no event "${type}" of this report: ${await response.text()}`);
@@ -174,14 +206,30 @@ function idOf({ tags }: Accepted): string {
 
 function testMail(mail: Accepted, family: FamilyName): TestMail {
   const { from, to, cc = [], bcc = [], reply_to: replyTo = [], subject, html, text, headers = {} } = mail;
-  const attachments = (mail.attachments ?? []).map(({ filename, content_type: contentType, content_id: contentId, content, path }) => ({
-    filename,
-    ...(contentType && { contentType }),
-    ...(contentId && { contentId }),
-    ...(content === undefined ? { path } : { content: new Uint8Array(Buffer.from(content, 'base64')) }),
-  }));
+  const attachments = (mail.attachments ?? []).map(
+    ({ filename, content_type: contentType, content_id: contentId, content, path }) => ({
+      filename,
+      ...(contentType && { contentType }),
+      ...(contentId && { contentId }),
+      ...(content === undefined ? { path } : { content: new Uint8Array(Buffer.from(content, 'base64')) }),
+    }),
+  );
   const links = linksOf(html, text);
-  return { id: idOf(mail), family, from, to: [to].flat(), cc, bcc, replyTo: [replyTo].flat(), subject, html, text, headers, attachments, links };
+  return {
+    id: idOf(mail),
+    family,
+    from,
+    to: [to].flat(),
+    cc,
+    bcc,
+    replyTo: [replyTo].flat(),
+    subject,
+    html,
+    text,
+    headers,
+    attachments,
+    links,
+  };
 }
 
 /** The webhook's body for an event. That of a mail with a UUID has no `id`. */

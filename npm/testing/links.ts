@@ -7,10 +7,14 @@ const CODE_POINT_MAX = 0x10ffff;
 
 /** The web addresses that a reader can follow, each once: those of the HTML's anchors, and then those of the text. */
 export function linksOf(html = '', text = ''): string[] {
-  const anchors = html.replace(/<!--.*?-->/gs, '').matchAll(/<a\s(?:[^>]*?\s)?href\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+))/gi);
+  const anchors = html
+    .replace(/<!--.*?-->/gs, '')
+    .matchAll(/<a\s(?:[^>]*?\s)?href\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+))/gi);
   const inHtml = [...anchors].map(([, double, single, bare]) => unescaped(double ?? single ?? bare ?? '').trim());
   // Punctuation after an address belongs to the sentence, unless the HTML has the same address.
-  const inText = (text.match(/https?:\/\/[^\s<>"\p{Cf}]+/giu) ?? []).map((link) => (inHtml.includes(link) ? link : link.replace(/[.,;:!?)\]]+$/, '')));
+  const inText = (text.match(/https?:\/\/[^\s<>"\p{Cf}]+/giu) ?? []).map((link) =>
+    inHtml.includes(link) ? link : link.replace(/[.,;:!?)\]]+$/, ''),
+  );
   return [...new Set([...inHtml, ...inText])].filter((link) => /^https?:/i.test(link));
 }
 

@@ -25,7 +25,14 @@ export interface Accepted {
 }
 
 interface Core {
-  respond(method: string, path: string, query: string | undefined, headers: string[], body: Uint8Array, boundApp?: string): Promise<string>;
+  respond(
+    method: string,
+    path: string,
+    query: string | undefined,
+    headers: string[],
+    body: Uint8Array,
+    boundApp?: string,
+  ): Promise<string>;
   deliver(): Promise<void>;
 }
 
@@ -110,13 +117,20 @@ export class Host {
 }
 
 /** Starts the core with the project of a folder; `vars` are laid over those of its wrangler.toml. */
-export async function openMemory(folder: string, vars: Record<string, string>, nowMs: number): Promise<{ core: Core; host: Host }> {
+export async function openMemory(
+  folder: string,
+  vars: Record<string, string>,
+  nowMs: number,
+): Promise<{ core: Core; host: Host }> {
   const configPath = resolve(folder, 'wrangler.toml');
   if (!existsSync(join(folder, 'families.toml')) || !existsSync(configPath)) {
-    throw new Error(`${resolve(folder)} is no Sealpost project. Name the folder with wrangler.toml and families.toml in the settings: { project: 'mail' }.`);
+    throw new Error(
+      `${resolve(folder)} is no Sealpost project. Name the folder with wrangler.toml and families.toml in the settings: { project: 'mail' }.`,
+    );
   }
   const program = createRequire(import.meta.url)(join(programDir, 'index.js')) as Program;
-  if (!program.Memory) throw new Error('The build of `npm start` lacks sealpost/testing: run `npm run build` in the clone.');
+  if (!program.Memory)
+    throw new Error('The build of `npm start` lacks sealpost/testing: run `npm run build` in the clone.');
   const { families, templates } = compileProject(folder);
   const texts = [JSON.stringify(families), JSON.stringify(templates)] as const;
   const hash = createHash('sha256').update(texts.join()).digest('hex');
@@ -127,7 +141,10 @@ export async function openMemory(folder: string, vars: Record<string, string>, n
   if (!installed) program.installProject(...texts);
   installed = hash;
   try {
-    const config = JSON.parse(program.tomlToJson(readFileSync(configPath, 'utf8'))) as { vars?: object; r2_buckets?: { binding: string }[] };
+    const config = JSON.parse(program.tomlToJson(readFileSync(configPath, 'utf8'))) as {
+      vars?: object;
+      r2_buckets?: { binding: string }[];
+    };
     const bucket = config.r2_buckets?.find(({ binding }) => binding === 'FILES');
     const host = new Host({ FILES: bucket?.binding, ...config.vars, ...vars }, nowMs);
     return { core: await program.Memory.open(host), host };

@@ -64,9 +64,14 @@ export class Guard {
       .filter(({ stats }) => stats?.isFile() && stats.size > 0);
     for (const [name, { code, source }] of Object.entries(bundle)) {
       const content = code ?? source ?? '';
-      const inlined = typeof content === 'string' ? [...content.matchAll(/;base64,([\w+/]+)/g)].map(([, data = '']) => Buffer.from(data, 'base64')) : [];
+      const inlined =
+        typeof content === 'string'
+          ? [...content.matchAll(/;base64,([\w+/]+)/g)].map(([, data = '']) => Buffer.from(data, 'base64'))
+          : [];
       for (const bytes of [Buffer.from(content), ...inlined]) {
-        const copied = secrets.find(({ path, stats }) => stats?.size === bytes.length && readFileSync(path).equals(bytes))?.path;
+        const copied = secrets.find(
+          ({ path, stats }) => stats?.size === bytes.length && readFileSync(path).equals(bytes),
+        )?.path;
         refuse(copied ?? (isDatabase(bytes) ? name : undefined), 'Remove the URL that names it.');
       }
     }
@@ -75,30 +80,45 @@ export class Guard {
   /** Links are followed, and letter case does not count. */
   #privateAmong(paths: string[]): string | undefined {
     const [home, project] = [real(this.#folders.home), real(this.#folders.project)];
-    const isIn = (folder: string, path: string): boolean => (path + sep).toLowerCase().startsWith((folder + sep).toLowerCase());
-    const byName = (path: string): boolean => PRIVATE_NAME.test(path) || isIn(home, path) || (isIn(project, path) && PRIVATE_IN_PROJECT.test(path));
+    const isIn = (folder: string, path: string): boolean =>
+      (path + sep).toLowerCase().startsWith((folder + sep).toLowerCase());
+    const byName = (path: string): boolean =>
+      PRIVATE_NAME.test(path) || isIn(home, path) || (isIn(project, path) && PRIVATE_IN_PROJECT.test(path));
     return [...new Set(paths)].find((path) => {
       const file = real(path);
-      return byName(path) || [...new Set([file, file.replace(BESIDE_DATABASE, '')])].some((each) => byName(each) || isDatabaseFile(each));
+      return (
+        byName(path) ||
+        [...new Set([file, file.replace(BESIDE_DATABASE, '')])].some((each) => byName(each) || isDatabaseFile(each))
+      );
     });
   }
 }
 
 function refuse(path: string | undefined, cure: string): void {
-  if (path) throw new Error(`${relative('', path)} holds Sealpost's secrets or mails, and must not become part of the app. ${cure}`);
+  if (path)
+    throw new Error(
+      `${relative('', path)} holds Sealpost's secrets or mails, and must not become part of the app. ${cure}`,
+    );
 }
 
 /** Every file that a URL or a module's id may stand for. Vite's handlers differ in how often they decode it, and in when they drop `..`. */
 function filesOf(url: string, folders: string[]): string[] {
   const parsed = URL.parse(url, 'http://localhost')?.pathname ?? url;
-  const decoded = [url, parsed].flatMap((each) => [withoutQuery(each), decode(withoutQuery(each)), decode(decode(withoutQuery(each)))]);
+  const decoded = [url, parsed].flatMap((each) => [
+    withoutQuery(each),
+    decode(withoutQuery(each)),
+    decode(decode(withoutQuery(each))),
+  ]);
   const paths = decoded
     .flatMap((each) => [each, withoutQuery(each)])
     .map((each) => each.replaceAll('\\', '/'))
     .flatMap((each) => [each, posix.normalize(each)])
     .map((each) => each.replace(/^(\/*@id\/|\/*@fs|__x00__|\0|file:)+/, '').replace(/^\/+(?=[a-z]:)/i, ''))
     .flatMap((each) => [each, each.replace(/\.map$/, '')]);
-  return [...new Set(paths)].flatMap((path) => [resolve('/', path), ...folders.filter(Boolean).map((folder) => resolve(join(folder, path)))]);
+  return [...new Set(paths)].flatMap((path) => [
+    resolve('/', path),
+    ...folders.filter(Boolean).map((folder) => resolve(join(folder, path))),
+  ]);
 }
 
 const withoutQuery = (url: string): string => url.replace(/[?#].*/s, '');
@@ -108,7 +128,9 @@ const real = (path: string): string => (existsSync(path) ? realpathSync.native(p
 /** A backup may have any name. An app's own SQLite files stay its own. */
 function isDatabase(bytes: Buffer): boolean {
   try {
-    const plain = begins(bytes, GZIP_HEADER) ? gunzipSync(bytes.subarray(0, PACKED_SCHEMA_BYTES), { finishFlush: constants.Z_SYNC_FLUSH }) : bytes;
+    const plain = begins(bytes, GZIP_HEADER)
+      ? gunzipSync(bytes.subarray(0, PACKED_SCHEMA_BYTES), { finishFlush: constants.Z_SYNC_FLUSH })
+      : bytes;
     return begins(plain, SQLITE_HEADER) && plain.includes(OWN_COLUMN);
   } catch {
     return false;

@@ -27,8 +27,15 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
     name: 'sealpost',
     enforce: 'pre',
     load: first((id: string) => guard.checkModule(id)),
-    transform: { order: 'post', handler: (code: string, id: string) => (code.includes(';base64,') ? guard.checkBundle({ [id]: { code } }) : undefined) },
-    generateBundle: { order: 'post', handler: (_: unknown, bundle: Record<string, Output>) => guard.checkBundle(bundle) },
+    transform: {
+      order: 'post',
+      handler: (code: string, id: string) =>
+        code.includes(';base64,') ? guard.checkBundle({ [id]: { code } }) : undefined,
+    },
+    generateBundle: {
+      order: 'post',
+      handler: (_: unknown, bundle: Record<string, Output>) => guard.checkBundle(bundle),
+    },
   };
 
   // Before Cloudflare's hook, which opens the registry and takes requests.
@@ -51,7 +58,10 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
       // Tailwind reads every file of an app, and reloads the page when one changes.
       const own = [folders.home, ...[...SOURCES, ...WRITTEN].map((name) => join(project, name))];
       const isOwn = (path: string): boolean => own.some((each) => (resolve(path) + sep).startsWith(each + sep));
-      return { worker: { plugins: () => [{ ...guarding }] }, ...(server?.watch !== null && { server: { watch: { ignored: [isOwn] } } }) };
+      return {
+        worker: { plugins: () => [{ ...guarding }] },
+        ...(server?.watch !== null && { server: { watch: { ignored: [isOwn] } } }),
+      };
     },
     configResolved({ command, publicDir }: Config) {
       if (command !== 'build') return;

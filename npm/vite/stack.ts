@@ -63,7 +63,9 @@ export class Stack {
   /** Runs while this server listens. Tools that only compile with Vite make servers that never do. */
   follow({ config, httpServer, middlewares }: Server, folders: Folders): void {
     if (!isProject(folders.project)) {
-      throw new Error(`There is no Sealpost project in ${folders.project}: run \`npx sealpost init --in-app\`, or name its folder with sealpost({ dir }).`);
+      throw new Error(
+        `There is no Sealpost project in ${folders.project}: run \`npx sealpost init --in-app\`, or name its folder with sealpost({ dir }).`,
+      );
     }
     const remote = remoteBinding(folders.project, config.root);
     if (remote) throw new Error(remote);
@@ -81,7 +83,9 @@ export class Stack {
     [this.#order, this.#isStarting] = [order, Boolean(order)];
     if (this.#child?.connected) this.#child.disconnect();
     if (!order) return;
-    this.#running = this.#running.then(() => this.#run(order)).catch((error) => this.#giveUp(`${error.message} Restart Vite.`));
+    this.#running = this.#running
+      .then(() => this.#run(order))
+      .catch((error) => this.#giveUp(`${error.message} Restart Vite.`));
   }
 
   /** Keeps a stack up for as long as this order holds. */
@@ -101,7 +105,9 @@ export class Stack {
         // Another one may have started at the same time.
         if (await isUp(home)) continue;
         await clearStaleRecord(home);
-        this.#giveUp(`It starts again when you save a template or a setting in ${relative('', project) || '.'}/, or restart Vite.`);
+        this.#giveUp(
+          `It starts again when you save a template or a setting in ${relative('', project) || '.'}/, or restart Vite.`,
+        );
         await until(() => isOver() || sourcesStamp(project) !== sources || Boolean(supervisorOf(home)));
       }
     }
@@ -111,7 +117,13 @@ export class Stack {
   async #runChild({ project, home, appPort }: Order): Promise<string> {
     const sources = sourcesStamp(project);
     this.#logger.info('Sealpost is starting; requests wait for it.');
-    const env = { SEALPOST_APP_PORT: String(appPort), ...process.env, SEALPOST_HOME: home, SEALPOST_IN_VITE: 'true', CLOUDFLARE_ENV: undefined };
+    const env = {
+      SEALPOST_APP_PORT: String(appPort),
+      ...process.env,
+      SEALPOST_HOME: home,
+      SEALPOST_IN_VITE: 'true',
+      CLOUDFLARE_ENV: undefined,
+    };
     // It ends its parts when the channel closes. In a group of its own, it can still do so when Vite's whole group is killed.
     const child = spawn(pinnedNode, [sealpostCommand, 'dev'], {
       cwd: project,
@@ -124,7 +136,10 @@ export class Stack {
     child.on('error', (error) => this.#logger.error(error.message));
     const exited = new Promise((resolve) => child.once('exit', resolve).once('error', resolve));
     const ended = Promise.all([exited, this.#print(child.stdout, 'info'), this.#print(child.stderr, 'error')]);
-    const isReady = await Promise.race([new Promise((resolve) => child.once('message', () => resolve(true))), ended.then(() => false)]);
+    const isReady = await Promise.race([
+      new Promise((resolve) => child.once('message', () => resolve(true))),
+      ended.then(() => false),
+    ]);
     if (isReady) await this.#announce(home);
     child.on('message', (state) => {
       this.#join();
@@ -165,7 +180,8 @@ export class Stack {
     const [child, deadline] = [this.#child, Date.now() + END_MS];
     // On Windows a signal would leave it no time for its parts.
     if (process.platform === 'win32' || !child?.kill()) return;
-    while (supervisorOf(child.home) === child.pid && Date.now() < deadline) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_MS);
+    while (supervisorOf(child.home) === child.pid && Date.now() < deadline)
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_MS);
   }
 }
 
@@ -173,7 +189,9 @@ const supervisorOf = (home: string): number | undefined => readRecord(home)?.pid
 
 function sourcesStamp(project: string): string {
   const templates: string[] = filesIn(join(project, 'templates'));
-  return [...SOURCES, ...templates.map((file) => `templates/${file}`)].map((name) => stampOf(join(project, name))).join();
+  return [...SOURCES, ...templates.map((file) => `templates/${file}`)]
+    .map((name) => stampOf(join(project, name)))
+    .join();
 }
 
 async function until(isSo: () => boolean): Promise<void> {

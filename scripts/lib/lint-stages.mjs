@@ -15,7 +15,10 @@ const TYPED = ['npm', 'benches', 'scripts', 'crates/worker'];
 /** Lanes and `fast` mean the same as in stages.mjs. */
 export const lintStages = [
   { name: 'lints', run: () => cargo('lints', ['clippy', '--locked', '--all-targets', ...STRICT]) },
-  { name: 'docs', run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib'], { RUSTDOCFLAGS: '-D warnings' }) },
+  {
+    name: 'docs',
+    run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib'], { RUSTDOCFLAGS: '-D warnings' }),
+  },
 
   { name: 'format', lane: 'lint', fast: true, run: () => cargo('format', ['fmt', '--all', '--check']) },
   { name: 'types', lane: 'lint', fast: true, run: types },
@@ -36,10 +39,15 @@ async function cargo(name, args, env = {}) {
 /** Lints all crates that the Wasm build compiles. With that build's profiles, their macros and build scripts are compiled already. */
 async function lintWasm() {
   const folder = { CARGO_TARGET_DIR: wasmTargetDir };
-  await cargo('lints-bindgen', ['clippy', '--locked', '--profile', 'tool', '--package', 'sealpost-bindgen', ...STRICT], folder);
+  await cargo(
+    'lints-bindgen',
+    ['clippy', '--locked', '--profile', 'tool', '--package', 'sealpost-bindgen', ...STRICT],
+    folder,
+  );
   const env = { ...(await ensureWasmTarget()), ...folder };
   const crates = ['--locked', '--profile', 'wasm-dev', ...WASM_PACKAGES];
-  if ((await run('cargo', ['clippy', '--version'], { env })).code === 0) return cargo('lints-wasm', ['clippy', ...crates, ...STRICT], env);
+  if ((await run('cargo', ['clippy', '--version'], { env })).code === 0)
+    return cargo('lints-wasm', ['clippy', ...crates, ...STRICT], env);
   await cargo('lints-wasm', ['check', ...crates], env);
   return { passed: 1, failed: 0, skipped: 'the compiler for Wasm has no clippy; the Worker was only type-checked' };
 }
@@ -49,5 +57,10 @@ async function biome() {
 }
 
 async function types() {
-  for (const project of TYPED) await piece(`types-${project.replace('/', '-')}`, pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', project]);
+  for (const project of TYPED)
+    await piece(`types-${project.replace('/', '-')}`, pinnedNode, [
+      nodeModule('typescript', 'bin', 'tsc'),
+      '--project',
+      project,
+    ]);
 }

@@ -17,7 +17,12 @@ export async function schemathesisStage() {
     if (!which('python3') || (await run('python3', ['-m', 'venv', '--clear', folder])).code !== 0) {
       return { skipped: 'schemathesis needs Python 3 with its module venv: install both' };
     }
-    await mustRun('pip install', python, ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', `schemathesis==${VERSION}`], { label: 'tools' });
+    await mustRun(
+      'pip install',
+      python,
+      ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', `schemathesis==${VERSION}`],
+      { label: 'tools' },
+    );
     writeFileSync(stamp, '');
   }
   await piece('schemathesis', pinnedNode, [join('tests', 'contract', 'schemathesis.mjs'), python]);

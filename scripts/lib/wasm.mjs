@@ -16,7 +16,8 @@ const METADATA_CHARS_MAX = 100_000_000;
  * @returns {Promise<{ stdout: string }>}
  */
 function cargo(args, options) {
-  const offline = 'The crates registry cannot be reached, and some crates are not on this machine yet: check the network and try again.';
+  const offline =
+    'The crates registry cannot be reached, and some crates are not on this machine yet: check the network and try again.';
   const explain = (/** @type {string} */ said) => (looksOffline(said) ? offline : undefined);
   return mustRun(`cargo ${args[0]}`, 'cargo', [...args, '--locked'], { explain, ...options });
 }
@@ -44,10 +45,15 @@ export async function compileWasm(isOptimised) {
  * @returns {Promise<string[]>}
  */
 async function hidePaths(env) {
-  const metadata = await cargo(['metadata', '--format-version', '1', '--filter-platform', WASM_TARGET], { env, outputCharsMax: METADATA_CHARS_MAX });
+  const metadata = await cargo(['metadata', '--format-version', '1', '--filter-platform', WASM_TARGET], {
+    env,
+    outputCharsMax: METADATA_CHARS_MAX,
+  });
   /** @type {{ source: string | null, manifest_path: string }[]} */
   const crates = JSON.parse(metadata.stdout).packages;
-  const downloads = new Set(crates.filter(({ source }) => source).map(({ manifest_path }) => dirname(dirname(manifest_path))));
+  const downloads = new Set(
+    crates.filter(({ source }) => source).map(({ manifest_path }) => dirname(dirname(manifest_path))),
+  );
   const sysroot = await mustRun('rustc', 'rustc', ['--print', 'sysroot'], { env });
   // If a path has several of these prefixes, the last one counts.
   return [sysroot.stdout.trim(), root, ...downloads].map((folder) => `--remap-path-prefix=${folder}=`);

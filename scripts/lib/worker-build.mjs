@@ -24,7 +24,9 @@ export const SIZE_GZIPPED_BYTES_MAX = 2_000_000;
 /** Everything that the compiled Worker depends on. */
 const INPUTS = [
   ...['src', 'migrations', 'Cargo.toml', 'Cargo.lock', 'build.rs', 'package-lock.json'],
-  ...['command', 'in-memory', 'languages', 'node', 'provider-model', 'templates', 'worker'].map((name) => `crates/${name}`),
+  ...['command', 'in-memory', 'languages', 'node', 'provider-model', 'templates', 'worker'].map(
+    (name) => `crates/${name}`,
+  ),
   ...['bindgen', 'lib/wasm.mjs', 'lib/worker-build.mjs'].map((name) => `scripts/${name}`),
 ];
 
@@ -63,19 +65,30 @@ export function serves(stamp, inputs, purpose) {
 export async function buildWorker(purpose = 'release') {
   const inputs = hashOf(INPUTS.map((input) => join(root, input)));
   const files = [STAMP, join(buildDir, 'worker.js'), join(buildDir, 'index_bg.wasm'), join(programDir, 'index.js')];
-  const isCurrent = () => files.every((path) => existsSync(path)) && serves(readFileSync(STAMP, 'utf8'), inputs, purpose);
+  const isCurrent = () =>
+    files.every((path) => existsSync(path)) && serves(readFileSync(STAMP, 'utf8'), inputs, purpose);
   if (isCurrent()) {
     await ensureNodeModules();
     return writeProject(compileProject());
   }
   const started = Date.now();
   await ensureRust();
-  sayPart('build', `compiling the Worker for ${purpose} (about ${purpose === 'development' ? 3 : 5} min the first time)`);
-  const [wasm, bindgen] = await allEnded([compileWasm(purpose !== 'development'), compileBindgen(), ensureNodeModules()]);
+  sayPart(
+    'build',
+    `compiling the Worker for ${purpose} (about ${purpose === 'development' ? 3 : 5} min the first time)`,
+  );
+  const [wasm, bindgen] = await allEnded([
+    compileWasm(purpose !== 'development'),
+    compileBindgen(),
+    ensureNodeModules(),
+  ]);
   const folder = mkdtempSync(join(wasmTargetDir, 'bindings-'));
   try {
     const [worker, node] = [join(folder, 'worker'), join(folder, 'node')];
-    await allEnded([mustRun('wasm-bindgen', bindgen, ['worker', wasm.worker, worker]), mustRun('wasm-bindgen', bindgen, ['node', wasm.node, node])]);
+    await allEnded([
+      mustRun('wasm-bindgen', bindgen, ['worker', wasm.worker, worker]),
+      mustRun('wasm-bindgen', bindgen, ['node', wasm.node, node]),
+    ]);
     await bundleEntry(worker);
     if (purpose === 'release') await shrink(join(worker, 'index_bg.wasm'));
     // Another command may have finished a release build meanwhile, and be packing it.
@@ -136,11 +149,29 @@ async function bundleEntry(folder) {
  * @param {string} wasm
  */
 async function shrink(wasm) {
-  const features = ['mutable-globals', 'sign-ext', 'nontrapping-float-to-int', 'bulk-memory', 'multivalue', 'reference-types', 'exception-handling'];
+  const features = [
+    'mutable-globals',
+    'sign-ext',
+    'nontrapping-float-to-int',
+    'bulk-memory',
+    'multivalue',
+    'reference-types',
+    'exception-handling',
+  ];
   const inline = `--one-caller-inline-max-function-size=${ONE_CALLER_INLINE_SIZE_MAX}`;
   // The copies of a generic function then lie side by side, where gzip finds what they share: about 100 kB.
-  const flags = ['-Oz', inline, '--reorder-functions-by-name', '--strip-debug', '--strip-producers', ...features.map((feature) => `--enable-${feature}`)];
-  await mustRun('wasm-opt', pinnedNode, [nodeModule('binaryen', 'bin', 'wasm-opt'), ...flags, wasm, '-o', wasm], { label: 'wasm-opt', about: '1 min' });
+  const flags = [
+    '-Oz',
+    inline,
+    '--reorder-functions-by-name',
+    '--strip-debug',
+    '--strip-producers',
+    ...features.map((feature) => `--enable-${feature}`),
+  ];
+  await mustRun('wasm-opt', pinnedNode, [nodeModule('binaryen', 'bin', 'wasm-opt'), ...flags, wasm, '-o', wasm], {
+    label: 'wasm-opt',
+    about: '1 min',
+  });
 }
 
 /** The sizes of the outputs in bytes: `[{ name, raw, gzipped }]`. */

@@ -11,7 +11,17 @@ export const PURE = ['config', 'mail', 'ports', 'provider', 'render'];
 export const DECISIONS = ['breaker', 'decide'];
 
 /** What the pure modules and their tests read. */
-const INPUTS = ['crates/languages', 'crates/templates', 'build.rs', 'families.toml', 'templates', 'migrations', 'docs', 'wrangler.toml', 'Cargo.lock'];
+const INPUTS = [
+  'crates/languages',
+  'crates/templates',
+  'build.rs',
+  'families.toml',
+  'templates',
+  'migrations',
+  'docs',
+  'wrangler.toml',
+  'Cargo.lock',
+];
 
 const ALLOW = '#![allow(dead_code, unused_imports, missing_docs)]\n';
 
@@ -61,7 +71,12 @@ export function writeCrates(folder: string): void {
   ];
   const files = {
     'src/lib.rs': [ALLOW, ...PURE.map((name) => `pub mod ${name};`)],
-    'decisions/lib.rs': [ALLOW, `use sealpost::{${PURE}, mail::*};`, 'mod route;\n#[cfg(test)]\nmod next_step;', ...DECISIONS.map((name) => `mod ${name};`)],
+    'decisions/lib.rs': [
+      ALLOW,
+      `use sealpost::{${PURE}, mail::*};`,
+      'mod route;\n#[cfg(test)]\nmod next_step;',
+      ...DECISIONS.map((name) => `mod ${name};`),
+    ],
     'smtp/lib.rs': [ALLOW, `use sealpost::{${PURE.filter((name) => name !== 'provider')}};`, SMTP_ALONE],
     'Cargo.toml': [
       ...['package', 'features', 'dependencies', 'build-dependencies'].map(section),

@@ -30,9 +30,15 @@ async function mutate(options: string[]): Promise<{ passed: number; survivors: s
   writeCrates(FOLDER);
   const args = ['mutants', '--dir', FOLDER, '--output', FOLDER, '--colors', 'never', '--cargo-arg=--lib', ...options];
   // Most runs fail, and nobody reads why: a backtrace or a smallest case would only cost time.
-  const env = { PROPTEST_CASES: CASES, PROPTEST_MAX_SHRINK_ITERS: '0', RUST_BACKTRACE: '0', CARGO_TARGET_DIR: undefined };
+  const env = {
+    PROPTEST_CASES: CASES,
+    PROPTEST_MAX_SHRINK_ITERS: '0',
+    RUST_BACKTRACE: '0',
+    CARGO_TARGET_DIR: undefined,
+  };
   const { code, stdout, stderr } = await run(program, args, { env });
-  if (!FINISHED.includes(code)) throw new Failure(`cargo-mutants ended with ${code}\n${withoutProgress(`${stdout}\n${stderr}`).slice(-4_000)}`);
+  if (!FINISHED.includes(code))
+    throw new Failure(`cargo-mutants ended with ${code}\n${withoutProgress(`${stdout}\n${stderr}`).slice(-4_000)}`);
   say(stdout);
   const found = (name: string) => readFileSync(join(FOLDER, 'mutants.out', `${name}.txt`), 'utf8').match(/.+/g) ?? [];
   if (found('caught').length === 0) throw new Failure('No mutant was caught.');
@@ -43,7 +49,10 @@ async function decisions(): Promise<object> {
   // In place, so that the next run finds the dependencies compiled.
   const { passed, survivors } = await mutate(['--package', 'decisions', '--package', 'smtp', '--in-place']);
   const faults = faultsOf(survivors.map((name) => name.replace(/^(decisions|smtp\/provider)\//, '')));
-  if (faults.length > 0) throw new Failure(`${faults.join('\n')}\nAdd a unit test beside that code, or correct scripts/mutants/survivors.ts.`);
+  if (faults.length > 0)
+    throw new Failure(
+      `${faults.join('\n')}\nAdd a unit test beside that code, or correct scripts/mutants/survivors.ts.`,
+    );
   return { passed };
 }
 
@@ -52,7 +61,13 @@ async function share(): Promise<object> {
   const files = [...SHARED.flatMap((path) => ['--file', path]), '--exclude', 'src/{provider/smtp,mail/route}/**'];
   const { passed, survivors } = await mutate(['--shard', `${day}/${DAYS}`, '--jobs', '2', ...files]);
   // Not every change makes a difference: a person looks at the rest.
-  return { passed, skipped: survivors.length > 0 ? `in share ${day + 1} of ${DAYS}, no unit test notices\n${survivors.join('\n')}` : undefined };
+  return {
+    passed,
+    skipped:
+      survivors.length > 0
+        ? `in share ${day + 1} of ${DAYS}, no unit test notices\n${survivors.join('\n')}`
+        : undefined,
+  };
 }
 
 await main(async () => say(JSON.stringify(await (process.argv[2] === 'decisions' ? decisions() : share()))));

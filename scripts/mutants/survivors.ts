@@ -2,7 +2,10 @@
 
 /** Each as cargo-mutants names it, without line and column, and the reason. An entry excuses one mutant. */
 export const EXCUSED: [mutant: string, reason: string][] = [
-  ['smtp/recipients.rs: replace > with >= in obstacle', 'The place of a refused recipient is never that of the last accepted one.'],
+  [
+    'smtp/recipients.rs: replace > with >= in obstacle',
+    'The place of a refused recipient is never that of the last accepted one.',
+  ],
 ];
 
 /** The survivors that have no entry, and the entries that have no survivor. */

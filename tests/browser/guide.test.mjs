@@ -36,7 +36,9 @@ const env = {
   npm_config_prefer_offline: 'true',
 };
 const [reader, former] = ['my-app', 'former-app'].map((name) => new Reader(join(folder, name), env));
-const [steps, authSteps] = ['first-app', 'better-auth'].map((name) => stepsOf(new URL(`../../docs/${name}.md`, import.meta.url)));
+const [steps, authSteps] = ['first-app', 'better-auth'].map((name) =>
+  stepsOf(new URL(`../../docs/${name}.md`, import.meta.url)),
+);
 /** Later steps overwrite these, so the typecheck gets copies. */
 const homePages = steps.filter(({ file }) => file === 'app/routes/home.tsx');
 let appUrl, browser, page, printed, stack;
@@ -91,9 +93,18 @@ async function submit() {
   return /<\/button>(.*?)<\/form>/.exec(html)?.[1].replaceAll('<!-- -->', '').trim();
 }
 
-const hydrated = () => page.waitForFunction(() => Object.keys(document.querySelector('form') ?? {}).some((key) => key.startsWith('__reactProps')));
+const hydrated = () =>
+  page.waitForFunction(() =>
+    Object.keys(document.querySelector('form') ?? {}).some((key) => key.startsWith('__reactProps')),
+  );
 const asOperator = async (path, body) =>
-  (await request(stack.workerUrl + path, { method: 'POST', body, headers: { authorization: `Bearer ${stack.operatorToken}` } })).body;
+  (
+    await request(stack.workerUrl + path, {
+      method: 'POST',
+      body,
+      headers: { authorization: `Bearer ${stack.operatorToken}` },
+    })
+  ).body;
 const recorded = async (family) => (await asOperator('/v1/mails/search', { family, q: ADA })).items;
 
 /** Waits until the inbox shows `count` mails with this subject, and returns the text part of the newest. */
@@ -111,7 +122,10 @@ async function askForCode(email, answer) {
   await page.setExtraHTTPHeaders({ 'cf-connecting-ip': `192.0.2.${++visitors}` });
   await hydrated();
   await page.getByLabel('Email').fill(email);
-  await Promise.all([page.waitForResponse(/send-verification-otp/), page.getByRole('button', { name: 'Send a code' }).click()]);
+  await Promise.all([
+    page.waitForResponse(/send-verification-otp/),
+    page.getByRole('button', { name: 'Send a code' }).click(),
+  ]);
   await page.getByText(answer).waitFor();
 }
 
@@ -155,7 +169,9 @@ test('the app gets Better Auth, and has no secret', async () => {
 });
 
 test('the lock of the template has all that the page installs', () => {
-  const [locked, installed] = [TEMPLATE, reader.app].map((each) => JSON.parse(readFileSync(join(each, 'package-lock.json'), 'utf8')).packages);
+  const [locked, installed] = [TEMPLATE, reader.app].map(
+    (each) => JSON.parse(readFileSync(join(each, 'package-lock.json'), 'utf8')).packages,
+  );
   const added = Object.keys(installed).filter((path) => installed[path].version !== locked[path]?.version);
   assert.deepEqual(added, ['node_modules/sealpost']);
 });
@@ -186,7 +202,10 @@ test('an order has one receipt, also in new wording, and a different order has i
   await button.click();
   assert.equal(await inInbox('Your receipt'), `Thank you. You paid $19.00 for order ${orderId}.`);
 
-  const repeat = async () => (await page.request.post(new URL('/?index', page.url()).href, { form: { orderId }, failOnStatusCode: true })).text();
+  const repeat = async () =>
+    (
+      await page.request.post(new URL('/?index', page.url()).href, { form: { orderId }, failOnStatusCode: true })
+    ).text();
   reader.edit('app/mail.server.tsx', 'Thank you.', 'Many thanks.');
   // Shows when the server has both edits.
   reader.edit('app/routes/home.tsx', 'Thank you for your order.', 'Ordered anew.');
@@ -200,7 +219,9 @@ test('an order has one receipt, also in new wording, and a different order has i
 
 test('the typecheck passes, also for the code of events.md and the README', async () => {
   await pressCtrlC();
-  const blocks = ['docs/events.md', 'README.md'].flatMap((name) => [...readFileSync(join(root, name), 'utf8').matchAll(/```ts\n(.*?)```/gs)]);
+  const blocks = ['docs/events.md', 'README.md'].flatMap((name) => [
+    ...readFileSync(join(root, name), 'utf8').matchAll(/```ts\n(.*?)```/gs),
+  ]);
   assert.equal(blocks.length, 3);
   for (const [at, [, text]] of blocks.entries()) reader.write({ kind: 'ts', text, file: `app/block-${at}.ts` });
   for (const [at, step] of homePages.entries()) reader.write({ ...step, file: `app/routes/home-${at}.tsx` });
@@ -212,12 +233,20 @@ test('both uploaded Workers sign somebody in, send and hear a bounce', async (co
   assert.deepEqual(steps, []);
   async function send(url, sent) {
     const headers = { origin: url, 'content-type': 'application/json', 'cf-connecting-ip': '192.0.2.1' };
-    const auth = (path, body) => fetch(`${url}/api/auth/${path}`, { method: 'POST', headers, body: JSON.stringify({ email: ADA, ...body }) });
+    const auth = (path, body) =>
+      fetch(`${url}/api/auth/${path}`, { method: 'POST', headers, body: JSON.stringify({ email: ADA, ...body }) });
     const order = (cookie) =>
-      fetch(`${url}/?index`, { method: 'POST', headers: { origin: url, cookie }, body: new URLSearchParams({ orderId: 'A-1' }), redirect: 'manual' });
-    const arrived = (pattern) => until(() => sent.flat().flatMap(({ to, text }) => (String(to) === ADA && pattern.exec(text)) || [])[0]);
+      fetch(`${url}/?index`, {
+        method: 'POST',
+        headers: { origin: url, cookie },
+        body: new URLSearchParams({ orderId: 'A-1' }),
+        redirect: 'manual',
+      });
+    const arrived = (pattern) =>
+      until(() => sent.flat().flatMap(({ to, text }) => (String(to) === ADA && pattern.exec(text)) || [])[0]);
 
-    for (const status of [200, 200, 200, 429]) assert.equal((await auth('email-otp/send-verification-otp', { type: 'sign-in' })).status, status);
+    for (const status of [200, 200, 200, 429])
+      assert.equal((await auth('email-otp/send-verification-otp', { type: 'sign-in' })).status, status);
     const signedIn = await auth('sign-in/email-otp', { otp: await arrived(/\b\d{6}\b/) });
     assert.equal((await order('')).status, 302);
     assert.equal((await order(signedIn.headers.get('set-cookie').split(';')[0])).status, 200);
@@ -239,9 +268,14 @@ test('an app that followed the guide of 0.4.0 works unchanged', async () => {
   await former.run(connect);
   const [, url] = await former.start(appDev)(/Local: +(http\S+)/);
 
-  const answer = await fetch(`${url}signup`, { method: 'POST', body: new URLSearchParams({ id: 'form-1', name: 'Ada', email: ADA }) });
+  const answer = await fetch(`${url}signup`, {
+    method: 'POST',
+    body: new URLSearchParams({ id: 'form-1', name: 'Ada', email: ADA }),
+  });
   assert.match(await answer.text(), /Thank you/);
   const { providerUrl } = JSON.parse(former.read('mail/.sealpost/dev.json'));
-  await until(async () => (await request(`${providerUrl}/_/accepted`)).body.some(({ subject }) => subject === 'Ada, your account is ready'));
+  await until(async () =>
+    (await request(`${providerUrl}/_/accepted`)).body.some(({ subject }) => subject === 'Ada, your account is ready'),
+  );
   await former.run('npm run typecheck');
 });

@@ -20,7 +20,11 @@ async function started(context) {
   context.after(() => provider.stop());
   const send = async (fields) => {
     const body = JSON.stringify({ from: 'shop@acme.test', to: 'ada@example.com', ...fields });
-    return (await (await fetch(`${provider.url}/emails`, { method: 'POST', headers: { authorization: 'Bearer re_test' }, body })).json()).id;
+    return (
+      await (
+        await fetch(`${provider.url}/emails`, { method: 'POST', headers: { authorization: 'Bearer re_test' }, body })
+      ).json()
+    ).id;
   };
   return { home, send, visit: (path) => pages.visit(path, { baseURL: provider.url }) };
 }
@@ -42,7 +46,9 @@ test('a mail shows its inline logo, remote pictures on request, and its files', 
     { filename, content: btoa('a;b') },
   ];
   await send({ subject: 'Another', html });
-  const page = await visit(`/inbox/${await send({ subject: 'Your invoice', cc: `${LONG} <copy@acme.test>`, bcc: 'books@acme.test', html, attachments })}`);
+  const page = await visit(
+    `/inbox/${await send({ subject: 'Your invoice', cc: `${LONG} <copy@acme.test>`, bcc: 'books@acme.test', html, attachments })}`,
+  );
   const image = (name) => page.frameLocator('iframe').getByAltText(name);
   const follow = async (name) => {
     await page.getByRole('link', { name }).click();
@@ -52,9 +58,15 @@ test('a mail shows its inline logo, remote pictures on request, and its files', 
   await follow('Load remote pictures');
   assert.deepEqual([await widthOf(image('Far')), asked], [1, ['/far.png']]);
 
-  const [opened] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', { name: filename, exact: true }).click()]);
+  const [opened] = await Promise.all([
+    page.waitForEvent('popup'),
+    page.getByRole('link', { name: filename, exact: true }).click(),
+  ]);
   await opened.getByText('a;b').waitFor();
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: `Save ${filename}` }).click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('link', { name: `Save ${filename}` }).click(),
+  ]);
   assert.equal(download.suggestedFilename(), filename);
 
   await follow('Another');
@@ -87,12 +99,18 @@ test('the preview has languages, widths and dark mode, and is redrawn on save an
   await desktop.getByRole('heading', { name: 'Ihr Anmeldecode' }).waitFor();
   const seen = () => phone.locator('body').evaluate((body) => [innerWidth, getComputedStyle(body).backgroundColor]);
   assert.deepEqual(await seen(), [375, 'rgb(17, 19, 24)']);
-  await until(() => phone.locator('html').evaluate((all) => all.scrollHeight === innerHeight), { what: 'the frame is as high as its mail' });
+  await until(() => phone.locator('html').evaluate((all) => all.scrollHeight === innerHeight), {
+    what: 'the frame is as high as its mail',
+  });
 
   const path = join(home, 'templates', 'sign_in_code', 'body.de.html');
   const before = readFileSync(path, 'utf8');
   writeFileSync(path, before.replace('Ihr Anmeldecode', '{% <b>wrong %}'));
-  await page.getByRole('alert').filter({ hasText: 'templates/sign_in_code/body.de.html: line 3' }).filter({ hasText: '<b>wrong' }).waitFor();
+  await page
+    .getByRole('alert')
+    .filter({ hasText: 'templates/sign_in_code/body.de.html: line 3' })
+    .filter({ hasText: '<b>wrong' })
+    .waitFor();
   writeFileSync(path, before.replace('Ihr Anmeldecode', 'Guten Tag'));
   await phone.getByRole('heading', { name: 'Guten Tag' }).waitFor();
   await page.locator('pre').getByText('Guten Tag').waitFor();

@@ -33,9 +33,16 @@ test('an event is taken if one of its signatures fits one of the secrets, within
 test('an event without an id gets that of its header, and one of Resend is taken on request', async (context) => {
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
   const { id: _, ...bare } = EVENT;
-  const [id, contact] = [signed().headers.get('svix-id'), { type: 'contact.created', data: { email: 'ada@example.org' } }];
+  const [id, contact] = [
+    signed().headers.get('svix-id'),
+    { type: 'contact.created', data: { email: 'ada@example.org' } },
+  ];
   assert.deepEqual(await client.verifyEvent(signed({ body: JSON.stringify(bare) }), SECRET), { id, ...bare });
-  assert.deepEqual(await client.verifyEvent(signed({ body: JSON.stringify(contact) }), SECRET, { forwarded: true }), { id, ...contact, forwarded: true });
+  assert.deepEqual(await client.verifyEvent(signed({ body: JSON.stringify(contact) }), SECRET, { forwarded: true }), {
+    id,
+    ...contact,
+    forwarded: true,
+  });
 });
 
 test('any other request is refused with its reason', async (context) => {
@@ -55,13 +62,17 @@ test('any other request is refused with its reason', async (context) => {
     body_invalid: ['', 'null', '{"type":"contact.created","data":{}}'].map((body) => ({ body })),
   };
   for (const [code, ways] of Object.entries(refused)) {
-    for (const how of ways) await assert.rejects(client.verifyEvent(signed(how), SECRET), { name: 'EventError', code }, JSON.stringify(how));
+    for (const how of ways)
+      await assert.rejects(client.verifyEvent(signed(how), SECRET), { name: 'EventError', code }, JSON.stringify(how));
   }
 });
 
 test("the app's own mistakes are no refusal of the request, and repeat no secret", async () => {
   for (const secret of [undefined, '', [], 'whsec_', `shop:${SECRET}`, `${SECRET}!`]) {
-    await assert.rejects(client.verifyEvent(signed(), secret), { name: 'TypeError', message: /^verifyEvent needs the secret [^=]*$/ });
+    await assert.rejects(client.verifyEvent(signed(), secret), {
+      name: 'TypeError',
+      message: /^verifyEvent needs the secret [^=]*$/,
+    });
   }
   const read = signed();
   await read.text();
@@ -72,7 +83,13 @@ const page = (ids, next, hasMore) => answer(200, { items: ids.map((id) => ({ id 
 
 test('the feed goes on past an empty page, its cursor never passes an event that was not handled, and it says when it has expired', async () => {
   const first = page(['a', 'b'], '2', true);
-  const { sealpost, seen } = against([first, first, page([], '7', true), page(['c'], '9', false), problem(410, 'cursor_expired')]);
+  const { sealpost, seen } = against([
+    first,
+    first,
+    page([], '7', true),
+    page(['c'], '9', false),
+    problem(410, 'cursor_expired'),
+  ]);
   const feed = sealpost.events({ after: '0', limit: 2 });
   for await (const { id } of feed) if (id === 'b') break;
   assert.equal(feed.cursor, '0');

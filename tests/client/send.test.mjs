@@ -3,7 +3,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { against, answer } from './hand.mjs';
 
-const mail = { family: 'notice', idempotencyKey: 'a', to: 'ada@example.com', content: { subject: 'Hello', text: 'Hi.' } };
+const mail = {
+  family: 'notice',
+  idempotencyKey: 'a',
+  to: 'ada@example.com',
+  content: { subject: 'Hello', text: 'Hi.' },
+};
 
 test('send makes one request, and claims no more than its receipt says', async () => {
   for (const [receipt, expected] of [

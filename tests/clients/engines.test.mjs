@@ -15,35 +15,55 @@ import { startObject } from './object-server.mjs';
 import { statements } from './statements.mjs';
 
 const home = mkdtempSync(join(tmpdir(), 'sealpost-engines-'));
-const [libsql, object] = [await startDatabase({ listen: '127.0.0.1:0', file: join(home, 'a.db'), latencyMs: 0 }), await startObject()];
+const [libsql, object] = [
+  await startDatabase({ listen: '127.0.0.1:0', file: join(home, 'a.db'), latencyMs: 0 }),
+  await startObject(),
+];
 after(async () => {
   await Promise.all([libsql.close(), object.stop()]);
   rmSync(home, { recursive: true });
 });
 
 const post = async ({ url }, first, version = 0) =>
-  (await request(`${url}/v3/pipeline`, { method: 'POST', headers: { version }, body: { requests: [first, { type: 'close' }] } })).body?.results[0];
-const script = (engine, sql) => post(engine, { type: 'sequence', sql: `BEGIN IMMEDIATE;\n${sql}\n;\nSELECT 1;\nCOMMIT;\n` });
+  (
+    await request(`${url}/v3/pipeline`, {
+      method: 'POST',
+      headers: { version },
+      body: { requests: [first, { type: 'close' }] },
+    })
+  ).body?.results[0];
+const script = (engine, sql) =>
+  post(engine, { type: 'sequence', sql: `BEGIN IMMEDIATE;\n${sql}\n;\nSELECT 1;\nCOMMIT;\n` });
 
 /** A transaction as src/db/hrana/request.rs writes it. Each statement is `[sql, arguments by name]`. */
 async function run(engine, list, { end = 'COMMIT', version } = {}) {
-  const named = ([sql, args = {}]) => ({ sql, named_args: Object.entries(args).map(([name, value]) => ({ name, value: toHrana(value) })) });
+  const named = ([sql, args = {}]) => ({
+    sql,
+    named_args: Object.entries(args).map(([name, value]) => ({ name, value: toHrana(value) })),
+  });
   const steps = [{ sql: 'BEGIN IMMEDIATE' }, ...list.map(named), { sql: end }].map((stmt, at) => ({
     stmt,
     condition: at > 0 ? { type: 'ok', step: at - 1 } : null,
   }));
   steps.push({ stmt: { sql: 'ROLLBACK' }, condition: { type: 'not', cond: { type: 'is_autocommit' } } });
-  const { step_results: results, step_errors: errors } = (await post(engine, { type: 'batch', batch: { steps } }, version)).response.result;
+  const { step_results: results, step_errors: errors } = (
+    await post(engine, { type: 'batch', batch: { steps } }, version)
+  ).response.result;
   const failed = errors.findIndex(Boolean);
   if (failed >= 0) return { failed: failed - 1, ...errors[failed] };
-  return results
-    .slice(1, -2)
-    .map(({ cols, rows, affected_row_count: affected }) => ({ columns: cols.map(({ name }) => name), rows: rows.map((row) => row.map(fromHrana)), affected }));
+  return results.slice(1, -2).map(({ cols, rows, affected_row_count: affected }) => ({
+    columns: cols.map(({ name }) => name),
+    rows: rows.map((row) => row.map(fromHrana)),
+    affected,
+  }));
 }
 const rows = async (engine, sql, args) => (await run(engine, [[sql, args]], { end: 'ROLLBACK' }))[0].rows;
 
 for (const engine of [libsql, object]) {
-  await script(engine, 'CREATE TABLE schema_migrations (version INTEGER PRIMARY KEY, serves_from, applied_at); INSERT INTO schema_migrations VALUES (1, 1, 1)');
+  await script(
+    engine,
+    'CREATE TABLE schema_migrations (version INTEGER PRIMARY KEY, serves_from, applied_at); INSERT INTO schema_migrations VALUES (1, 1, 1)',
+  );
   for (const name of readdirSync(join(root, 'migrations')).filter((each) => /^\d/.test(each))) {
     assert.equal((await script(engine, readFileSync(join(root, 'migrations', name), 'utf8'))).type, 'ok', name);
   }
@@ -52,13 +72,17 @@ for (const engine of [libsql, object]) {
 for (const [name, engine] of Object.entries({ libsql, object })) {
   describe(`the port on ${name}`, () => {
     const insert = (bucket) => ['INSERT INTO pace (name, next_free_at) VALUES (:bucket, 1) RETURNING name', { bucket }];
-    const has = async (bucket) => (await rows(engine, 'SELECT 1 FROM pace WHERE name = :bucket', { bucket })).length > 0;
+    const has = async (bucket) =>
+      (await rows(engine, 'SELECT 1 FROM pace WHERE name = :bucket', { bucket })).length > 0;
 
     test('a transaction takes effect whole or not at all, and names the statement that failed', async () => {
       const refused = await run(engine, [insert('a'), ["INSERT INTO guards VALUES ('x')"], insert('b')]);
       assert.deepEqual([refused.failed, refused.code], [1, 'SQLITE_CONSTRAINT']);
       const broken = await run(engine, [insert('a'), insert('b'), ['SELECT nothing FROM pace']]);
-      assert.deepEqual([broken.failed, broken.code === 'SQLITE_CONSTRAINT', await has('a'), await has('b')], [2, false, false, false]);
+      assert.deepEqual(
+        [broken.failed, broken.code === 'SQLITE_CONSTRAINT', await has('a'), await has('b')],
+        [2, false, false, false],
+      );
       await run(engine, [insert('a'), insert('b')]);
       assert.deepEqual([await has('a'), await has('b')], [true, true]);
     });
@@ -82,17 +106,37 @@ for (const [name, engine] of Object.entries({ libsql, object })) {
     });
 
     test('changed rows are counted without triggers, and the next statement sees that count', async () => {
-      const suppress = "INSERT INTO suppressions (recipient_hash, family, reason, created_at) VALUES ('a', '*', 'manual', 1)";
-      const [made, next, none] = await run(engine, [[suppress], ['SELECT changes()'], ['DELETE FROM pace WHERE next_free_at < 0']]);
+      const suppress =
+        "INSERT INTO suppressions (recipient_hash, family, reason, created_at) VALUES ('a', '*', 'manual', 1)";
+      const [made, next, none] = await run(engine, [
+        [suppress],
+        ['SELECT changes()'],
+        ['DELETE FROM pace WHERE next_free_at < 0'],
+      ]);
       assert.deepEqual([made.affected, next.rows, next.affected, none.affected], [1, [[1]], 0, 0]);
     });
 
     test('values come back as they went in, and an integer is one', async () => {
-      for (const value of [null, 0, -1, 1_798_275_600_000, 2n ** 63n - 1n, -(2n ** 63n), 0.5, '', '12', ":a ? '-- é😀", Buffer.from([0, 255])]) {
+      for (const value of [
+        null,
+        0,
+        -1,
+        1_798_275_600_000,
+        2n ** 63n - 1n,
+        -(2n ** 63n),
+        0.5,
+        '',
+        '12',
+        ":a ? '-- é😀",
+        Buffer.from([0, 255]),
+      ]) {
         assert.deepEqual(await rows(engine, 'SELECT :value', { value }), [[value]]);
       }
-      const sql = "SELECT typeof(:a), :a / :b, 'key.' || :a, :big - 9223372036854775806, CAST(7 AS TEXT) = :a, ':a' -- :c\nLIMIT :a / :b";
-      assert.deepEqual(await rows(engine, sql, { a: 7, b: 2, big: 2n ** 63n - 1n }), [['integer', 3, 'key.7', 1, 1, ':a']]);
+      const sql =
+        "SELECT typeof(:a), :a / :b, 'key.' || :a, :big - 9223372036854775806, CAST(7 AS TEXT) = :a, ':a' -- :c\nLIMIT :a / :b";
+      assert.deepEqual(await rows(engine, sql, { a: 7, b: 2, big: 2n ** 63n - 1n }), [
+        ['integer', 3, 'key.7', 1, 1, ':a'],
+      ]);
       assert.deepEqual((await run(engine, [['SELECT name AS a, 1 AS a FROM pace WHERE 0']]))[0].columns, ['a', 'a']);
     });
   });
@@ -100,27 +144,41 @@ for (const [name, engine] of Object.entries({ libsql, object })) {
 
 test('the object takes every statement, and uses the indexes that libSQL uses, which are all of `outbox`', async () => {
   const differing = [];
-  const unused = new Set((await rows(object, "SELECT name FROM sqlite_schema WHERE tbl_name = 'outbox' AND sql LIKE 'CREATE INDEX%'")).flat());
+  const unused = new Set(
+    (
+      await rows(object, "SELECT name FROM sqlite_schema WHERE tbl_name = 'outbox' AND sql LIKE 'CREATE INDEX%'")
+    ).flat(),
+  );
   for (const { file, sql, names } of statements()) {
     const args = Object.fromEntries(names.map((name) => [name.slice(1), 1]));
     const plan = async (engine) => {
-      const lines = (await rows(engine, `EXPLAIN QUERY PLAN ${sql}`, args)).map((row) => row[3].replace(/COVERING |EXISTS | LEFT-JOIN|-\d+/g, ''));
+      const lines = (await rows(engine, `EXPLAIN QUERY PLAN ${sql}`, args)).map((row) =>
+        row[3].replace(/COVERING |EXISTS | LEFT-JOIN|-\d+/g, ''),
+      );
       return new Set(lines.filter((line) => /USING|^SCAN/.test(line) && !/VIRTUAL|CONSTANT|B-TREE/.test(line)));
     };
     const { code, message } = await run(object, [[sql, args]], { end: 'ROLLBACK' });
     if (code && code !== 'SQLITE_CONSTRAINT') differing.push(`${file}: ${message}`);
     const [own, other] = [await plan(object), await plan(libsql)];
     for (const line of own) unused.delete(/INDEX (\w+)/.exec(line)?.[1]);
-    differing.push(...[...own.symmetricDifference(other)].map((line) => `${file}, only in ${own.has(line) ? 'the object' : 'libSQL'}: ${line}`));
+    differing.push(
+      ...[...own.symmetricDifference(other)].map(
+        (line) => `${file}, only in ${own.has(line) ? 'the object' : 'libSQL'}: ${line}`,
+      ),
+    );
   }
   assert.deepEqual([...differing, ...unused], []);
 });
 
 describe('a body over 2 MB in the object', () => {
-  const write = (id, body) => ['INSERT INTO provider_requests VALUES (:id, 1, :long_text, 1) ON CONFLICT DO NOTHING', { id, long_text: body }];
+  const write = (id, body) => [
+    'INSERT INTO provider_requests VALUES (:id, 1, :long_text, 1) ON CONFLICT DO NOTHING',
+    { id, long_text: body },
+  ];
   const change = (sql, args, more) => run(object, [[sql, args]], { version: 1, ...more });
   const read = async (id) => (await rows(object, 'SELECT body FROM provider_requests WHERE id = :id', { id }))[0][0];
-  const stored = async () => (await rows(object, 'SELECT (SELECT count(*) FROM object_parts), count(*) FROM object_pieces'))[0];
+  const stored = async () =>
+    (await rows(object, 'SELECT (SELECT count(*) FROM object_parts), count(*) FROM object_pieces'))[0];
 
   test('comes back whole, whatever its strings hold', async () => {
     const pieces = ['"', '\\', '\\"', '😀', 'é', '{}', '[', '":', '$&', '\0', 'a'];
@@ -149,13 +207,17 @@ describe('a body over 2 MB in the object', () => {
     await change(...write('first', JSON.stringify([one, other])), { end: 'ROLLBACK' });
     assert.deepEqual(await stored(), [0, 0]);
     for (const _duplicate of [false, true]) await change(...write('first', JSON.stringify([one, other])));
-    await change("INSERT INTO provider_requests SELECT 'copy', 1, json_replace(body, '$[0]', json_object()), 1 FROM provider_requests");
+    await change(
+      "INSERT INTO provider_requests SELECT 'copy', 1, json_replace(body, '$[0]', json_object()), 1 FROM provider_requests",
+    );
     assert.deepEqual(await stored(), [2, 6]);
     await change("UPDATE provider_requests SET body = json_replace(body, '$[0]', json_object())");
     await change("DELETE FROM provider_requests WHERE id = 'first'");
     assert.deepEqual(await stored(), [1, 3]);
     assert.ok((await read('copy')) === JSON.stringify([{}, other]));
-    assert.ok((await rows(object, 'SELECT substr(body, 1, 200) AS body_start FROM provider_requests'))[0][0].length <= 200);
+    assert.ok(
+      (await rows(object, 'SELECT substr(body, 1, 200) AS body_start FROM provider_requests'))[0][0].length <= 200,
+    );
   });
 
   test('is refused as any other argument', async () => {
@@ -165,7 +227,12 @@ describe('a body over 2 MB in the object', () => {
 
 describe('a compressed letter in the object', () => {
   const sqlOf = (name) => statements().find(({ file }) => file === `${name}.sql`).sql;
-  const [record, search, texts, list] = ['intake/record_contents', 'operate/contents_to_search', 'operate/texts_to_search', 'operate/reveal_mails'].map(sqlOf);
+  const [record, search, texts, list] = [
+    'intake/record_contents',
+    'operate/contents_to_search',
+    'operate/texts_to_search',
+    'operate/reveal_mails',
+  ].map(sqlOf);
   const idOf = (at) => `letter-${at}`;
   const mails = (count) => [
     `INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash, idempotency_key, status, cause,
@@ -178,15 +245,43 @@ describe('a compressed letter in the object', () => {
   /** Records the letters on both engines, the last as a long text. The reads must give the same; returns the share of bytes that the object stores. */
   async function compare(letters, reads, what) {
     const write = [record, { letters: listed(letters.with(-1, null)), long_text: letters.at(-1) }];
-    const steps = [mails(letters.length), write, ['SELECT sum(length(CAST(body AS BLOB))) FROM letters'], ['SELECT body FROM letters'], ...reads];
-    const on = async (engine) => (await run(engine, steps, { end: 'ROLLBACK', version: 1 })).slice(2).map((result) => result.rows);
+    const steps = [
+      mails(letters.length),
+      write,
+      ['SELECT sum(length(CAST(body AS BLOB))) FROM letters'],
+      ['SELECT body FROM letters'],
+      ...reads,
+    ];
+    const on = async (engine) =>
+      (await run(engine, steps, { end: 'ROLLBACK', version: 1 })).slice(2).map((result) => result.rows);
     const [[[[stored]], ...own], [[[whole]], ...other]] = [await on(object), await on(libsql)];
     assert.ok(isDeepStrictEqual(own, other) && isDeepStrictEqual(own[0].flat(), letters), what);
     return { share: stored / whole, results: own.slice(1) };
   }
 
   test('is read, cut and changed as on libSQL, whatever it holds', async () => {
-    const pieces = ['"', '\\', '\\"', '😀', 'é', '語', '{}', '[', '":', ',', '$&', '\n', '\0', '\u2028', '\ufeff', '@', 'a@b.c', '"secret":', "'", ' '];
+    const pieces = [
+      '"',
+      '\\',
+      '\\"',
+      '😀',
+      'é',
+      '語',
+      '{}',
+      '[',
+      '":',
+      ',',
+      '$&',
+      '\n',
+      '\0',
+      '\u2028',
+      '\ufeff',
+      '@',
+      'a@b.c',
+      '"secret":',
+      "'",
+      ' ',
+    ];
     for (let seed = 1; seed <= 40; seed += 1) {
       let state = seed;
       const next = (count) => {
@@ -195,19 +290,33 @@ describe('a compressed letter in the object', () => {
       };
       const word = () => Array.from({ length: 9 }, () => pieces[next(pieces.length)]).join('');
       const maybe = (value) => (next(2) ? value : undefined);
-      const content = { from: maybe(word()), headers: { html: word() }, html: maybe(word().repeat(900)), subject: word(), text: word().repeat(900) };
+      const content = {
+        from: maybe(word()),
+        headers: { html: word() },
+        html: maybe(word().repeat(900)),
+        subject: word(),
+        text: word().repeat(900),
+      };
       const items = Array(300).fill({ [word()]: word(), secret: maybe(1) });
       const data = { big: 0, content, items, secret: maybe({ code: word() }) };
       const letters = [{ content }, { data }].map((body) =>
-        JSON.stringify({ ...body, secret: maybe({ code: word() }), v: 1 }).replace('"big":0', '"big":18446744073709551615,"9":1.0'),
+        JSON.stringify({ ...body, secret: maybe({ code: word() }), v: 1 }).replace(
+          '"big":0',
+          '"big":18446744073709551615,"9":1.0',
+        ),
       );
       const reads = [
         ...[5_000, 500_000].map((max) => [list, { ids: JSON.stringify([0, 1].map(idOf)), data_bytes_max: max }]),
-        [`SELECT instr(body, '"secret":') > 0, body -> '$.secret', body -> '$.data.secret' <> 'null' IS 1, body -> '$.content.from' FROM letters`],
+        [
+          `SELECT instr(body, '"secret":') > 0, body -> '$.secret', body -> '$.data.secret' <> 'null' IS 1, body -> '$.content.from' FROM letters`,
+        ],
         ["UPDATE letters SET body = json_set(body, '$.secret', json_object('code', 'earlier')) RETURNING body"],
       ];
       assert.ok((await compare(seed % 2 ? letters : letters.toReversed(), reads, `seed ${seed}`)).share < 0.2);
-      const damaged = letters.flatMap((letter) => [letter.slice(0, next(letter.length)).toWellFormed(), letter.replace(pieces[next(10)], word())]);
+      const damaged = letters.flatMap((letter) => [
+        letter.slice(0, next(letter.length)).toWellFormed(),
+        letter.replace(pieces[next(10)], word()),
+      ]);
       await compare(
         damaged.map((letter) => letter.replaceAll('\0', '')),
         [],
@@ -224,9 +333,26 @@ describe('a compressed letter in the object', () => {
       'nobody',
       'x@y.z/ann.o+x@example.org',
     ];
-    const letters = spellings.flatMap((text) => [{ content: { html: mailHtml(1), text } }, { data: { list: [mailHtml(2), text] } }]);
-    const page = (bytes) => [search, { first: 99, rows_max: 99, literal: 'ann.o+x@example.org', recipient_hash: 'ann', bytes_max: bytes }];
-    const team = [texts, { recipient_hash: 'ann', team_hash: 'team', word: 'subject', label: 'example', after_kind: '', after_id: '', bytes_max: 40_000 }];
+    const letters = spellings.flatMap((text) => [
+      { content: { html: mailHtml(1), text } },
+      { data: { list: [mailHtml(2), text] } },
+    ]);
+    const page = (bytes) => [
+      search,
+      { first: 99, rows_max: 99, literal: 'ann.o+x@example.org', recipient_hash: 'ann', bytes_max: bytes },
+    ];
+    const team = [
+      texts,
+      {
+        recipient_hash: 'ann',
+        team_hash: 'team',
+        word: 'subject',
+        label: 'example',
+        after_kind: '',
+        after_id: '',
+        bytes_max: 40_000,
+      },
+    ];
     const { results } = await compare(
       letters.map((letter) => JSON.stringify(letter)),
       [page(1_000_000), page(70_000), team],

@@ -27,7 +27,15 @@ export async function startObject() {
   const stdin = { contents: SOURCE, resolveDir: join(root, 'crates', 'worker', 'src', 'object') };
   const { outputFiles } = await build({ stdin, bundle: true, format: 'esm', external: ['cloudflare:*'], write: false });
   const durableObjects = { DATABASE: { className: 'Database', useSQLite: true } };
-  const worker = { modules: true, script: outputFiles[0].text, compatibilityDate: '2026-11-01', compatibilityFlags: ['experimental'], durableObjects };
-  const runtime = new Miniflare(convertV4MiniflareOptions({ host: '127.0.0.1', cf: false, logRequests: false, workers: [worker] }));
+  const worker = {
+    modules: true,
+    script: outputFiles[0].text,
+    compatibilityDate: '2026-11-01',
+    compatibilityFlags: ['experimental'],
+    durableObjects,
+  };
+  const runtime = new Miniflare(
+    convertV4MiniflareOptions({ host: '127.0.0.1', cf: false, logRequests: false, workers: [worker] }),
+  );
   return { url: (await runtime.ready).origin, stop: () => runtime.dispose() };
 }

@@ -7,7 +7,9 @@ import { startSqld, Unavailable } from './sqld-server.mjs';
 import { statements } from './statements.mjs';
 
 test('a real sqld takes every statement', async (context) => {
-  const server = await startSqld().catch((error) => (error instanceof Unavailable ? context.skip(error.message) : Promise.reject(error)));
+  const server = await startSqld().catch((error) =>
+    error instanceof Unavailable ? context.skip(error.message) : Promise.reject(error),
+  );
   if (!server) return;
   context.after(() => server.stop());
   await migrate(server.url);
@@ -15,7 +17,8 @@ test('a real sqld takes every statement', async (context) => {
   for (const { file, sql, names } of statements()) {
     const stmt = { sql, named_args: names.map((name) => ({ name, value: { type: 'null' } })) };
     const requests = [{ type: 'execute', stmt: { sql: 'BEGIN' } }, { type: 'execute', stmt }, { type: 'close' }];
-    const { error } = (await request(`${server.url}/v2/pipeline`, { method: 'POST', body: { requests } })).body.results[1];
+    const { error } = (await request(`${server.url}/v2/pipeline`, { method: 'POST', body: { requests } })).body
+      .results[1];
     // Every argument is NULL, so a statement that runs may break a constraint or have no LIMIT.
     if (error && !/CONSTRAINT|MISMATCH/i.test(error.code + error.message)) refused.push(`${file}: ${error.message}`);
   }

@@ -33,7 +33,10 @@ describe('Cloudflare Access', () => {
   /** How the team's server answers a request for its keys. */
   let answerKeys;
   const publish = (...pairs) => {
-    answerKeys = (answer) => answer.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify({ keys: pairs.map(({ jwk }) => jwk) }));
+    answerKeys = (answer) =>
+      answer
+        .writeHead(200, { 'content-type': 'application/json' })
+        .end(JSON.stringify({ keys: pairs.map(({ jwk }) => jwk) }));
   };
   /** The paths that it was asked for in this test. */
   const asked = [];
@@ -74,9 +77,14 @@ describe('Cloudflare Access', () => {
   const token = (more, { kid, privateKey } = current, header = {}) =>
     new SignJWT(claims(more)).setProtectedHeader({ alg: 'RS256', kid, ...header }).sign(privateKey);
 
-  const open = (path, jwt, headers = {}) => request(stack.settings.workerUrl + path, { headers: { [HEADER]: jwt, ...headers } });
+  const open = (path, jwt, headers = {}) =>
+    request(stack.settings.workerUrl + path, { headers: { [HEADER]: jwt, ...headers } });
   const post = (path, jwt, fields) =>
-    request(stack.settings.workerUrl + path, { method: 'POST', headers: { [HEADER]: jwt, ...FORM }, body: String(new URLSearchParams(fields)) });
+    request(stack.settings.workerUrl + path, {
+      method: 'POST',
+      headers: { [HEADER]: jwt, ...FORM },
+      body: String(new URLSearchParams(fields)),
+    });
   const statusWith = async (jwt) => (await open(PAGES.viewer, jwt)).status;
 
   async function assertRefused(jwt, status, words, what) {
@@ -110,7 +118,13 @@ describe('Cloudflare Access', () => {
   });
 
   test('a person without a rule is told whom to ask', async () => {
-    for (const email of ['eve@other.example', 'eve@sub.acme.example', 'eve@notacme.example', 'ada@acme.example.org', 'acme.example']) {
+    for (const email of [
+      'eve@other.example',
+      'eve@sub.acme.example',
+      'eve@notacme.example',
+      'ada@acme.example.org',
+      'acme.example',
+    ]) {
       await assertRefused(await token({ email }), 403, /no role here.*OPERATOR_RULES/, email);
     }
   });
@@ -118,7 +132,8 @@ describe('Cloudflare Access', () => {
   test('a form is taken from the person who opened it, and the operator log names them', async () => {
     const [ada, bo] = [await token({ email: 'Ada@acme.example' }), await token({ email: 'bo@acme.example' })];
     const address = somebody('access');
-    const entries = async () => (await operator('/v1/suppressions/look-up', { address })).body.entries.filter(({ inForce }) => inForce).length;
+    const entries = async () =>
+      (await operator('/v1/suppressions/look-up', { address })).body.entries.filter(({ inForce }) => inForce).length;
     const confirmed = async (path, jwt) => {
       const fields = { address, formWord: fieldOf(await open(PAGES.viewer, jwt), 'formWord') };
       return { ...fields, confirm: fieldOf(await post(path, jwt, fields), 'confirm') };
@@ -132,7 +147,10 @@ describe('Cloudflare Access', () => {
     // Access may renew the token while a page is open.
     assert.equal((await post('/dashboard/suppress', await token(), suppress)).status, 200);
     assert.equal(await entries(), 1);
-    assert.equal((await post('/dashboard/lift_suppression', bo, await confirmed('/dashboard/lift_suppression', bo))).status, 200);
+    assert.equal(
+      (await post('/dashboard/lift_suppression', bo, await confirmed('/dashboard/lift_suppression', bo))).status,
+      200,
+    );
     assert.equal(await entries(), 0);
 
     const { items } = (await operator('/v1/audit?first=newest&limit=20')).body;
@@ -143,7 +161,8 @@ describe('Cloudflare Access', () => {
   if (!isObject)
     test('a forged, expired or foreign token signs nobody in', async () => {
       const [header, payload, signature] = (await token({ email: 'vic@acme.example' })).split('.');
-      const withSecret = (secret) => new SignJWT(claims()).setProtectedHeader({ alg: 'HS256', kid: current.kid }).sign(secret);
+      const withSecret = (secret) =>
+        new SignJWT(claims()).setProtectedHeader({ alg: 'HS256', kid: current.kid }).sign(secret);
       const tokens = {
         'another key with the same kid': token({}, foreign),
         'a key that the token brings': token({}, foreign, { jwk: foreign.jwk, jku: `${issuer}/other-keys` }),
@@ -187,14 +206,21 @@ describe('Cloudflare Access', () => {
         remove: (text, at) => text.slice(0, at) + text.slice(at + 1),
         cut: (text, at) => text.slice(0, at),
         repeat: (text, at) => text + text.slice(at),
-        flip: (text, at) => base64url.encode(base64url.decode(text).map((byte, index, all) => (index === at % all.length ? byte ^ (1 << (at % 8)) : byte))),
+        flip: (text, at) =>
+          base64url.encode(
+            base64url
+              .decode(text)
+              .map((byte, index, all) => (index === at % all.length ? byte ^ (1 << (at % 8)) : byte)),
+          ),
       };
       for (const [name, mutate] of Object.entries(MUTATIONS)) {
         for (let seed = 0; seed < 15; seed += 1) {
           const dice = createHash('sha256').update(`${name} ${seed}`).digest();
           const parts = good.split('.');
           const part = parts[seed % 3];
-          const jwt = parts.with(seed % 3, mutate(part, dice.readUInt16BE() % part.length, LETTERS[dice[2] % LETTERS.length])).join('.');
+          const jwt = parts
+            .with(seed % 3, mutate(part, dice.readUInt16BE() % part.length, LETTERS[dice[2] % LETTERS.length]))
+            .join('.');
           if (jwt !== good) assert.equal(await statusWith(jwt), 401, `${name}, seed ${seed}: ${jwt}`);
         }
       }
@@ -203,9 +229,15 @@ describe('Cloudflare Access', () => {
 
   test('the keys are fetched again only for a new key, which works at once', async () => {
     const [old, fresh] = [await token({}, current), await token({}, next)];
-    assert.deepEqual([await statusWith(fresh), await statusWith(old), await statusWith(old), asked.length], [401, 200, 200, 1]);
+    assert.deepEqual(
+      [await statusWith(fresh), await statusWith(old), await statusWith(old), asked.length],
+      [401, 200, 200, 1],
+    );
     publish(next);
-    assert.deepEqual([await statusWith(fresh), await statusWith(fresh), asked.length, await statusWith(old)], [200, 200, 2, 401]);
+    assert.deepEqual(
+      [await statusWith(fresh), await statusWith(fresh), asked.length, await statusWith(old)],
+      [200, 200, 2, 401],
+    );
   });
 
   test("without the keys the answer is 503, and an operator's token still signs in", async () => {
@@ -224,18 +256,42 @@ describe('Cloudflare Access', () => {
     assert.deepEqual([...new Set(asked)], [CERTS]);
     const signedIn = await post('/dashboard/sign-in', jwt, { token: stack.secrets.operatorToken });
     assert.equal(signedIn.status, 303);
-    assert.equal((await open(PAGES.admin, jwt, { cookie: signedIn.headers.get('set-cookie').split(';')[0] })).status, 200);
+    assert.equal(
+      (await open(PAGES.admin, jwt, { cookie: signedIn.headers.get('set-cookie').split(';')[0] })).status,
+      200,
+    );
   });
 
   test('its token opens nothing outside the dashboard', async () => {
     const jwt = await token();
     for (const headers of [{ [HEADER]: jwt }, { authorization: `Bearer ${jwt}` }]) {
-      for (const route of ['GET /v1/audit', 'GET /v1/queues', 'GET /metrics', 'POST /v1/mails/find', 'POST /v1/intents', 'POST /mcp']) {
+      for (const route of [
+        'GET /v1/audit',
+        'GET /v1/queues',
+        'GET /metrics',
+        'POST /v1/mails/find',
+        'POST /v1/intents',
+        'POST /mcp',
+      ]) {
         const [method, path] = route.split(' ');
-        assert.equal((await request(stack.settings.workerUrl + path, { method, headers, body: method === 'POST' ? {} : undefined })).status, 401, route);
+        assert.equal(
+          (
+            await request(stack.settings.workerUrl + path, {
+              method,
+              headers,
+              body: method === 'POST' ? {} : undefined,
+            })
+          ).status,
+          401,
+          route,
+        );
       }
     }
-    assert.equal((await request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers: { [HEADER]: jwt }, body: {} })).status, 401);
+    assert.equal(
+      (await request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers: { [HEADER]: jwt }, body: {} }))
+        .status,
+      401,
+    );
     const members = async (headers) => Object.keys((await stack.fetch('/health', { headers })).body);
     assert.deepEqual(await members({ [HEADER]: jwt }), await members({}));
     assert.deepEqual(asked, []);
@@ -245,13 +301,20 @@ describe('Cloudflare Access', () => {
     const to = somebody('access');
     const [{ id, status, providerMessageId }] = await mailed(notice(to, { family: 'announcement' }));
     assert.equal(status, 'sent');
-    const event = JSON.stringify({ type: 'email.delivered', created_at: new Date().toISOString(), data: { email_id: providerMessageId } });
+    const event = JSON.stringify({
+      type: 'email.delivered',
+      created_at: new Date().toISOString(),
+      data: { email_id: providerMessageId },
+    });
     assert.equal((await stack.receipt(event, signed(event))).status, 200);
     assert.equal((await stack.intent(id)).delivery, 'delivered');
     const [{ headers }] = await received(to);
     const link = headers['List-Unsubscribe'].slice(1, -1);
     assert.equal((await request(link)).status, 200);
-    assert.equal((await request(link, { method: 'POST', headers: FORM, body: 'List-Unsubscribe=One-Click' })).status, 200);
+    assert.equal(
+      (await request(link, { method: 'POST', headers: FORM, body: 'List-Unsubscribe=One-Click' })).status,
+      200,
+    );
     assert.equal((await operator('/v1/suppressions/lift', { address: to, family: 'announcement' })).status, 200);
     assert.deepEqual(asked, []);
   });

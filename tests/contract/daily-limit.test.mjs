@@ -6,7 +6,8 @@ import { notices } from './calls.mjs';
 import { drained, stack } from './stack.mjs';
 
 test('a flood sends as many mails as the limit allows, more when that is raised, and the rest can be purged', async (context) => {
-  const limit = (mails) => stack.configure({ PRODUCER_TOKENS: `flood:${hash('sha256', 'flood')}`, PRODUCER_RULES: `flood: per_day=${mails}` });
+  const limit = (mails) =>
+    stack.configure({ PRODUCER_TOKENS: `flood:${hash('sha256', 'flood')}`, PRODUCER_RULES: `flood: per_day=${mails}` });
   context.after(async () => {
     await stack.configure({});
     await stack.tick();

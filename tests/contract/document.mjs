@@ -15,7 +15,8 @@ export const routes = Object.entries(paths).flatMap(([path, methods]) =>
 /** The route behind a call; one without a parameter at this place comes first. */
 export function routeOf(request) {
   const [method, path] = request.split(/[ ?]/);
-  const fits = (route) => route.name.startsWith(`${method} `) && new RegExp(`^${route.path.replace(/\{\w+\}/g, '[^/]+')}$`).test(path);
+  const fits = (route) =>
+    route.name.startsWith(`${method} `) && new RegExp(`^${route.path.replace(/\{\w+\}/g, '[^/]+')}$`).test(path);
   return routes.filter(fits).sort((one, other) => one.path.split('{').length - other.path.split('{').length)[0];
 }
 
@@ -28,17 +29,23 @@ const closed = (schema) => (schema === true ? schema : { ...closedInside(schema)
 const open = (schema) => ({ ...schema, components });
 
 function closedInside(schema) {
-  const copy = { ...schema, ...(schema.$ref && { $ref: schema.$ref.replace('#/components/schemas/', 'closed#/$defs/') }) };
+  const copy = {
+    ...schema,
+    ...(schema.$ref && { $ref: schema.$ref.replace('#/components/schemas/', 'closed#/$defs/') }),
+  };
   if (schema.properties) copy.properties = mapValues(schema.properties, closed);
   if (schema.items) copy.items = closed(schema.items);
   for (const word of ['allOf', 'anyOf', 'oneOf']) if (schema[word]) copy[word] = schema[word].map(closedInside);
   return copy;
 }
 
-const mapValues = (object, change) => Object.fromEntries(Object.entries(object).map(([name, value]) => [name, change(value)]));
+const mapValues = (object, change) =>
+  Object.fromEntries(Object.entries(object).map(([name, value]) => [name, change(value)]));
 
 // Each validator runs a few times only, so compiling is what takes the time.
-const ajv = addFormats(new Ajv({ strictTypes: false, keywords: ['components'], inlineRefs: false, code: { optimize: false } }));
+const ajv = addFormats(
+  new Ajv({ strictTypes: false, keywords: ['components'], inlineRefs: false, code: { optimize: false } }),
+);
 ajv.addSchema({ $defs: mapValues(components.schemas, closedInside) }, 'closed');
 
 const validators = new Map();
@@ -48,7 +55,11 @@ function errorsOf(schema, value, prepare) {
   const key = prepare.name + JSON.stringify(schema);
   if (!validators.has(key)) validators.set(key, ajv.compile(prepare(schema)));
   const validate = validators.get(key);
-  return validate(value) ? [] : validate.errors.map(({ instancePath, message, params }) => `${instancePath} ${message} ${JSON.stringify(params)}`);
+  return validate(value)
+    ? []
+    : validate.errors.map(
+        ({ instancePath, message, params }) => `${instancePath} ${message} ${JSON.stringify(params)}`,
+      );
 }
 
 /** What the document does not allow of an answer and, where the Worker took it, of the request's JSON. */
@@ -59,7 +70,11 @@ export function misfits(request, body, answer) {
   const type = answer.headers.get('content-type')?.split(';')[0];
   const response = responses[answer.status] ?? (answer.status >= 400 ? responses.default : undefined);
   const schema = response?.content?.[type]?.schema;
-  const found = schema ? errorsOf(schema, answer.body, closed) : response && !response.content ? [] : [`${type} is not described`];
+  const found = schema
+    ? errorsOf(schema, answer.body, closed)
+    : response && !response.content
+      ? []
+      : [`${type} is not described`];
   const takes = requestBody?.content['application/json']?.schema;
   if (takes && answer.status < 300 && typeof body === 'object' && !(body instanceof Uint8Array)) {
     const sent = JSON.parse(JSON.stringify(body));

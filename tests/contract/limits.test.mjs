@@ -28,11 +28,20 @@ describe('limits', () => {
     const ids = await record(Array.from({ length: 50 }, () => guarded(somebody('bouncing'))));
     await settled(ids);
     for (const [{ id, to }] of await arrived(ids.slice(0, 5))) {
-      const body = JSON.stringify({ type: 'email.bounced', created_at: new Date().toISOString(), data: { email_id: id, to, bounce: { type: 'Permanent' } } });
-      assert.equal((await stack.fetch('/v1/receipts/resend', { method: 'POST', headers: signed(body), body })).status, 200);
+      const body = JSON.stringify({
+        type: 'email.bounced',
+        created_at: new Date().toISOString(),
+        data: { email_id: id, to, bounce: { type: 'Permanent' } },
+      });
+      assert.equal(
+        (await stack.fetch('/v1/receipts/resend', { method: 'POST', headers: signed(body), body })).status,
+        200,
+      );
     }
     await stack.tick();
-    assert.deepEqual(await stack.sql("SELECT reason FROM pauses WHERE scope = 'guarded'"), [{ reason: 'bounces_high' }]);
+    assert.deepEqual(await stack.sql("SELECT reason FROM pauses WHERE scope = 'guarded'"), [
+      { reason: 'bounces_high' },
+    ]);
     const waiting = await record([guarded(somebody('later'))]);
     await drained();
     assert.equal((await stack.intent(waiting[0])).cause, 'paused');

@@ -25,7 +25,16 @@ function formOf(schema) {
 
 /** Each way to break one rule of a schema, as `[the member's name, the changed value]`. `value` fits the schema, or is not there. */
 function* breaches(schema, value, name) {
-  const { properties = {}, required = [], items, maxItems, maxLength, maximum, maxProperties, enum: words } = formOf(schema);
+  const {
+    properties = {},
+    required = [],
+    items,
+    maxItems,
+    maxLength,
+    maximum,
+    maxProperties,
+    enum: words,
+  } = formOf(schema);
   const many = (count, make) => Array.from({ length: count + 1 }, (_, index) => make(index));
   // No member takes a fraction. A parser that does not know the member would ignore it, or call it unknown.
   // Only `/emails` mends it: as a subject or a file's name it is text, and a `content_type` that is none is left out.
@@ -35,11 +44,13 @@ function* breaches(schema, value, name) {
   if (maximum) yield [name, maximum + 1];
   if (maxProperties) yield [name, Object.fromEntries(many(maxProperties, (index) => [`x${index}`, 'x']))];
   if (maxItems) yield [name, many(maxItems, (index) => value?.[0] ?? `x${index}@example.org`)];
-  if (items && typeof value?.[0] === 'object') for (const [inner, item] of breaches(items, value[0])) yield [inner, [item]];
+  if (items && typeof value?.[0] === 'object')
+    for (const [inner, item] of breaches(items, value[0])) yield [inner, [item]];
   if (typeof value !== 'object') return;
   for (const member of required) yield [member, { ...value, [member]: undefined }];
   for (const [member, rules] of Object.entries(properties)) {
-    for (const [inner, changed] of breaches(rules, value[member], member)) yield [inner, { ...value, [member]: changed }];
+    for (const [inner, changed] of breaches(rules, value[member], member))
+      yield [inner, { ...value, [member]: changed }];
   }
 }
 
@@ -49,19 +60,48 @@ if (!isObject)
       const folder = mkdtempSync(join(tmpdir(), 'sealpost-generated-'));
       t.after(() => rmSync(folder, { recursive: true }));
       const types = join(folder, 'api.d.ts');
-      await mustRun('openapi-typescript', pinnedNode, [join(GENERATED, 'node_modules', 'openapi-typescript', 'bin', 'cli.js'), DOCUMENT, '--output', types]);
-      const compilerOptions = { noEmit: true, strict: true, target: 'es2024', types: [], module: 'nodenext', paths: { 'sealpost-api': [types] } };
-      writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: [join(GENERATED, 'send.ts')] }));
+      await mustRun('openapi-typescript', pinnedNode, [
+        join(GENERATED, 'node_modules', 'openapi-typescript', 'bin', 'cli.js'),
+        DOCUMENT,
+        '--output',
+        types,
+      ]);
+      const compilerOptions = {
+        noEmit: true,
+        strict: true,
+        target: 'es2024',
+        types: [],
+        module: 'nodenext',
+        paths: { 'sealpost-api': [types] },
+      };
+      writeFileSync(
+        join(folder, 'tsconfig.json'),
+        JSON.stringify({ compilerOptions, files: [join(GENERATED, 'send.ts')] }),
+      );
       await mustRun('tsc', pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', folder]);
       const { send } = await import('./generated/send.ts');
-      const { ids, refused } = await send(stack.settings.workerUrl, stack.secrets.producerToken, 'generated@example.org');
+      const { ids, refused } = await send(
+        stack.settings.workerUrl,
+        stack.secrets.producerToken,
+        'generated@example.org',
+      );
       assert.deepEqual([await settled(ids), refused], [['sent', 'sent'], 'required']);
     });
 
     test('the parsers take its examples, know each member, and refuse what breaks a rule', async () => {
       const producer = (request, body) => call(request, body, { as: 'producer' });
-      const application = await producer('POST /v1/flows/applications', { id: randomUUID(), name: 'Ada', email: 'document@example.org', programme: 'Tea' });
-      const email = await producer('POST /emails', { to: 'document@example.org', subject: 'Later', text: 'Good news.', scheduled_at: 'in 1 day' });
+      const application = await producer('POST /v1/flows/applications', {
+        id: randomUUID(),
+        name: 'Ada',
+        email: 'document@example.org',
+        programme: 'Tea',
+      });
+      const email = await producer('POST /emails', {
+        to: 'document@example.org',
+        subject: 'Later',
+        text: 'Good news.',
+        scheduled_at: 'in 1 day',
+      });
       const wrong = [];
       const tried = [];
       for (const { name, described } of routes) {
@@ -80,7 +120,9 @@ if (!isObject)
           const { status, body: answer } = await producer(request, body);
           // Resend's shape has only a message.
           const errors = answer.errors ?? [{ path: answer.message }];
-          const isNamed = errors.some(({ path, code }) => path?.includes(member.replace('inline_', '')) && code !== 'field_unknown');
+          const isNamed = errors.some(
+            ({ path, code }) => path?.includes(member.replace('inline_', '')) && code !== 'field_unknown',
+          );
           const isRight = TEXT_OR_IGNORED.includes(member) ? status === 202 : status === 422 && isNamed;
           if (!isRight) wrong.push(`${name}, ${member}: ${status} ${JSON.stringify(errors)}`);
         }
@@ -95,7 +137,11 @@ if (!isObject)
       const { dead, ...without } = answer.body;
       const bodies = [without, { ...without, dead: { ...dead, colour: 1 } }, { ...answer.body, ready: '1' }];
       for (const change of [{ status: 201 }, { status: 404 }, ...bodies.map((body) => ({ body }))]) {
-        assert.equal(misfits('GET /v1/queues/main/stats', undefined, { ...answer, ...change }).length, 1, JSON.stringify(change));
+        assert.equal(
+          misfits('GET /v1/queues/main/stats', undefined, { ...answer, ...change }).length,
+          1,
+          JSON.stringify(change),
+        );
       }
     });
   });
@@ -104,5 +150,7 @@ if (!isObject)
 function withParts(name, example) {
   const attachments = [{ filename: 'note.txt', content: 'SGk=' }];
   if (name === 'POST /emails') return { ...example, attachments };
-  return name === 'POST /v1/intents' ? { intents: [{ ...example.intents[0], family: 'report', attachments }] } : example;
+  return name === 'POST /v1/intents'
+    ? { intents: [{ ...example.intents[0], family: 'report', attachments }] }
+    : example;
 }

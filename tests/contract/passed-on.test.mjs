@@ -11,24 +11,45 @@ test('requests for contacts reach Resend whole, and its answers the app', async 
   const account = await serve('127.0.0.1:0', async (request, response) => {
     const { authorization, 'content-type': type, 'user-agent': agent } = request.headers;
     calls.push([request.method, request.url, String(await bodyOf(request)), authorization, type, agent.split('/')[0]]);
-    const [status, body] = { POST: [201, '{"id":"1"}'], GET: [404, '{"statusCode":404,"name":"not_found","message":"Nein, größer"}'], DELETE: [204] }[
-      request.method
-    ];
+    const [status, body] = {
+      POST: [201, '{"id":"1"}'],
+      GET: [404, '{"statusCode":404,"name":"not_found","message":"Nein, größer"}'],
+      DELETE: [204],
+    }[request.method];
     response.writeHead(status, { 'content-type': 'application/json', 'ratelimit-remaining': '9' }).end(body);
   });
   context.after(() => account.close());
   const tokens = `shop:${createHash('sha256').update('shop').digest('hex')}`;
-  await stack.configure({ PROVIDER_URL: account.url, RESEND_ACCOUNT_KEY: 're_account', PRODUCER_TOKENS: tokens, PRODUCER_RULES: 'shop: resend=contacts' });
+  await stack.configure({
+    PROVIDER_URL: account.url,
+    RESEND_ACCOUNT_KEY: 're_account',
+    PRODUCER_TOKENS: tokens,
+    PRODUCER_RULES: 'shop: resend=contacts',
+  });
   context.after(() => stack.configure({}));
 
   const { contacts } = new Resend('shop', { baseUrl: stack.settings.workerUrl });
   const made = await contacts.create({ email: 'ada+1@example.org', firstName: 'Äda' });
   assert.deepEqual([made.data, made.headers['ratelimit-remaining']], [{ id: '1' }, '9']);
-  assert.deepEqual((await contacts.get({ email: 'eve@example.org' })).error, { statusCode: 404, name: 'not_found', message: 'Nein, größer' });
-  const removed = await fetch(`${stack.settings.workerUrl}/contacts/1?a=%20`, { method: 'DELETE', headers: { authorization: 'Bearer shop' } });
+  assert.deepEqual((await contacts.get({ email: 'eve@example.org' })).error, {
+    statusCode: 404,
+    name: 'not_found',
+    message: 'Nein, größer',
+  });
+  const removed = await fetch(`${stack.settings.workerUrl}/contacts/1?a=%20`, {
+    method: 'DELETE',
+    headers: { authorization: 'Bearer shop' },
+  });
   assert.equal(removed.status, 204);
   assert.deepEqual(calls, [
-    ['POST', '/contacts', '{"email":"ada+1@example.org","first_name":"Äda"}', 'Bearer re_account', 'application/json', 'sealpost'],
+    [
+      'POST',
+      '/contacts',
+      '{"email":"ada+1@example.org","first_name":"Äda"}',
+      'Bearer re_account',
+      'application/json',
+      'sealpost',
+    ],
     ['GET', '/contacts/eve@example.org', '', 'Bearer re_account', 'application/json', 'sealpost'],
     ['DELETE', '/contacts/1?a=%20', '', 'Bearer re_account', undefined, 'sealpost'],
   ]);

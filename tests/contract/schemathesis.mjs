@@ -12,8 +12,23 @@ try {
   // Until the relay has run, /health answers 503.
   await stack.tick();
   const config = join(import.meta.dirname, 'schemathesis.toml');
-  const args = ['-m', 'schemathesis.cli', '--no-color', '--config-file', config, 'run', DOCUMENT, '--url', stack.settings.workerUrl, ...more];
-  const env = { PRODUCER_TOKEN: stack.secrets.producerToken, OPERATOR_TOKEN: stack.secrets.operatorToken, no_proxy: '*' };
+  const args = [
+    '-m',
+    'schemathesis.cli',
+    '--no-color',
+    '--config-file',
+    config,
+    'run',
+    DOCUMENT,
+    '--url',
+    stack.settings.workerUrl,
+    ...more,
+  ];
+  const env = {
+    PRODUCER_TOKEN: stack.secrets.producerToken,
+    OPERATOR_TOKEN: stack.secrets.operatorToken,
+    no_proxy: '*',
+  };
   const { code, stdout, stderr } = await run(python, args, { cwd: stack.home, env });
   process.stdout.write(stdout + stderr);
   process.exitCode = code;

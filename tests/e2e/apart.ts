@@ -26,7 +26,8 @@ export function apart(module: string): <Result>(name: string, ...args: unknown[]
     started.on('message', (reply: Reply) => waiting.get(reply.id)?.(reply));
     return started.on('exit', (code, signal) => {
       child = undefined;
-      for (const [id, settle] of waiting) settle({ id, error: new Error(`the process of ${module} ended with ${signal ?? code}`) });
+      for (const [id, settle] of waiting)
+        settle({ id, error: new Error(`the process of ${module} ended with ${signal ?? code}`) });
     });
   }
 

@@ -3,14 +3,23 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseConfig, withItem } from '../../npm/init/config.ts';
 import { appName } from '../../npm/init/connect.ts';
-import { configPathIn, hasExport, hasPlugin, withExport, withIgnored, withPlugin, withTestBinding } from '../../npm/init/source.ts';
+import {
+  configPathIn,
+  hasExport,
+  hasPlugin,
+  withExport,
+  withIgnored,
+  withPlugin,
+  withTestBinding,
+} from '../../npm/init/source.ts';
 
 const IMPORT = "import { cloudflare } from '@cloudflare/vite-plugin';";
 const IMPORTS = `${IMPORT}«\nimport { sealpost } from 'sealpost/vite';»\n`;
 
 /** `change` adds what stands between « and », also as Windows saves the file. */
 function inserts(marked, change) {
-  for (const text of [marked, `\ufeff${marked.replaceAll('\n', '\r\n')}`]) assert.equal(change(text.replace(/«.*?»/gs, '')), text.replace(/[«»]/g, ''));
+  for (const text of [marked, `\ufeff${marked.replaceAll('\n', '\r\n')}`])
+    assert.equal(change(text.replace(/«.*?»/gs, '')), text.replace(/[«»]/g, ''));
 }
 
 test("the plugin goes before Cloudflare's, outside its conditions", () => {
@@ -29,21 +38,37 @@ test("the plugin goes before Cloudflare's, outside its conditions", () => {
 });
 
 test('a Vite configuration that is not understood stays as it is', () => {
-  for (const rest of ['[wrap(cloudflare())]', 'const a = cloudflare();', 'const sealpost = [cloudflare()];', '// [cloudflare()]', '[cloudflare()'])
+  for (const rest of [
+    '[wrap(cloudflare())]',
+    'const a = cloudflare();',
+    'const sealpost = [cloudflare()];',
+    '// [cloudflare()]',
+    '[cloudflare()',
+  ])
     assert.equal(withPlugin(`${IMPORT}\n${rest}`, 'sealpost()'), undefined, rest);
   assert.equal(hasPlugin("import { sealpost } from 'sealpost/vite';\n[/* sealpost() */]"), false);
 });
 
 test('the wrangler file is known only where the text says it', () => {
-  const pathOf = (options, more = '') => configPathIn(`${IMPORT} export default { ${more} plugins: [cloudflare(${options})] }`);
-  assert.deepEqual([pathOf(''), pathOf("{ auxiliaryWorkers: [{ configPath: 'b' }] }"), pathOf("{ 'configPath': 'a' }")], ['', '', 'a']);
-  for (const given of [['options'], ['{ ...options }'], ['{ configPath }'], ['', "root: 'src',"]]) assert.equal(pathOf(...given), undefined, given.join());
+  const pathOf = (options, more = '') =>
+    configPathIn(`${IMPORT} export default { ${more} plugins: [cloudflare(${options})] }`);
+  assert.deepEqual(
+    [pathOf(''), pathOf("{ auxiliaryWorkers: [{ configPath: 'b' }] }"), pathOf("{ 'configPath': 'a' }")],
+    ['', '', 'a'],
+  );
+  for (const given of [['options'], ['{ ...options }'], ['{ configPath }'], ['', "root: 'src',"]])
+    assert.equal(pathOf(...given), undefined, given.join());
 });
 
 test('the main module exports the handler in its own style', () => {
   const marked = 'import a from "./a.js"\nexport default <p /> // End.«\n\nexport { Events } from "./events.js"\n»';
   inserts(marked, (text) => withExport(text, 'Events', './events'));
-  const texts = ['export class Events {}', 'export const Events = a();', 'export { A as Events } from "a";', 'class Events {}'];
+  const texts = [
+    'export class Events {}',
+    'export const Events = a();',
+    'export { A as Events } from "a";',
+    'class Events {}',
+  ];
   assert.deepEqual(
     texts.map((text) => hasExport(text, 'Events')),
     [true, true, true, false],
@@ -57,15 +82,24 @@ test('the tests in workerd get a binding, unless their options are computed', ()
     'wrangler, miniflare: {\n\t«serviceBindings: { SEALPOST: b() },\n\t»bindings,\n}',
     'wrangler, miniflare: { serviceBindings: {« SEALPOST: b() »} }',
   ])
-    inserts(`import a from 'a';«\nimport { testBinding } from 'sealpost/testing';»\na(async () => ({ ${options} }));`, add);
-  for (const options of ['wrangler, miniflare', 'wrangler, ...more', '']) assert.equal(add(`import a from 'a'; a({ ${options} });`), undefined);
+    inserts(
+      `import a from 'a';«\nimport { testBinding } from 'sealpost/testing';»\na(async () => ({ ${options} }));`,
+      add,
+    );
+  for (const options of ['wrangler, miniflare', 'wrangler, ...more', ''])
+    assert.equal(add(`import a from 'a'; a({ ${options} });`), undefined);
 });
 
 test('ESLint skips the project, where its entries are found', () => {
   const add = (text) => withIgnored(text, 'mail/');
-  for (const marked of ['export default [@...a] satisfies B', 'export default ts.config(@a)', 'const a = defineConfig([@b]); export default a'])
+  for (const marked of [
+    'export default [@...a] satisfies B',
+    'export default ts.config(@a)',
+    'const a = defineConfig([@b]); export default a',
+  ])
     inserts(marked.replace('@', "«{ ignores: ['mail/'] }, »"), add);
-  for (const text of ['export default preset({})', 'export default imported', 'module.exports = []']) assert.equal(add(text), undefined);
+  for (const text of ['export default preset({})', 'export default imported', 'module.exports = []'])
+    assert.equal(add(text), undefined);
 });
 
 test('a binding is added, and comments stay where they are', () => {
@@ -84,7 +118,8 @@ test('a binding is added, and comments stay where they are', () => {
   inserts('[env.qa.vars]\nA = "b" # End.«\n\n[[services]]\na = 1\n»', add('wrangler.toml'));
   inserts('[env.qa]\n«\n[[env.qa.services]]\na = 1\n»', add('wrangler.toml', 'env', 'qa'));
   assert.equal(add('wrangler.toml')('services = []\n'), undefined);
-  for (const text of ['{ "services": [], "services": [] }', '{ "services": 1 }', '{']) assert.equal(add('wrangler.json')(text), undefined, text);
+  for (const text of ['{ "services": [], "services": [] }', '{ "services": 1 }', '{'])
+    assert.equal(add('wrangler.json')(text), undefined, text);
 });
 
 test('any spaces and comments between the tokens of JSON are kept', () => {

@@ -19,7 +19,12 @@ const SENT_PATH = '/cdn-cgi/local/explorer/api/local/email/sending';
 const MODULE_TYPES = { '.js': 'ESModule', '.wasm': 'CompiledWasm' };
 
 /** A Worker that has no `send`. */
-const OTHER = { name: 'other', modules: true, script: 'export default { fetch: () => new Response() };', compatibilityDate: '2026-01-01' };
+const OTHER = {
+  name: 'other',
+  modules: true,
+  script: 'export default { fetch: () => new Response() };',
+  compatibilityDate: '2026-01-01',
+};
 
 const stack = await startStack({ hasWorker: false });
 after(() => stack.stop());
@@ -30,11 +35,19 @@ function bindingTest(title, bind, run, { listsSent = true } = {}) {
     await stack.database.reset({ data: true });
     await migrate(stack.settings.databaseUrl);
     const { modulesRules, ...options } = workerOptions(join(root, 'wrangler.toml'));
-    const modules = ['index.js', ...readdirSync(buildDir).filter((name) => name !== 'index.js' && MODULE_TYPES[extname(name)])].map((name) => ({
+    const modules = [
+      'index.js',
+      ...readdirSync(buildDir).filter((name) => name !== 'index.js' && MODULE_TYPES[extname(name)]),
+    ].map((name) => ({
       type: MODULE_TYPES[extname(name)],
       path: join(buildDir, name),
     }));
-    const bindings = { ...options.bindings, ...workerVariables(stack.settings, stack.secrets), ...STEADY, PROVIDER: 'cloudflare' };
+    const bindings = {
+      ...options.bindings,
+      ...workerVariables(stack.settings, stack.secrets),
+      ...STEADY,
+      PROVIDER: 'cloudflare',
+    };
     const worker = { ...options, name: 'sealpost', modules, modulesRoot: buildDir, bindings };
     const files = mkdtempSync(join(stack.home, 'sent-'));
     const runtime = new Miniflare(
@@ -55,7 +68,13 @@ function bindingTest(title, bind, run, { listsSent = true } = {}) {
 }
 
 const sendEmail = (more) => () => ({ email: { send_email: [{ name: 'EMAIL', ...more }] } });
-const report = (content, more) => ({ family: 'report', idempotencyKey: randomUUID(), to: 'ada@example.org', content, ...more });
+const report = (content, more) => ({
+  family: 'report',
+  idempotencyKey: randomUUID(),
+  to: 'ada@example.org',
+  content,
+  ...more,
+});
 
 /** Records a mail, and resolves with its intent once its call has an answer. */
 async function called(intent) {
@@ -68,7 +87,9 @@ async function called(intent) {
 async function sent(intent) {
   const { id, status, cause } = await called(intent);
   assert.deepEqual([status, cause], ['sent', 'accepted']);
-  const { messageId } = (await stack.fetch(SENT_PATH)).body.result.find(({ subject }) => subject === intent.content.subject);
+  const { messageId } = (await stack.fetch(SENT_PATH)).body.result.find(
+    ({ subject }) => subject === intent.content.subject,
+  );
   return { id, ...(await stack.fetch(`${SENT_PATH}?email_id=${encodeURIComponent(messageId)}`)).body.result };
 }
 
@@ -91,22 +112,43 @@ suite("Miniflare's own binding", () => {
     );
     assert.deepEqual([mail.html, mail.text], [content.html, content.text]);
     assert.deepEqual(mail.headers, { ...content.headers, 'X-Sealpost-Id': `${mail.id}.local` });
-    assert.deepEqual(mail.attachments, [{ filename: 'Übersicht.pdf', contentType: 'application/pdf', disposition: 'attachment', size: bytes.length }]);
+    assert.deepEqual(mail.attachments, [
+      { filename: 'Übersicht.pdf', contentType: 'application/pdf', disposition: 'attachment', size: bytes.length },
+    ]);
     // Miniflare writes the file after it has answered.
     const file = () => readdirSync(files, { recursive: true }).find((name) => name.endsWith('.pdf'));
     await until(() => readFileSync(join(files, file())).equals(bytes), { what: 'the file has its own bytes' });
 
     const plain = await sent(report({ subject: 'Text alone', text: 'Hi', from: 'post@example.com' }));
-    assert.deepEqual([plain.from, plain.text, plain.html, plain.attachments], ['post@example.com', 'Hi', undefined, []]);
+    assert.deepEqual(
+      [plain.from, plain.text, plain.html, plain.attachments],
+      ['post@example.com', 'Hi', undefined, []],
+    );
     const rich = await sent(report({ subject: 'HTML alone', html: '<p>Hi</p>' }));
     assert.deepEqual([rich.text, rich.html], ['Hi', '<p>Hi</p>']);
   });
 
   for (const [mistake, bind, code] of [
-    ['a binding that excludes the recipient', sendEmail({ allowed_destination_addresses: ['bob@example.org'] }), 'testing_recipient'],
-    ['a binding that excludes our sender', sendEmail({ allowed_sender_addresses: ['other@example.net'] }), 'domain_not_verified'],
-    ['a variable named EMAIL', ({ bindings }) => ({ bindings: { ...bindings, EMAIL: 'post@example.com' } }), 'endpoint_wrong'],
-    ['a queue named EMAIL', ({ queueProducers }) => ({ queueProducers: { ...queueProducers, EMAIL: { queueName: 'other' } } }), 'endpoint_wrong'],
+    [
+      'a binding that excludes the recipient',
+      sendEmail({ allowed_destination_addresses: ['bob@example.org'] }),
+      'testing_recipient',
+    ],
+    [
+      'a binding that excludes our sender',
+      sendEmail({ allowed_sender_addresses: ['other@example.net'] }),
+      'domain_not_verified',
+    ],
+    [
+      'a variable named EMAIL',
+      ({ bindings }) => ({ bindings: { ...bindings, EMAIL: 'post@example.com' } }),
+      'endpoint_wrong',
+    ],
+    [
+      'a queue named EMAIL',
+      ({ queueProducers }) => ({ queueProducers: { ...queueProducers, EMAIL: { queueName: 'other' } } }),
+      'endpoint_wrong',
+    ],
     ['a service named EMAIL', () => ({ serviceBindings: { EMAIL: OTHER.name } }), 'endpoint_wrong'],
   ]) {
     bindingTest(
@@ -114,7 +156,10 @@ suite("Miniflare's own binding", () => {
       bind,
       async () => {
         const { status, cause, attempts } = await called(report({ subject: 'Hello', text: 'Hi' }));
-        assert.deepEqual([status, cause, attempts[0].code], ['retry', code === 'testing_recipient' ? code : 'paused', code]);
+        assert.deepEqual(
+          [status, cause, attempts[0].code],
+          ['retry', code === 'testing_recipient' ? code : 'paused', code],
+        );
       },
       { listsSent: false },
     );

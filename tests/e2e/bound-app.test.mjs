@@ -20,29 +20,55 @@ export class MailEvents extends WorkerEntrypoint {
 export class Empty extends WorkerEntrypoint {}
 export default { fetch: (request, env) => env[request.headers.get('through')]?.fetch(request) ?? Response.json(heard) };`;
 
-const PROPS = { shop: { app: 'shop' }, empty: { app: 'empty' }, text: { app: 'text' }, unlisted: { app: 'blog' }, list: { app: ['shop'] }, none: undefined };
-const bindings = Object.entries(PROPS).map(([binding, props]) => [binding, { name: 'sealpost', entrypoint: 'SealpostBinding', props }]);
+const PROPS = {
+  shop: { app: 'shop' },
+  empty: { app: 'empty' },
+  text: { app: 'text' },
+  unlisted: { app: 'blog' },
+  list: { app: ['shop'] },
+  none: undefined,
+};
+const bindings = Object.entries(PROPS).map(([binding, props]) => [
+  binding,
+  { name: 'sealpost', entrypoint: 'SealpostBinding', props },
+]);
 const serviceBindings = { ...Object.fromEntries(bindings), public: { name: 'sealpost', props: PROPS.shop } };
 const stack = await startStack({
   isObject: true,
   isGated: false,
   vars: { ...STEADY, BINDING_APPS: 'shop, empty, text', APP_EVENTS_TEXT: 'no binding', RESEND_IDS: 'uuid' },
-  services: { APP_EVENTS: { name: 'app', entrypoint: 'MailEvents' }, APP_EVENTS_EMPTY: { name: 'app', entrypoint: 'Empty' } },
+  services: {
+    APP_EVENTS: { name: 'app', entrypoint: 'MailEvents' },
+    APP_EVENTS_EMPTY: { name: 'app', entrypoint: 'Empty' },
+  },
   others: [{ name: 'app', modules: true, script: APP, compatibilityDate: '2026-01-01', serviceBindings }],
 });
 after(() => stack.stop());
 
 const app = await stack.worker.other('app');
-const binding = (through) => ({ fetch: (url, { method, headers, body }) => app.fetch(url, { method, body, headers: { ...headers, through } }) });
+const binding = (through) => ({
+  fetch: (url, { method, headers, body }) => app.fetch(url, { method, body, headers: { ...headers, through } }),
+});
 const client = (through) => createClient({ fetcher: binding(through) });
 const send = (through, subject = through) =>
-  client(through).recordIntents([{ family: 'notice', idempotencyKey: subject, to: 'ada@example.org', content: { subject, text: 'Hello.' } }]);
+  client(through).recordIntents([
+    { family: 'notice', idempotencyKey: subject, to: 'ada@example.org', content: { subject, text: 'Hello.' } },
+  ]);
 const admin = { authorization: `Bearer ${stack.secrets.operatorToken}` };
 
 test('it sends by both APIs, and onEvent gets what the feed has', async () => {
   await send('shop');
-  const body = JSON.stringify({ from: 'shop@example.org', to: 'ada@example.org', subject: 'With a UUID', text: 'Hello.' });
-  const answer = await binding('shop').fetch('https://sealpost/emails', { method: 'POST', headers: { 'content-type': 'application/json' }, body });
+  const body = JSON.stringify({
+    from: 'shop@example.org',
+    to: 'ada@example.org',
+    subject: 'With a UUID',
+    text: 'Hello.',
+  });
+  const answer = await binding('shop').fetch('https://sealpost/emails', {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body,
+  });
   assert.match((await answer.json()).id, /^[\da-f-]{36}$/);
   const heard = await until(async () => {
     const events = await (await app.fetch('https://app/')).json();
@@ -61,7 +87,8 @@ test('each mistake in a binding is refused with its cure, while the right one wo
 });
 
 test('what the Worker answers before its router is closed to the binding', async () => {
-  const statusOf = async (through, url) => (await binding(through).fetch(url, { method: 'HEAD', headers: admin })).status;
+  const statusOf = async (through, url) =>
+    (await binding(through).fetch(url, { method: 'HEAD', headers: admin })).status;
   const both = (url) => Promise.all(['public', 'shop'].map((through) => statusOf(through, url)));
   assert.deepEqual(await both('https://sealpost.internal/deliver-events/0'), [202, 404]);
   assert.equal(await statusOf('shop', 'https://sealpost/v1/backup/file'), 401);

@@ -9,11 +9,13 @@ import { pathToFileURL } from 'node:url';
 import { runInThisContext } from 'node:vm';
 import { buildDir } from '../../npm/lib/paths.mjs';
 
-const ENTRYPOINT = 'export class DurableObject {} export class WorkerEntrypoint { constructor(ctx, env) { this.ctx = ctx; this.env = env; } }';
+const ENTRYPOINT =
+  'export class DurableObject {} export class WorkerEntrypoint { constructor(ctx, env) { this.ctx = ctx; this.env = env; } }';
 const PLATFORM = { 'cloudflare:workers': ENTRYPOINT, 'cloudflare:sockets': 'export function connect() {}' };
 
 registerHooks({
-  resolve: (specifier, context, next) => (specifier in PLATFORM ? { url: specifier, shortCircuit: true } : next(specifier, context)),
+  resolve: (specifier, context, next) =>
+    specifier in PLATFORM ? { url: specifier, shortCircuit: true } : next(specifier, context),
   load(url, context, next) {
     if (url in PLATFORM) return { format: 'module', source: PLATFORM[url], shortCircuit: true };
     if (!url.endsWith('.wasm')) return next(url, context);
@@ -55,7 +57,8 @@ function terminate() {
 
 /** The three events. Without settings each has an answer that needs no network. */
 const EVENTS = {
-  fetch: async (env) => assert.equal((await new Worker({}, env).fetch(new Request('http://127.0.0.1/health'))).status, 503),
+  fetch: async (env) =>
+    assert.equal((await new Worker({}, env).fetch(new Request('http://127.0.0.1/health'))).status, 503),
   async queue(env) {
     const retry = mock.fn();
     await new Worker({}, env).queue({ queue: 'outbox', messages: [{ body: '', attempts: 1, retry }] });
@@ -75,8 +78,10 @@ async function cutOff(event, env, queue) {
 }
 
 const WAYS = {
-  'while Rust runs': (event) => cutOff(event, new Proxy({}, { get: terminate }), (task, real, done) => real(() => isTerminated(task) && done())),
-  'while its next step waits among the microtasks, which are dropped': (event) => cutOff(event, {}, (_task, _real, done) => done()),
+  'while Rust runs': (event) =>
+    cutOff(event, new Proxy({}, { get: terminate }), (task, real, done) => real(() => isTerminated(task) && done())),
+  'while its next step waits among the microtasks, which are dropped': (event) =>
+    cutOff(event, {}, (_task, _real, done) => done()),
   async 'by a trap, which is what a panic ends in'(event) {
     // Rust's heap and statics become garbage, so the next call into this instance traps.
     const memory = new Uint8Array(exported.memory.buffer);
@@ -101,7 +106,9 @@ const WAYS = {
     const body = new ReadableStream();
     // biome-ignore lint/suspicious/noThenProperty: this stands for the promise of the stream's reader
     body.getReader = () => ({ read: () => ({ then: resolve }) });
-    new Worker({ waitUntil() {} }, env).fetch(new Request('http://127.0.0.1/v1/intents', { method: 'POST', body, duplex: 'half' }));
+    new Worker({ waitUntil() {} }, env).fetch(
+      new Request('http://127.0.0.1/v1/intents', { method: 'POST', body, duplex: 'half' }),
+    );
     const wake = await promise;
     const real = queueMicrotask;
     globalThis.queueMicrotask = terminate;

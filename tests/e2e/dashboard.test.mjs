@@ -18,7 +18,10 @@ async function signIn() {
   let formWord = '';
   async function ask(path, fields) {
     const form = fields && { method: 'POST', body: String(new URLSearchParams({ ...fields, formWord })) };
-    const headers = { cookie: cookies.join('; '), ...(fields && { 'content-type': 'application/x-www-form-urlencoded' }) };
+    const headers = {
+      cookie: cookies.join('; '),
+      ...(fields && { 'content-type': 'application/x-www-form-urlencoded' }),
+    };
     const answer = await exchange(stack.settings.workerUrl + path, { ...form, headers, timeoutMs: 60_000 });
     cookies.push(...answer.headers.getSetCookie().map((cookie) => cookie.split(';')[0]));
     return answer;
@@ -30,9 +33,16 @@ async function signIn() {
 
 /** Runs `sealpost file`, and returns its exit code and its output. */
 async function fileCommand(id, position, ...more) {
-  const variables = { HOME: stack.home, SEALPOST_URL: stack.settings.workerUrl, SEALPOST_OPERATOR_TOKEN: stack.secrets.operatorToken };
+  const variables = {
+    HOME: stack.home,
+    SEALPOST_URL: stack.settings.workerUrl,
+    SEALPOST_OPERATOR_TOKEN: stack.secrets.operatorToken,
+  };
   const said = [];
-  const machine = Object.assign(new Machine(), { variable: (name) => variables[name], write: (_, text) => said.push(text) > 0 });
+  const machine = Object.assign(new Machine(), {
+    variable: (name) => variables[name],
+    write: (_, text) => said.push(text) > 0,
+  });
   return [await sealpost(machine, ['file', id, '--position', String(position), ...more]), said.join('')];
 }
 
@@ -44,7 +54,8 @@ test('files download byte for byte, from R2 and from the database, and no browse
   ];
   const attachments = files.map(([filename, bytes]) => ({ filename, content: bytes.toString('base64') }));
   const mail = { from: 'shop@acme.test', to: 'ada@example.org', subject: 'Invoice', text: 'Attached.', attachments };
-  const { id } = (await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: mail })).body;
+  const { id } = (await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: mail }))
+    .body;
   await settled(stack, [id]);
   assert.deepEqual(
     (await stack.files()).map(({ size }) => size).sort((a, b) => b - a),
@@ -55,7 +66,9 @@ test('files download byte for byte, from R2 and from the database, and no browse
   const hidden = await ask(`/dashboard/file?id=${id}&position=0`);
   assert.deepEqual([hidden.status, hidden.headers.get('location')], [303, `/dashboard/mail/${id}`]);
   await ask('/dashboard/show', {});
-  const links = [...(await ask(`/dashboard/mail/${id}`)).text.matchAll(/href="(\/dashboard\/file\?[^"]*)"/g)].map(([, link]) => link.replaceAll('&amp;', '&'));
+  const links = [...(await ask(`/dashboard/mail/${id}`)).text.matchAll(/href="(\/dashboard\/file\?[^"]*)"/g)].map(
+    ([, link]) => link.replaceAll('&amp;', '&'),
+  );
   assert.equal(links.length, files.length);
   for (const [position, [name, bytes]] of files.entries()) {
     const download = await ask(links[position]);
@@ -71,17 +84,23 @@ test('files download byte for byte, from R2 and from the database, and no browse
     for (const [header, value] of Object.entries(wanted)) assert.equal(download.headers.get(header), value, name);
 
     const path = join(stack.home, name);
-    for (const code of [0, 1]) assert.equal((await fileCommand(id, position, '--output', path))[0], code, 'it replaces no file');
+    for (const code of [0, 1])
+      assert.equal((await fileCommand(id, position, '--output', path))[0], code, 'it replaces no file');
     assert.ok(readFileSync(path).equals(bytes), name);
   }
-  for (const more of [[], ['--json']]) assert.ok((await fileCommand(id, 0, ...more))[1].includes(attachments[0].content));
+  for (const more of [[], ['--json']])
+    assert.ok((await fileCommand(id, 0, ...more))[1].includes(attachments[0].content));
 
   const bucket = await stack.worker.bucket();
   for (const { key } of await stack.files()) await bucket.delete(key);
   assert.equal((await fileCommand(id, 0))[0], 1);
   for (const link of links.slice(0, 2)) {
     const { status, headers } = await ask(link);
-    assert.deepEqual([status, headers.get('content-disposition')], [404, null], 'a file that R2 has lost is no empty download');
+    assert.deepEqual(
+      [status, headers.get('content-disposition')],
+      [404, null],
+      'a file that R2 has lost is no empty download',
+    );
   }
 });
 

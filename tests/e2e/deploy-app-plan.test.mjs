@@ -29,15 +29,29 @@ function plan({
   hasCloudflarePlugin = true,
   ...app
 } = {}) {
-  const [world, machine] = [new World(), { ...newMachine({ RESEND_API_KEY: 're_key' }), vars: { BINDING_APPS: 'shop', ...former } }];
+  const [world, machine] = [
+    new World(),
+    { ...newMachine({ RESEND_API_KEY: 're_key' }), vars: { BINDING_APPS: 'shop', ...former } },
+  ];
   if (deployed) {
     world.deploy(machine);
     world.publish([...world.deployed.bindings, { name: 'APP_EVENTS', ...deployed }]);
   }
-  const facts = world.facts({ ...machine, shell: { ...machine.shell, ...shell }, vars: vars ?? machine.vars, config: { services: events } });
+  const facts = world.facts({
+    ...machine,
+    shell: { ...machine.shell, ...shell },
+    vars: vars ?? machine.vars,
+    config: { services: events },
+  });
   facts.environment.name = env;
   const configs = [...others, { env, name: 'shop', services: [SENDS], ...config }];
-  const local = { folder: '', file: 'wrangler.jsonc', configs, hasCloudflarePlugin, scripts: { ...SCRIPTS, ...scripts } };
+  const local = {
+    folder: '',
+    file: 'wrangler.jsonc',
+    configs,
+    hasCloudflarePlugin,
+    scripts: { ...SCRIPTS, ...scripts },
+  };
   return planOf({ ...facts, app: { ...facts.app, local, workers: { shop }, ...app } });
 }
 
@@ -66,7 +80,10 @@ test('a first deployment goes on from wherever it was stopped, and a later one k
 test('nothing that may be live is replaced unasked', () => {
   assert.equal(order({ shop: { ...LIVE, entrypoints: [] } }), 'bound ask');
   assert.equal(order({ shop: { ...LIVE, bindings: [{ ...SENDS, props: { app: 'former' } }] } }), 'bound ask');
-  assert.equal(plan({ shop: { bindings: [], entrypoints: [] } }).due.why, 'is deployed without this binding SEALPOST and MailEvents');
+  assert.equal(
+    plan({ shop: { bindings: [], entrypoints: [] } }).due.why,
+    'is deployed without this binding SEALPOST and MailEvents',
+  );
   assert.equal(order({ ...STAGING, config: { routes: ['shop.example/*'] } }), 'unbound ask bound');
   assert.equal(order({ env: 'staging', config: { env: '' } }), 'unbound say bound');
   assert.equal(order({ deployed: WAITS, shell: { WORKERS_CI: '1' } }), 'unbound say bound retry');
@@ -89,7 +106,8 @@ test('a script is neither run nor offered unless it builds, deploys and does not
     // This uploads the last build, which may be production's.
     { deploy: 'wrangler deploy' },
   ]) {
-    for (const app of [{}, STAGING, { shop: { bindings: [] } }]) assert.equal(plan({ ...app, scripts }).due.how, 'say', JSON.stringify(scripts));
+    for (const app of [{}, STAGING, { shop: { bindings: [] } }])
+      assert.equal(plan({ ...app, scripts }).due.how, 'say', JSON.stringify(scripts));
   }
 });
 
@@ -136,13 +154,19 @@ test('an isolated app gets the same refusal, and is accepted with the binding re
 
 test('what ends or cannot be read is named, and an app with a token is left alone', () => {
   const withToken = { vars: {}, events: [], config: { services: [{ binding: 'SEALPOST', service: 'sealpost' }] } };
-  assert.match(plan({ ...withToken, deployed: BOUND }).warnings.join(), /APP_EVENTS no longer gets the events of shop.*BINDING_APPS no longer has shop/);
+  assert.match(
+    plan({ ...withToken, deployed: BOUND }).warnings.join(),
+    /APP_EVENTS no longer gets the events of shop.*BINDING_APPS no longer has shop/,
+  );
   assert.match(plan({ local: 'no JSON' }).warnings.join(), /neither checked nor deployed: no JSON/);
   assert.deepEqual([order(withToken), plan({ ...withToken, local: 'no JSON' }).warnings], ['bound', []]);
 });
 
 test('an app of which Cloudflare says nothing is not taken for missing', async (context) => {
-  const account = await startAccount({ workers: { shop: { metadata: { bindings: [] }, secrets: {} } }, hidesSettings: true });
+  const account = await startAccount({
+    workers: { shop: { metadata: { bindings: [] }, secrets: {} } },
+    hidesSettings: true,
+  });
   context.after(account.stop);
   process.env.CLOUDFLARE_API_BASE_URL = account.url;
   context.after(() => delete process.env.CLOUDFLARE_API_BASE_URL);

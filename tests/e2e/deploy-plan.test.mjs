@@ -9,7 +9,12 @@ import { serve } from '../../npm/local/serve.ts';
 import { newMachine, planOf, World } from './deploy-world.mjs';
 
 const [SEEDS, EVENTS] = [Number(process.env.SEALPOST_PLAN_SEEDS ?? 400), 80];
-const DATABASES = [{}, { DATABASE_JURISDICTION: 'eu' }, { DATABASE_URL: 'libsql://one.turso.io' }, { DATABASE_URL: 'libsql://two.turso.io' }];
+const DATABASES = [
+  {},
+  { DATABASE_JURISDICTION: 'eu' },
+  { DATABASE_URL: 'libsql://one.turso.io' },
+  { DATABASE_URL: 'libsql://two.turso.io' },
+];
 const ENDPOINTS = ['https://app.example/', 'app:https://app.example/own', 'shop:https://shop.example/'];
 const BROUGHT = { RESEND_API_KEY: 're_key', DATABASE_TOKEN: 'token' };
 
@@ -18,15 +23,25 @@ function play(seed, seen, trace) {
   let draws = 0;
   const one = (list) => list[Number.parseInt(sha256(`${seed} ${draws++}`).slice(0, 8), 16) % list.length];
   const [world, files] = [new World(), []];
-  const machines = [newMachine({ ...BROUGHT }), newMachine({ DATABASE_TOKEN: 'token' }), newMachine({ CI: 'true', DATABASE_TOKEN: 'token' })];
+  const machines = [
+    newMachine({ ...BROUGHT }),
+    newMachine({ DATABASE_TOKEN: 'token' }),
+    newMachine({ CI: 'true', DATABASE_TOKEN: 'token' }),
+  ];
   const note = (what) => trace.push(what) && seen.add(what);
   /** The mails that were accepted since somebody has last agreed to go on without some. */
   let accepted = [];
-  const openOnes = () => [...new Set(world.versions.filter((each) => !world.state(each).isClosed).map((each) => world.databaseOf(each)))];
+  const openOnes = () => [
+    ...new Set(world.versions.filter((each) => !world.state(each).isClosed).map((each) => world.databaseOf(each))),
+  ];
   const answering = () => one([world.deployed, world.deployed, one(world.versions)]);
 
   function deploy(machine) {
-    const options = { late: answering(), isDown: one([0, 0, 0, 0, 0, 0, 0, 1]), diesAt: one([0, 0, 0, 0, 0, 'queues', 'upload']) };
+    const options = {
+      late: answering(),
+      isDown: one([0, 0, 0, 0, 0, 0, 0, 1]),
+      diesAt: one([0, 0, 0, 0, 0, 'queues', 'upload']),
+    };
     const { running } = world.facts(machine, options);
     // Where the running version cannot close its database, the plan warns of this flag.
     if (running?.state && one([0, 0, 0, 0, 0, 0, 0, 1])) options.flag = 'leave-mails';
@@ -37,9 +52,13 @@ function play(seed, seen, trace) {
       const { terms, running: from } = world.deploy(machine, options);
       trace.push(JSON.stringify([{ ...options, late: world.versions.indexOf(options.late) }, machine.vars, terms]));
       if (from?.isRolledBack) note('forward to the newest version');
-      if (hasMoved && !branch) assert.equal(from.database, last.running.database, 'the plan starts from a former database');
+      if (hasMoved && !branch)
+        assert.equal(from.database, last.running.database, 'the plan starts from a former database');
       if (branch) assert.ok(!from.isRolledBack, 'the plan starts from a branch');
-      note(options.flag ?? (terms.loss ? 'loss' : terms.retire?.backup ? 'move' : running?.state?.move ? 'forward' : 'deployed'));
+      note(
+        options.flag ??
+          (terms.loss ? 'loss' : terms.retire?.backup ? 'move' : running?.state?.move ? 'forward' : 'deployed'),
+      );
       if (options.flag) accepted = [];
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
@@ -109,8 +128,16 @@ function play(seed, seen, trace) {
       // Cloudflare refuses that after a rollback.
       if (world.branch || world.deployed !== world.versions.at(-1)) return;
       shell.SEALPOST_OPERATOR_TOKEN = `token ${draws}`.padEnd(32, '0').replace(' ', '_');
-      const changes = [{ OPERATOR_TOKENS: ',' }, { OPERATOR_TOKENS: undefined }, { RESEND_API_KEY: `re_${draws}` }, { APP_WEBHOOK_SECRETS: `whsec_${draws}` }];
-      world.publish(world.deployed.bindings, { [`OPERATOR_TOKEN_A_${draws}`]: sha256(shell.SEALPOST_OPERATOR_TOKEN), ...one(changes) });
+      const changes = [
+        { OPERATOR_TOKENS: ',' },
+        { OPERATOR_TOKENS: undefined },
+        { RESEND_API_KEY: `re_${draws}` },
+        { APP_WEBHOOK_SECRETS: `whsec_${draws}` },
+      ];
+      world.publish(world.deployed.bindings, {
+        [`OPERATOR_TOKEN_A_${draws}`]: sha256(shell.SEALPOST_OPERATOR_TOKEN),
+        ...one(changes),
+      });
     },
     function perhapsDelete() {
       if (one([0, 0, 0, 0, 1])) world.deleteWorker();
@@ -145,7 +172,16 @@ test('no secret changes unasked, no mail is left behind unasked, and never are t
       throw new Error(`seed ${seed}: ${cause.message}${trace.join(' ')}`, { cause });
     }
   }
-  const wanted = ['move', 'forward', 'loss', 'leave-mails', 'refused after a rollback', 'a further endpoint', 'restore open', 'restore into a moved database'];
+  const wanted = [
+    'move',
+    'forward',
+    'loss',
+    'leave-mails',
+    'refused after a rollback',
+    'a further endpoint',
+    'restore open',
+    'restore into a moved database',
+  ];
   wanted.push('forward to the newest version', 'unsure after a branch', 'unsure after a rollback', 'address taken');
   assert.deepEqual(
     wanted.filter((what) => !seen.has(what)),
@@ -181,8 +217,14 @@ test('versions of 0.4.0 with two databases stop a deployment, unless the deploye
     const newest = { vars: { ...vars, AWAITED_BACKUP }, database: 'one.turso.io' };
     return planOf({ ...facts, running: { ...facts.running, vars, state: undefined }, newest, health: { body } });
   };
-  for (const body of [{}, { troubles: ['database_busy'] }, { troubles: ['setting_invalid'] }, { troubles: [], deployment: 'another' }])
-    for (const awaited of [undefined, 'bkp_1']) assert.throws(planWith(body, awaited), /versions deploy.*versions upload/s);
+  for (const body of [
+    {},
+    { troubles: ['database_busy'] },
+    { troubles: ['setting_invalid'] },
+    { troubles: [], deployment: 'another' },
+  ])
+    for (const awaited of [undefined, 'bkp_1'])
+      assert.throws(planWith(body, awaited), /versions deploy.*versions upload/s);
   assert.throws(planWith({ troubles: ['database_closed'] }), /versions deploy.*versions upload/s);
   assert.throws(planWith({ troubles: ['database_closed'] }, 'bkp_1'), /The mails were moved to one\.turso\.io/);
   assert.doesNotThrow(planWith({ troubles: ['rows_late'] }));
@@ -191,36 +233,61 @@ test('versions of 0.4.0 with two databases stop a deployment, unless the deploye
 test('mails at Turso need every key secret of their last Worker, and what cannot be compared is named', () => {
   const turso = { hasMails: true, isOpen: true, createdAt: '1', keyIds: ['k1', 'k2'] };
   const planWith = (KEY_SECRETS, more) =>
-    planOf({ ...new World().facts({ ...newMachine({ ...BROUGHT, KEY_SECRETS, RECIPIENT_SECRET: 'b' }), vars: DATABASES[2] }), turso, ...more });
-  for (const keys of ['k1:a', 'k2:a', 'k1:a,k22:b']) assert.throws(() => planWith(keys), /with k[12], which this KEY_SECRETS lacks/);
+    planOf({
+      ...new World().facts({ ...newMachine({ ...BROUGHT, KEY_SECRETS, RECIPIENT_SECRET: 'b' }), vars: DATABASES[2] }),
+      turso,
+      ...more,
+    });
+  for (const keys of ['k1:a', 'k2:a', 'k1:a,k22:b'])
+    assert.throws(() => planWith(keys), /with k[12], which this KEY_SECRETS lacks/);
   assert.match(String(planWith('k1:a', { flag: 'leave-mails' }).warnings), /KEY_SECRETS lacks/);
   for (const secretNames of [[], ['KEY_SECRETS', 'RECIPIENT_SECRET']])
-    assert.match(String(planWith('k2:b, k1:a', { secretNames }).warnings), /cannot confirm the value of KEY_SECRETS and RECIPIENT_SECRET/);
+    assert.match(
+      String(planWith('k2:b, k1:a', { secretNames }).warnings),
+      /cannot confirm the value of KEY_SECRETS and RECIPIENT_SECRET/,
+    );
 });
 
 test('a database that has lost its tables gets new ones only once the Worker waits for a backup', () => {
   const { steps, terms } = planOf({ ...deployedWith(DATABASES[2]), turso: { hasMails: false, isOpen: false } });
-  assert.deepEqual([steps.map(([step]) => step), terms.awaited.slice(0, 4)], [['secrets', 'upload', 'migrate', 'events'], 'any_']);
+  assert.deepEqual(
+    [steps.map(([step]) => step), terms.awaited.slice(0, 4)],
+    [['secrets', 'upload', 'migrate', 'events'], 'any_'],
+  );
 });
 
 test('a bucket shows that a Worker was deleted, and the kept secrets of that Worker are not overwritten', () => {
-  const facts = { ...new World().facts(newMachine({ ...BROUGHT, KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' })), hasBucket: true };
+  const facts = {
+    ...new World().facts(newMachine({ ...BROUGHT, KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' })),
+    hasBucket: true,
+  };
   assert.match(planOf(facts).terms.loss, /its bucket is there/);
   assert.throws(() => planOf({ ...facts, hasBucket: undefined }), /did not say whether the bucket exists/);
-  assert.match(String(planOf({ ...facts, hasBucket: undefined, flag: 'await-backup' }).warnings), /only the first two tokens/);
+  assert.match(
+    String(planOf({ ...facts, hasBucket: undefined, flag: 'await-backup' }).warnings),
+    /only the first two tokens/,
+  );
   for (const flag of [undefined, 'leave-mails'])
-    assert.throws(() => planOf({ ...facts, flag, kept: { keySecrets: 'k1:b' } }), /KEY_SECRETS of this shell is not keySecrets/);
+    assert.throws(
+      () => planOf({ ...facts, flag, kept: { keySecrets: 'k1:b' } }),
+      /KEY_SECRETS of this shell is not keySecrets/,
+    );
 });
 
 test('--await-backup closes no database that is in use', () => {
-  for (const vars of DATABASES) assert.throws(() => planOf({ ...deployedWith(vars), flag: 'await-backup' }), /may be in use/);
+  for (const vars of DATABASES)
+    assert.throws(() => planOf({ ...deployedWith(vars), flag: 'await-backup' }), /may be in use/);
 });
 
 test('a Worker that is no Sealpost, or another one, is not replaced', () => {
   const first = new World().facts(newMachine(BROUGHT));
-  for (const bindings of [[], [{ type: 'assets', name: 'ASSETS' }]]) assert.throws(() => planOf({ ...first, bindings }), /It is no Sealpost/);
+  for (const bindings of [[], [{ type: 'assets', name: 'ASSETS' }]])
+    assert.throws(() => planOf({ ...first, bindings }), /It is no Sealpost/);
   const other = deployedWith({}, { QUEUE_NAME: 'other' });
-  assert.throws(() => planOf({ ...other, kept: {}, running: { ...other.running, state: undefined } }), /would replace it/);
+  assert.throws(
+    () => planOf({ ...other, kept: {}, running: { ...other.running, state: undefined } }),
+    /would replace it/,
+  );
 });
 
 test('Workers Builds takes its empty Worker, and generates no token', () => {
@@ -231,7 +298,8 @@ test('Workers Builds takes its empty Worker, and generates no token', () => {
 
 test('the check after a deployment waits for a probe, and stops at a pause that is in force', async (context) => {
   let state;
-  const answerOf = () => JSON.stringify(state ? { pausedFor: '*', items: [{ scope: '*', state }] } : { pausedFor: null, items: [] });
+  const answerOf = () =>
+    JSON.stringify(state ? { pausedFor: '*', items: [{ scope: '*', state }] } : { pausedFor: null, items: [] });
   const { url, close } = await serve('127.0.0.1:0', async (_call, answer) => answer.end(answerOf()));
   context.after(close);
   for (state of ['in_force', 'probing', undefined])

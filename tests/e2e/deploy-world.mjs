@@ -7,12 +7,20 @@ import { makePlan, variablesOf } from '../../npm/deploy/plan.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
 
 const SETTINGS = { providerOf: { notice: 'resend' }, fallback: null, warnings: [] };
-const VARS = { ENVIRONMENT: 'production', PUBLIC_URL: 'https://mail.acme.example', QUEUE_NAME: 'outbox', DEAD_LETTER_QUEUE_NAME: 'dead' };
+const VARS = {
+  ENVIRONMENT: 'production',
+  PUBLIC_URL: 'https://mail.acme.example',
+  QUEUE_NAME: 'outbox',
+  DEAD_LETTER_QUEUE_NAME: 'dead',
+};
 
 /** More than a day passes between two commands. */
 const STEP_MS = 100_000_000;
 
-const bindingsOf = (vars) => [{ name: 'DATABASE' }, ...Object.entries(vars).map(([name, text]) => ({ type: 'plain_text', name, text }))];
+const bindingsOf = (vars) => [
+  { name: 'DATABASE' },
+  ...Object.entries(vars).map(([name, text]) => ({ type: 'plain_text', name, text })),
+];
 
 export const newMachine = (shell = {}) => ({ shell, kept: {}, vars: {}, config: {} });
 
@@ -37,7 +45,10 @@ export class World {
 
   /** What a version says of its database. */
   state(version) {
-    const [database, { AWAITED_BACKUP: mark, DATABASE_EPOCH: epoch }] = [this.databaseOf(version), version.running.vars];
+    const [database, { AWAITED_BACKUP: mark, DATABASE_EPOCH: epoch }] = [
+      this.databaseOf(version),
+      version.running.vars,
+    ];
     const pending = (!database.restored.includes(mark) && mark) || undefined;
     const awaits = isBackup(pending) ? pending : undefined;
     return {
@@ -68,7 +79,12 @@ export class World {
     if (move || !(file ? mayLoad : mayReopen)) return undefined;
     const isComplete = !file || (expects === file.id && !database.restored.includes(file.id));
     database.restored.push(...[version.running.vars.AWAITED_BACKUP, database.closedBy, file?.id].filter(Boolean));
-    Object.assign(database, { isClosed: false, closedBy: undefined, move: undefined, mails: [...(file ?? database).mails] });
+    Object.assign(database, {
+      isClosed: false,
+      closedBy: undefined,
+      move: undefined,
+      mails: [...(file ?? database).mails],
+    });
     return isComplete ? 'open' : 'paused';
   }
 
@@ -87,7 +103,10 @@ export class World {
   health(version) {
     if (!version) return { status: 404, body: {} };
     const { isClosed } = this.state(version);
-    return { status: isClosed ? 503 : 200, body: { troubles: isClosed ? ['database_closed'] : [], deployment: version.running.vars.DEPLOYMENT_ID } };
+    return {
+      status: isClosed ? 503 : 200,
+      body: { troubles: isClosed ? ['database_closed'] : [], deployment: version.running.vars.DEPLOYMENT_ID },
+    };
   }
 
   deleteWorker() {
@@ -97,21 +116,40 @@ export class World {
 
   /** `late` is a version that answers in place of the deployed one; with `isDown` none does. */
   facts({ shell, kept, vars, config }, { flag, late = this.deployed, isDown } = {}) {
-    const bound = { queues: { consumers: [{ queue: 'outbox' }] }, r2_buckets: [], send_email: [], durable_objects: { bindings: [{ name: 'DATABASE' }] } };
+    const bound = {
+      queues: { consumers: [{ queue: 'outbox' }] },
+      r2_buckets: [],
+      send_email: [],
+      durable_objects: { bindings: [{ name: 'DATABASE' }] },
+    };
     const project = { name: 'sealpost', vars: { ...VARS, ...vars }, ...bound, ...config };
-    const environment = Object.assign(Object.create(Environment.prototype), { name: '', config: project, wrangler: (words) => `wrangler ${words}` });
+    const environment = Object.assign(Object.create(Environment.prototype), {
+      name: '',
+      config: project,
+      wrangler: (words) => `wrangler ${words}`,
+    });
     const { deployed, queues } = this;
     const isAdmin =
-      deployed && [kept.operatorToken, shell.SEALPOST_OPERATOR_TOKEN].some((token) => Object.values(deployed.secrets).includes(sha256(`${token}`)));
+      deployed &&
+      [kept.operatorToken, shell.SEALPOST_OPERATOR_TOKEN].some((token) =>
+        Object.values(deployed.secrets).includes(sha256(`${token}`)),
+      );
     const running = deployed && {
       ...deployed.running,
       isNewest: !this.branch && deployed === this.versions.at(-1),
       ...(isAdmin && late === deployed && !isDown && { state: this.state(deployed) }),
     };
     const found = this.databases[environment.database];
-    const turso = vars.DATABASE_URL && { hasMails: found?.mails.length > 0, isOpen: Boolean(found) && !found.isClosed, createdAt: found?.createdAt };
+    const turso = vars.DATABASE_URL && {
+      hasMails: found?.mails.length > 0,
+      isOpen: Boolean(found) && !found.isClosed,
+      createdAt: found?.createdAt,
+    };
     const secretNames = Object.keys(this.versions.at(-1)?.secrets ?? {});
-    const [newest, health] = [this.branch ?? this.versions.at(-1)?.running, isDown ? { status: 502, body: {} } : this.health(late)];
+    const [newest, health] = [
+      this.branch ?? this.versions.at(-1)?.running,
+      isDown ? { status: 502, body: {} } : this.health(late),
+    ];
     this.now += STEP_MS;
     return {
       environment,
@@ -142,7 +180,10 @@ export class World {
       if (step === 'secrets') machine.kept = { ...secrets.kept };
       if (step === 'queues') this.queues = ['outbox'];
       if (step === 'retire')
-        Object.assign(this.databaseOf(this.deployed), { isClosed: true, move: { epoch: terms.epoch, to: environment.database, awaited: terms.awaited } });
+        Object.assign(this.databaseOf(this.deployed), {
+          isClosed: true,
+          move: { epoch: terms.epoch, to: environment.database, awaited: terms.awaited },
+        });
       if (step !== 'upload') continue;
       this.publish(bindingsOf({ ...environment.config.vars, ...variablesOf(terms, String(this.now)) }), secrets.upload);
       Object.assign(

@@ -41,7 +41,8 @@ async function startApp({ home, secrets, parts }) {
   const modules = { config: join(TOKEN_APP, 'wrangler.toml'), main: clientModule, front: join(TOKEN_APP, 'index.mjs') };
   const variables = { SEALPOST_TOKEN: secrets.producerToken, SEALPOST_WEBHOOK_SECRET: secrets.appWebhookSecret };
   parts.unshift(await startRuntime({ home, name: 'app', ...modules, port, variables }));
-  return async (path, body, headers) => (await fetch(`http://127.0.0.1:${port}${path}`, { method: 'POST', body, headers })).json();
+  return async (path, body, headers) =>
+    (await fetch(`http://127.0.0.1:${port}${path}`, { method: 'POST', body, headers })).json();
 }
 
 suite('an app hears of its mails', { concurrency: 2 }, () => {
@@ -54,9 +55,17 @@ suite('an app hears of its mails', { concurrency: 2 }, () => {
       const sealpost = createClient({ url: stack.settings.workerUrl, token: stack.secrets.producerToken });
       const toApp = await startApp(stack);
       const heard = async (type) => {
-        const call = await until(() => calls.find(({ payload }) => JSON.parse(payload).type === type), { what: `the app hears ${type}` });
-        const headers = Object.fromEntries(['id', 'timestamp', 'signature'].map((name) => [name, call.headers.get(`svix-${name}`)]));
-        const event = new Resend('re_unused').webhooks.verify({ payload: call.payload, headers, webhookSecret: stack.secrets.appWebhookSecret });
+        const call = await until(() => calls.find(({ payload }) => JSON.parse(payload).type === type), {
+          what: `the app hears ${type}`,
+        });
+        const headers = Object.fromEntries(
+          ['id', 'timestamp', 'signature'].map((name) => [name, call.headers.get(`svix-${name}`)]),
+        );
+        const event = new Resend('re_unused').webhooks.verify({
+          payload: call.payload,
+          headers,
+          webhookSecret: stack.secrets.appWebhookSecret,
+        });
         assert.deepEqual([call.path, headers.id], ['/', event.id]);
         assert.match(call.headers.get('user-agent'), /^sealpost\//);
         const signature = [...call.headers].filter(([name]) => name.startsWith('svix-'));
@@ -66,14 +75,22 @@ suite('an app hears of its mails', { concurrency: 2 }, () => {
       };
 
       // Each is caused in another handler: the queue's, the provider's webhook, and an app's request.
-      const notice = { family: 'notice', to: 'ada@example.org', tags: { plan: 'pro' }, content: { subject: 'Grüße', text: 'Hello.' } };
+      const notice = {
+        family: 'notice',
+        to: 'ada@example.org',
+        tags: { plan: 'pro' },
+        content: { subject: 'Grüße', text: 'Hello.' },
+      };
       const intents = [
         { ...notice, idempotencyKey: 'now' },
         { ...notice, idempotencyKey: 'later', delay: 3_600_000 },
       ];
       const [mail, later] = await toApp('/send', JSON.stringify(intents));
       const sent = await heard('email.sent');
-      assert.deepEqual([sent.data.email_id, sent.data.to, sent.data.subject, sent.data.tags], [mail.id, [notice.to], 'Grüße', notice.tags]);
+      assert.deepEqual(
+        [sent.data.email_id, sent.data.to, sent.data.subject, sent.data.tags],
+        [mail.id, [notice.to], 'Grüße', notice.tags],
+      );
 
       await stack.webhooks();
       const bounce = { type: 'Transient', subType: 'MailboxFull', message: 'Full.' };

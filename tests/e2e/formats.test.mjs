@@ -26,7 +26,10 @@ function build(files, rules = '') {
 
 /** What each expression prints. The platform chooses the kind of space. */
 function printed(expressions, locale = 'en') {
-  const { previews } = build({ 'body.txt': expressions.map((expression) => `{{ ${expression} }}`).join('\n') }, `locale = "${locale}"`);
+  const { previews } = build(
+    { 'body.txt': expressions.map((expression) => `{{ ${expression} }}`).join('\n') },
+    `locale = "${locale}"`,
+  );
   return previews[0].text.replaceAll(/[\u00a0\u202f]/g, ' ').split('\n');
 }
 
@@ -38,7 +41,9 @@ function assertPrints(cases, locale) {
 /** Runs a function in workerd. */
 async function inWorkerd(work, ...values) {
   const script = `export default { fetch: () => Response.json((${work})(...${JSON.stringify(values)})) };`;
-  const runtime = new Miniflare(convertV4MiniflareOptions({ host: '127.0.0.1', cf: false, modules: true, compatibilityDate: '2026-11-01', script }));
+  const runtime = new Miniflare(
+    convertV4MiniflareOptions({ host: '127.0.0.1', cf: false, modules: true, compatibilityDate: '2026-11-01', script }),
+  );
   try {
     return await (await runtime.dispatchFetch('http://127.0.0.1/')).json();
   } finally {
@@ -87,27 +92,40 @@ test('an option adds to a time or changes it, unless the options name its parts'
     'at|date(month="long", year="numeric")': 'January 2027',
   });
   assertPrints(
-    { 'at|datetime(timeZoneName="short")': '8. Januar 2027 um 09:30 UTC', 'at|datetime("medium", timeZoneName="short")': '08.01.2027, 09:30 UTC' },
+    {
+      'at|datetime(timeZoneName="short")': '8. Januar 2027 um 09:30 UTC',
+      'at|datetime("medium", timeZoneName="short")': '08.01.2027, 09:30 UTC',
+    },
     'de',
   );
 });
 
 test('the build has the formats of just the languages that workerd has, and its whole currencies', async () => {
   const letters = [...'abcdefghijklmnopqrstuvwxyz'];
-  const pairs = Intl.DateTimeFormat.supportedLocalesOf(letters.flatMap((first) => letters.map((second) => first + second)));
+  const pairs = Intl.DateTimeFormat.supportedLocalesOf(
+    letters.flatMap((first) => letters.map((second) => first + second)),
+  );
   const scripts = 'az-Cyrl bs-Cyrl kk-Arab kok-Latn pa-Arab pa-PK sd-Deva sr-Latn uz-Arab uz-Cyrl uz-Latn zh-TW';
   const tags = [...new Set([...pairs, ...`${scripts} ceb ckb kok yue iw kk-KZ nn-NO`.split(' ')])];
   const currencies = Intl.supportedValuesOf('currency');
   const measure = (tags, currencies, at) => {
-    const date = (tag) => new Intl.DateTimeFormat([tag, 'en'], { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(at));
+    const date = (tag) =>
+      new Intl.DateTimeFormat([tag, 'en'], { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(at));
     const substitute = (tag) => (tag.startsWith('nn') ? 'nb' : 'en');
     const has = (tag) => Intl.DateTimeFormat.supportedLocalesOf(tag).length > 0 && !date(tag).includes('M01');
-    const amount = (currency) => new Intl.NumberFormat('en', { style: 'currency', currency, currencyDisplay: 'code' }).format(7);
-    return [tags.map((tag) => [tag.toLowerCase(), date(has(tag) ? tag : substitute(tag)), !has(tag)]), currencies.map(amount)];
+    const amount = (currency) =>
+      new Intl.NumberFormat('en', { style: 'currency', currency, currencyDisplay: 'code' }).format(7);
+    return [
+      tags.map((tag) => [tag.toLowerCase(), date(has(tag) ? tag : substitute(tag)), !has(tag)]),
+      currencies.map(amount),
+    ];
   };
   const [dates, amounts] = await inWorkerd(measure, tags, currencies, AT);
 
-  const { previews, warnings } = build({ 'body.txt': '{{ at|date }}', ...Object.fromEntries(tags.map((tag) => [`subject.${tag}.txt`, 'Tea'])) });
+  const { previews, warnings } = build({
+    'body.txt': '{{ at|date }}',
+    ...Object.fromEntries(tags.map((tag) => [`subject.${tag}.txt`, 'Tea'])),
+  });
   const built = dates.map(([tag]) => [
     tag,
     previews.find(({ lang }) => lang.toLowerCase() === tag).text,
@@ -123,10 +141,14 @@ test('the build has the formats of just the languages that workerd has, and its 
 });
 
 test('a reader of Chinese or Serbian gets the script that the platform thinks likely', () => {
-  const regions = 'AU BN CA CN DE GB GF HK ID JP MO MY PA PF PH SG SR TH TW US VN'.split(' ').map((region) => `zh-${region}`);
+  const regions = 'AU BN CA CN DE GB GF HK ID JP MO MY PA PF PH SG SR TH TW US VN'
+    .split(' ')
+    .map((region) => `zh-${region}`);
   const tags = [...regions, 'sr-BA', 'sr-ME', 'sr-RO', 'sr-RS', 'sr-TR', 'sr-XK'];
   const bodies = ['zh-Hans', 'zh-Hant', 'sr-Latn', 'sr-Cyrl'].map((tag) => [`body.${tag}.txt`, tag.slice(3)]);
-  const { previews } = build(Object.fromEntries([['body.txt', 'None'], ...bodies, ...tags.map((tag) => [`subject.${tag}.txt`, 'Tea'])]));
+  const { previews } = build(
+    Object.fromEntries([['body.txt', 'None'], ...bodies, ...tags.map((tag) => [`subject.${tag}.txt`, 'Tea'])]),
+  );
   assert.deepEqual(
     tags.map((tag) => [tag, previews.find(({ lang }) => lang === tag).text]),
     tags.map((tag) => [tag, new Intl.Locale(tag).maximize().script]),
@@ -144,6 +166,10 @@ test('the build warns of what a language lacks, and of nothing in the starter', 
     'templates/tea/body.kk.txt: Cloudflare Workers have no formats for kk, so times, numbers and amounts are written in English. To avoid that, have the app send them as ready texts, and print those without a filter.',
     `templates/tea/body.pl.txt: line 1: this plural lacks forms that pl needs. Add few="…", many="…".\n    ${plural}`,
   ]);
-  assert.match(build({ 'body.txt': '{{ count|number }}' }, 'locale = "nn"').warnings[0], /^families\.toml: family "tea": .* for nn, .* in Bokmål/);
-  for (const project of ['npm/starter', 'tests/package/released', '.']) assert.deepEqual(compileProject(join(root, project)).warnings, []);
+  assert.match(
+    build({ 'body.txt': '{{ count|number }}' }, 'locale = "nn"').warnings[0],
+    /^families\.toml: family "tea": .* for nn, .* in Bokmål/,
+  );
+  for (const project of ['npm/starter', 'tests/package/released', '.'])
+    assert.deepEqual(compileProject(join(root, project)).warnings, []);
 });

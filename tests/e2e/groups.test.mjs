@@ -21,7 +21,9 @@ for (const isObject of [false, true]) {
     const held = record(stack, [first]);
     await until(async () => (await stack.database.faultsNow()).held === 1, { what: 'the first answer is held' });
     const waiting = Promise.all(others.map((intent) => record(stack, [intent])));
-    await until(async () => (await stack.knock('timers')).filter((ms) => ms === HOLD_MS).length === CALLERS, { what: 'all others wait' });
+    await until(async () => (await stack.knock('timers')).filter((ms) => ms === HOLD_MS).length === CALLERS, {
+      what: 'all others wait',
+    });
     await stack.knock('resume-time');
     // They pass the transaction that hangs.
     const ids = (await waiting).flat();
@@ -29,7 +31,9 @@ for (const isObject of [false, true]) {
     const { rules } = await stack.database.faultsNow();
     assert.equal(rules.at(-1).hits, 1, 'all others share one transaction');
 
-    const answers = await Promise.all(others.map((intent, place) => stack.intents([place === 10 ? { ...intent, to: 'other@example.org' } : intent])));
+    const answers = await Promise.all(
+      others.map((intent, place) => stack.intents([place === 10 ? { ...intent, to: 'other@example.org' } : intent])),
+    );
     assert.deepEqual(
       answers.map(({ status, body }) => body.intents?.[0].id ?? status),
       ids.with(10, 409),

@@ -15,11 +15,18 @@ const start = (file = join(home, 'inbox.db')) => startProvider({ home, ratePerSe
 let provider = await start();
 
 const ask = (path, options) => fetch(provider.url + path, { redirect: 'manual', ...options });
-const post = (path, body) => ask(path, { method: 'POST', headers: { authorization: 'Bearer re_test' }, body: JSON.stringify(body) });
+const post = (path, body) =>
+  ask(path, { method: 'POST', headers: { authorization: 'Bearer re_test' }, body: JSON.stringify(body) });
 const read = async (path, options) => (await ask(path, options)).json();
 const pageAt = async (path) => (await ask(path)).text();
 const subjects = async (query = '') => (await read(`/_/mails?${query}`)).map(({ subject }) => subject);
-const mail = (fields) => ({ from: 'Shop <shop@acme.test>', to: 'ada@example.com', subject: 'Hello', text: 'Hi', ...fields });
+const mail = (fields) => ({
+  from: 'Shop <shop@acme.test>',
+  to: 'ada@example.com',
+  subject: 'Hello',
+  text: 'Hi',
+  ...fields,
+});
 
 async function send(fields) {
   const answer = await (await post('/emails', mail(fields))).json();
@@ -72,9 +79,24 @@ inboxTest('a mail has its bodies, links, files and last event, after a kill too'
 });
 
 inboxTest('a search finds words that a reader sees, and a test finds a whole address', async () => {
-  await send({ subject: 'Grüße', to: 'Ada <ada@example.com>', html: '<style>p{color:red}</style><p>ÜBER <b>100</b>% Tee &amp; Milch</p>' });
-  await send({ subject: 'Order', to: 'nada@example.com', bcc: 'ada+shop@example.com', text: 'Tee', tags: [{ name: 'family', value: 'receipt' }] });
-  await send({ subject: 'Files', from: 'ada@acme.test', to: 'bob@example.com', attachments: [{ filename: 'plan.pdf', content: 'QUJD' }] });
+  await send({
+    subject: 'Grüße',
+    to: 'Ada <ada@example.com>',
+    html: '<style>p{color:red}</style><p>ÜBER <b>100</b>% Tee &amp; Milch</p>',
+  });
+  await send({
+    subject: 'Order',
+    to: 'nada@example.com',
+    bcc: 'ada+shop@example.com',
+    text: 'Tee',
+    tags: [{ name: 'family', value: 'receipt' }],
+  });
+  await send({
+    subject: 'Files',
+    from: 'ada@acme.test',
+    to: 'bob@example.com',
+    attachments: [{ filename: 'plan.pdf', content: 'QUJD' }],
+  });
   const searches = {
     tee: ['Order', 'Grüße'],
     'über GRÜßE': ['Grüße'],
@@ -88,7 +110,8 @@ inboxTest('a search finds words that a reader sees, and a test finds a whole add
     'file:.pdf is:sent': ['Files'],
     "_ ' \\ \0": [],
   };
-  for (const [search, found] of Object.entries(searches)) assert.deepEqual(await subjects(new URLSearchParams({ search })), found, search);
+  for (const [search, found] of Object.entries(searches))
+    assert.deepEqual(await subjects(new URLSearchParams({ search })), found, search);
   assert.deepEqual(await subjects('to=ADA@example.com'), ['Grüße']);
   assert.deepEqual(await subjects('to=ada+shop@example.com'), ['Order']);
   const [newest] = await read('/_/mails?limit=1');
@@ -113,7 +136,9 @@ inboxTest('nothing is deleted by a wrong query, or by a page of another origin',
   const headers = { origin: 'http://127.0.0.1:1' };
   assert.equal((await ask('/inbox/delete', { method: 'POST', headers })).status, 403);
   assert.equal((await ask('/_/mails', { method: 'DELETE', headers })).status, 403);
-  const underAnotherName = await new Promise((answered) => get(`${provider.url}/_/mails`, { headers: { host: 'other.test' } }, answered));
+  const underAnotherName = await new Promise((answered) =>
+    get(`${provider.url}/_/mails`, { headers: { host: 'other.test' } }, answered),
+  );
   assert.equal(underAnotherName.resume().statusCode, 403);
   await ask(`/inbox/${id}/delete`);
   assert.deepEqual(await subjects(), ['Hello']);
@@ -129,21 +154,41 @@ inboxTest('what a mail says stays text in the pages, and its HTML and its files 
     { filename: 'a.PDF', content: 'QUJD' },
   ];
   const html = `${mark}<img src="cid:logo"><img src=cid:logo2> Write cid:logo there. <a href='https://a.example/${mark}'>`;
-  const id = await send({ subject: mark, from: person, cc: person, bcc: person, reply_to: person, html, text: mark, headers: { [mark]: mark }, attachments });
+  const id = await send({
+    subject: mark,
+    from: person,
+    cc: person,
+    bcc: person,
+    reply_to: person,
+    html,
+    text: mark,
+    headers: { [mark]: mark },
+    attachments,
+  });
   for (const query of ['', 'part=text', 'part=source', 'part=links', 'part=details', `search=${mark}&scheme=${mark}`]) {
     const answer = await ask(`/inbox/${id}?${query}`);
     assert.match(answer.headers.get('content-security-policy'), /^default-src 'none';.* script-src 'self';/);
     const page = await answer.text();
     assert.deepEqual([page.includes('<x-mark'), page.includes('&#60;x-mark')], [false, true], query);
   }
-  assert.match(await pageAt(`/inbox/${id}`), /no file for cid:logo2\..*sandbox="allow-popups allow-popups-to-escape-sandbox"/s);
+  assert.match(
+    await pageAt(`/inbox/${id}`),
+    /no file for cid:logo2\..*sandbox="allow-popups allow-popups-to-escape-sandbox"/s,
+  );
   const frame = await ask(`/inbox/${id}/html`);
-  assert.match(frame.headers.get('content-security-policy'), /^default-src 'none';.*; sandbox allow-popups allow-popups-to-escape-sandbox$/);
+  assert.match(
+    frame.headers.get('content-security-policy'),
+    /^default-src 'none';.*; sandbox allow-popups allow-popups-to-escape-sandbox$/,
+  );
   assert.ok((await frame.text()).endsWith(html.replace('cid:logo', `/inbox/${id}/files/0`)));
 
   const file = async (rest) => {
     const { headers } = await ask(`/inbox/${id}/files/${rest}`);
-    return [headers.get('content-type'), headers.get('content-disposition').split(';')[0], /sandbox$/.test(headers.get('content-security-policy'))];
+    return [
+      headers.get('content-type'),
+      headers.get('content-disposition').split(';')[0],
+      /sandbox$/.test(headers.get('content-security-policy')),
+    ];
   };
   assert.deepEqual(await Promise.all(['0', '1', '3', '3?download'].map(file)), [
     ['text/html; charset=utf-8', 'inline', true],
@@ -160,7 +205,10 @@ inboxTest('the list has pages, and names the fault rules that are active', async
   await post('/_/faults', { kind: 'stall', match: { key: 'never' } });
   const first = await pageAt('/');
   const next = `/?before=${data[1].id}`;
-  assert.deepEqual([first.includes('1 fault rule is active'), first.includes(next), first.includes(data[0].id)], [true, true, false]);
+  assert.deepEqual(
+    [first.includes('1 fault rule is active'), first.includes(next), first.includes(data[0].id)],
+    [true, true, false],
+  );
   assert.ok((await pageAt(next)).includes(data[0].id));
 });
 
@@ -179,7 +227,14 @@ inboxTest('beyond its bounds the inbox deletes the oldest mails, and never the n
   const store = new Store(':memory:', { mails: 3, bytes: 1_000 });
   const add = (bytes, ...ids) => {
     const head = { from: '', to: [], cc: [], bcc: [], replyTo: [], subject: '', headers: {}, tags: [] };
-    const changes = ids.map((id) => ({ id, lastEvent: 'sent', mail: { ...head, id }, html: null, text: '', contents: ['A'.repeat(bytes)] }));
+    const changes = ids.map((id) => ({
+      id,
+      lastEvent: 'sent',
+      mail: { ...head, id },
+      html: null,
+      text: '',
+      contents: ['A'.repeat(bytes)],
+    }));
     store.collect(() => changes.shift());
     return store.list({}, 9).map(({ id }) => id);
   };
@@ -193,30 +248,33 @@ inboxTest('a file that is no inbox is named, with what to do', async () => {
   await assert.rejects(start(join(home, 'other.db')), /cannot open .*other\.db.*delete it/);
 });
 
-inboxTest('the preview has each sample by its name, placeholders where there is none, and the warnings', async (context) => {
-  const project = join(home, 'project');
-  const write = (path, text) => {
-    mkdirSync(dirname(join(project, path)), { recursive: true });
-    writeFileSync(join(project, path), text);
-  };
-  const server = await startProvider({ home, more: ['--project', project] });
-  context.after(() => server.stop());
-  const shown = async (path) => (await fetch(`${server.url}/preview${path}`)).text();
-  assert.match(await shown(''), /families\.toml cannot be read/);
+inboxTest(
+  'the preview has each sample by its name, placeholders where there is none, and the warnings',
+  async (context) => {
+    const project = join(home, 'project');
+    const write = (path, text) => {
+      mkdirSync(dirname(join(project, path)), { recursive: true });
+      writeFileSync(join(project, path), text);
+    };
+    const server = await startProvider({ home, more: ['--project', project] });
+    context.after(() => server.stop());
+    const shown = async (path) => (await fetch(`${server.url}/preview${path}`)).text();
+    assert.match(await shown(''), /families\.toml cannot be read/);
 
-  write('families.toml', '[family.tea]\nkey = ["id"]\ntemplate = "tea"\n');
-  write('templates/tea/subject.txt', 'Tea for {{ name }}');
-  write('templates/tea/body.txt', 'Only text');
-  const bare = await shown('/tea');
-  assert.match(bare, /placeholders.*templates\/tea\/sample\.json.*Only text/s);
-  assert.doesNotMatch(bare, /<iframe/);
+    write('families.toml', '[family.tea]\nkey = ["id"]\ntemplate = "tea"\n');
+    write('templates/tea/subject.txt', 'Tea for {{ name }}');
+    write('templates/tea/body.txt', 'Only text');
+    const bare = await shown('/tea');
+    assert.match(bare, /placeholders.*templates\/tea\/sample\.json.*Only text/s);
+    assert.doesNotMatch(bare, /<iframe/);
 
-  write('templates/tea/sample.json', JSON.stringify(['Ada', '<Bo>'].map((name) => ({ name, data: { name } }))));
-  assert.match(await shown('/tea?sample=<Bo>'), /<h1[^>]*>Tea for &#60;Bo&#62;</);
-  assert.match(await shown('/tea?sample=gone'), /<h1[^>]*>Tea for Ada</);
+    write('templates/tea/sample.json', JSON.stringify(['Ada', '<Bo>'].map((name) => ({ name, data: { name } }))));
+    assert.match(await shown('/tea?sample=<Bo>'), /<h1[^>]*>Tea for &#60;Bo&#62;</);
+    assert.match(await shown('/tea?sample=gone'), /<h1[^>]*>Tea for Ada</);
 
-  write('templates/page.html', '{% block content %}Tea{% endblock %}');
-  write('templates/tea/body.html', '{% extends "page.html" %}{% block contnet %}Green{% endblock %}');
-  assert.match(await shown('/tea'), /class="note">templates\/tea\/body\.html.*contnet/);
-  assert.equal((await fetch(`${server.url}/preview/coffee`)).status, 404);
-});
+    write('templates/page.html', '{% block content %}Tea{% endblock %}');
+    write('templates/tea/body.html', '{% extends "page.html" %}{% block contnet %}Green{% endblock %}');
+    assert.match(await shown('/tea'), /class="note">templates\/tea\/body\.html.*contnet/);
+    assert.equal((await fetch(`${server.url}/preview/coffee`)).status, 404);
+  },
+);

@@ -37,12 +37,24 @@ for (const database of ['turso', 'cloudflare']) {
       for (const jurisdiction of [undefined, 'eu']) {
         const queues = environments({ database, provider, jurisdiction }).flatMap((config) => {
           const { vars, r2_buckets: buckets } = config;
-          assert.deepEqual([usesObject(config), config.migrations.length, 'DATABASE_URL' in vars], [hasObject, Number(hasObject), !hasObject]);
-          assert.deepEqual([vars.PROVIDER ?? 'resend', 'PROVIDER_URL' in vars, 'SES_REGION' in vars], [provider, provider === 'resend', provider === 'ses']);
-          assert.deepEqual([vars.DATABASE_JURISDICTION, buckets[0].jurisdiction], [hasObject ? jurisdiction : undefined, jurisdiction]);
+          assert.deepEqual(
+            [usesObject(config), config.migrations.length, 'DATABASE_URL' in vars],
+            [hasObject, Number(hasObject), !hasObject],
+          );
+          assert.deepEqual(
+            [vars.PROVIDER ?? 'resend', 'PROVIDER_URL' in vars, 'SES_REGION' in vars],
+            [provider, provider === 'resend', provider === 'ses'],
+          );
+          assert.deepEqual(
+            [vars.DATABASE_JURISDICTION, buckets[0].jurisdiction],
+            [hasObject ? jurisdiction : undefined, jurisdiction],
+          );
           assert.deepEqual([config.preview_urls, config.send_email.length], [false, Number(provider === 'cloudflare')]);
           const consumed = config.queues.consumers.map(({ queue }) => queue);
-          assert.deepEqual(consumed, [vars.QUEUE_NAME, vars.DEAD_LETTER_QUEUE_NAME, vars.EVENTS_QUEUE_NAME].filter(Boolean));
+          assert.deepEqual(
+            consumed,
+            [vars.QUEUE_NAME, vars.DEAD_LETTER_QUEUE_NAME, vars.EVENTS_QUEUE_NAME].filter(Boolean),
+          );
           return consumed;
         });
         assert.equal(new Set(queues).size, provider === 'cloudflare' ? 6 : 4);

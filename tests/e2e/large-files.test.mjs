@@ -39,7 +39,13 @@ stack.worker = await startRuntime({
 const sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex');
 const mailWith = (file) => {
   const attachments = [{ filename: 'invoice.pdf', content: file.toString('base64') }];
-  return JSON.stringify({ from: 'shop@acme.test', to: 'ada@example.org', subject: 'Invoice', text: 'Attached.', attachments });
+  return JSON.stringify({
+    from: 'shop@acme.test',
+    to: 'ada@example.org',
+    subject: 'Invoice',
+    text: 'Attached.',
+    attachments,
+  });
 };
 const post = (body) => stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body });
 
@@ -50,7 +56,10 @@ async function deliver(files) {
   for (const { status, body } of answers) assert.equal(status, 200, JSON.stringify(body));
   const ids = answers.map(({ body }) => body.id);
   await settled(stack, ids, { timeoutMs: 120_000 });
-  assert.deepEqual((await stack.accepted()).map(({ attachments }) => attachments[0].sha256).sort(), files.map(sha256).sort());
+  assert.deepEqual(
+    (await stack.accepted()).map(({ attachments }) => attachments[0].sha256).sort(),
+    files.map(sha256).sort(),
+  );
 }
 
 const wasmBytes = async () => (await stack.fetch('/__test/memory')).body;
@@ -64,10 +73,19 @@ async function assertWasmIsSmall() {
 // It comes first, while the size of the memory still shows how far the Worker has read.
 test('an upload that breaks off blocks nobody and keeps no memory', async () => {
   const body = Buffer.from(mailWith(randomBytes(FILE_BYTES_MAX)));
-  const headers = { authorization: `Bearer ${stack.secrets.producerToken}`, 'content-type': 'application/json', 'content-length': body.length };
-  const upload = request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers, agent: false }).on('error', () => {});
+  const headers = {
+    authorization: `Bearer ${stack.secrets.producerToken}`,
+    'content-type': 'application/json',
+    'content-length': body.length,
+  };
+  const upload = request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers, agent: false }).on(
+    'error',
+    () => {},
+  );
   upload.write(body.subarray(0, -MIB));
-  await until(async () => (await wasmBytes()) > FILE_BYTES_MAX - 2 * MIB, { what: 'the Worker holds most of the file' });
+  await until(async () => (await wasmBytes()) > FILE_BYTES_MAX - 2 * MIB, {
+    what: 'the Worker holds most of the file',
+  });
   upload.destroy();
   await deliver([randomBytes(FILE_BYTES_MAX)]);
   await assertWasmIsSmall();
@@ -76,14 +94,20 @@ test('an upload that breaks off blocks nobody and keeps no memory', async () => 
 test('an upload that stalls is told to come again when another needs its memory', async () => {
   const file = randomBytes(5 * MIB);
   const headers = { authorization: `Bearer ${stack.secrets.producerToken}`, 'content-type': 'application/json' };
-  const upload = request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers, agent: false }).on('error', () => {});
+  const upload = request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers, agent: false }).on(
+    'error',
+    () => {},
+  );
   const refused = once(upload, 'response');
   upload.write(mailWith(file).slice(0, MIB));
   const memory = async () => (await stack.fetch('/health', { token: stack.secrets.operatorToken })).body.memory;
   await until(async () => (await memory()).reservedBytes === FILE_BYTES_MAX, { what: 'the upload has its share' });
   await deliver([file]);
   const [answer] = await refused;
-  assert.deepEqual([answer.statusCode, (await json(answer)).code, (await memory()).stalledUploads], [503, 'upload_too_slow', 1]);
+  assert.deepEqual(
+    [answer.statusCode, (await json(answer)).code, (await memory()).stalledUploads],
+    [503, 'upload_too_slow', 1],
+  );
   upload.destroy();
 });
 

@@ -7,13 +7,21 @@ const [ADA, BO] = ['ada+limit@example.com', 'bo+limit@example.com'];
 const STOPPED = 'recipient_limit';
 
 /** Takes the stack's dev.json, and what its terminal shows. Without ticks, the inbox looks only after a reset. */
-export async function reachAndResetLimit({ workerUrl, inboxUrl, producerToken }: Record<string, string>, said: () => string, { ticks = false } = {}) {
+export async function reachAndResetLimit(
+  { workerUrl, inboxUrl, producerToken }: Record<string, string>,
+  said: () => string,
+  { ticks = false } = {},
+) {
   const ask = async (...addresses: string[]) => {
     // They count without going out.
     const code = { family: 'sign_in_code', data: { validMinutes: 10 }, secret: { code: '482913' }, delay: 3_600_000 };
-    const body = JSON.stringify({ intents: addresses.map((to) => ({ ...code, to, key: { attemptId: randomUUID() } })) });
+    const body = JSON.stringify({
+      intents: addresses.map((to) => ({ ...code, to, key: { attemptId: randomUUID() } })),
+    });
     const headers = { authorization: `Bearer ${producerToken}`, 'content-type': 'application/json' };
-    const { intents } = (await (await fetch(`${workerUrl}/v1/intents`, { method: 'POST', headers, body })).json()) as { intents: { cause?: string }[] };
+    const { intents } = (await (await fetch(`${workerUrl}/v1/intents`, { method: 'POST', headers, body })).json()) as {
+      intents: { cause?: string }[];
+    };
     return intents.map(({ cause }) => cause);
   };
   const inbox = async (path = '', method = 'GET') => {
@@ -27,7 +35,8 @@ export async function reachAndResetLimit({ workerUrl, inboxUrl, producerToken }:
 
   for (const to of [ADA, BO]) assert.deepEqual(await ask(...Array(11).fill(to)), [...Array(10), STOPPED]);
   if (ticks) await until(() => said().includes(line));
-  for (const query of [`to=${ADA}&subject=other`, 'to=nobody', `to=${BO.toUpperCase()}`]) await inbox(`_/mails?${query}`, 'DELETE');
+  for (const query of [`to=${ADA}&subject=other`, 'to=nobody', `to=${BO.toUpperCase()}`])
+    await inbox(`_/mails?${query}`, 'DELETE');
   await until(() => said().includes(line));
   const page = await inbox();
   assert.deepEqual(

@@ -21,11 +21,25 @@ async function project(vars) {
   await stack.database.reset({ data: true });
   await migrate(stack.settings.databaseUrl);
   await model.reset();
-  await stack.configure({ ...providerVariables({ providerUrl: provider.url, smtpUrl: provider.smtpUrl }), ...SES_EVENTS, ...vars });
-  await connectWebhook(provider.url, { url: stack.settings.receiptsUrl, secret: stack.secrets.webhookSecret, auto: true });
+  await stack.configure({
+    ...providerVariables({ providerUrl: provider.url, smtpUrl: provider.smtpUrl }),
+    ...SES_EVENTS,
+    ...vars,
+  });
+  await connectWebhook(provider.url, {
+    url: stack.settings.receiptsUrl,
+    secret: stack.secrets.webhookSecret,
+    auto: true,
+  });
 }
 
-const report = (more) => ({ family: 'report', idempotencyKey: randomUUID(), to: 'ada@example.org', content: { subject: 'Hello', text: 'Hi' }, ...more });
+const report = (more) => ({
+  family: 'report',
+  idempotencyKey: randomUUID(),
+  to: 'ada@example.org',
+  content: { subject: 'Hello', text: 'Hi' },
+  ...more,
+});
 const inbox = async (query = '') => (await request(`${provider.url}/_/mails?${query}`)).body;
 const wayOf = ({ tags }) => tags.find(({ name }) => name === 'sealpost_provider')?.value;
 
@@ -45,10 +59,21 @@ async function untilEventsAreOut() {
 
 suite('SMTP and SES on the local stack', () => {
   test('no setting of a project leads away from this machine, and only SMTP gets a port', () => {
-    const names = ['SMTP_URL', 'SES_URL', 'SES_TOPIC_ARN', 'AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY', 'AWS_SESSION_TOKEN'];
+    const names = [
+      'SMTP_URL',
+      'SES_URL',
+      'SES_TOPIC_ARN',
+      'AWS_ACCESS_KEY_ID',
+      'AWS_SECRET_ACCESS_KEY',
+      'AWS_SESSION_TOKEN',
+    ];
     const vars = Object.fromEntries(names.map((name) => [name, 'real.example']));
-    assert.doesNotMatch(JSON.stringify({ ...vars, ...projectVariables(stack.settings, stack.secrets, vars, {}) }), /real\.example/);
-    for (const vars of [{ PROVIDER: 'smtp' }, { PROVIDER: 'ses, notice: smtp' }, { FALLBACK_PROVIDER: 'smtp' }]) assert.ok(usesSmtp(vars));
+    assert.doesNotMatch(
+      JSON.stringify({ ...vars, ...projectVariables(stack.settings, stack.secrets, vars, {}) }),
+      /real\.example/,
+    );
+    for (const vars of [{ PROVIDER: 'smtp' }, { PROVIDER: 'ses, notice: smtp' }, { FALLBACK_PROVIDER: 'smtp' }])
+      assert.ok(usesSmtp(vars));
     for (const vars of [{}, { PROVIDER: 'ses, smtp:resend, smtp_news:resend' }]) assert.ok(!usesSmtp(vars));
   });
 
@@ -56,16 +81,30 @@ suite('SMTP and SES on the local stack', () => {
     test(`a mail through ${PROVIDER} is in the inbox with its recipients, files and images`, async () => {
       await project({ PROVIDER });
       const [pdf, logo] = [randomBytes(100_000), randomBytes(300)];
-      const content = { subject: 'Grüße, 你好', html: '<img src="cid:logo">', text: 'Größe', replyTo: 'help@example.org', headers: { 'X-Topic': 'café' } };
+      const content = {
+        subject: 'Grüße, 你好',
+        html: '<img src="cid:logo">',
+        text: 'Größe',
+        replyTo: 'help@example.org',
+        headers: { 'X-Topic': 'café' },
+      };
       const attachments = [
         { filename: 'Übersicht.pdf', content: pdf.toString('base64') },
         { filename: 'logo.png', content: logo.toString('base64'), contentId: 'logo' },
       ];
       const to = { email: 'ada@example.org', name: 'Müller, Ada' };
-      const { status, providerMessageId } = await called(report({ to, cc: 'alan@example.org', bcc: 'grace@xn--bcher-kva.example', content, attachments }));
+      const { status, providerMessageId } = await called(
+        report({ to, cc: 'alan@example.org', bcc: 'grace@xn--bcher-kva.example', content, attachments }),
+      );
       const [mail, ...others] = await inbox();
-      assert.deepEqual([status, providerMessageId.endsWith(mail.id), wayOf(mail), others], ['sent', true, PROVIDER, []]);
-      assert.deepEqual([mail.to, mail.cc, mail.bcc], [['"Müller, Ada" <ada@example.org>'], ['alan@example.org'], ['grace@xn--bcher-kva.example']]);
+      assert.deepEqual(
+        [status, providerMessageId.endsWith(mail.id), wayOf(mail), others],
+        ['sent', true, PROVIDER, []],
+      );
+      assert.deepEqual(
+        [mail.to, mail.cc, mail.bcc],
+        [['"Müller, Ada" <ada@example.org>'], ['alan@example.org'], ['grace@xn--bcher-kva.example']],
+      );
       assert.deepEqual(
         [mail.subject, mail.html.trimEnd(), mail.text.trimEnd(), mail.replyTo, mail.headers['X-Topic']],
         [content.subject, content.html, content.text, [content.replyTo], 'café'],
@@ -101,7 +140,9 @@ suite('SMTP and SES on the local stack', () => {
     const [bySmtp, byResend] = await Promise.all(mails.map(({ id }) => stack.intent(id)));
     assert.deepEqual([bySmtp.status, bySmtp.delivery ?? null, byResend.delivery], ['sent', null, 'delivered']);
     // Without its secret the Worker refuses each of Resend's events that comes.
-    const answers = await Promise.all((await inbox()).map(({ id }) => model.deliver({ id, type: 'email.opened', secret: 'whsec_QUJD' })));
+    const answers = await Promise.all(
+      (await inbox()).map(({ id }) => model.deliver({ id, type: 'email.opened', secret: 'whsec_QUJD' })),
+    );
     assert.deepEqual(
       answers.map(({ status }) => status),
       [401, 200],
@@ -115,7 +156,9 @@ suite('SMTP and SES on the local stack', () => {
     await untilEventsAreOut();
     assert.equal((await called(report())).status, 'sent');
     const [id] = await record(stack, [report({ to: bounced })]);
-    await until(async () => (await stack.intent(id)).status === 'suppressed', { what: 'the one who bounced is suppressed' });
+    await until(async () => (await stack.intent(id)).status === 'suppressed', {
+      what: 'the one who bounced is suppressed',
+    });
   });
 
   for (const [PROVIDER, FALLBACK_PROVIDER, key, kind] of [
@@ -145,7 +188,11 @@ suite('SMTP and SES on the local stack', () => {
 });
 
 test('in memory, urgent and other mails arrive in one form whichever providers a project names', async () => {
-  for (const vars of [{ PROVIDER: 'smtp', FALLBACK_PROVIDER: 'resend' }, { PROVIDER: 'ses', FALLBACK_PROVIDER: 'smtp' }, { PROVIDER: 'cloudflare' }]) {
+  for (const vars of [
+    { PROVIDER: 'smtp', FALLBACK_PROVIDER: 'resend' },
+    { PROVIDER: 'ses', FALLBACK_PROVIDER: 'smtp' },
+    { PROVIDER: 'cloudflare' },
+  ]) {
     const { core, host } = await openMemory(root, vars, Date.now());
     const post = (path, body) => {
       const headers = ['authorization', `Bearer ${host.secrets.producerToken}`, 'content-type', 'application/json'];

@@ -29,15 +29,23 @@ test('events go to the app on this machine, and never to a real host', () => {
   for (const given of ['https://real.example/', 'http://localhost/,app:https://real.example/'])
     assert.throws(() => local('', { given }), /one address on this machine/);
   assert.throws(() => local('real.example/hook'), /APP_WEBHOOK_URL must be a whole address/);
-  assert.deepEqual(localEndpoints({ vars: { APP_WEBHOOK_URL: 'shop:https://real.example/a,blog:https://real.example/b' } }, 3000, '', ['shop']), [
-    { name: 'shop', url: 'http://localhost:3000/a' },
-  ]);
+  assert.deepEqual(
+    localEndpoints({ vars: { APP_WEBHOOK_URL: 'shop:https://real.example/a,blog:https://real.example/b' } }, 3000, '', [
+      'shop',
+    ]),
+    [{ name: 'shop', url: 'http://localhost:3000/a' }],
+  );
   const types = 'email.*, shop:email.sent, email.failed, app:email.opened, email.clicked';
-  assert.equal(webhookVariables([{ name: '' }, { name: 'app' }], 'S', types).APP_WEBHOOK_EVENTS, 'email.*,app:email.opened,app:email.clicked');
+  assert.equal(
+    webhookVariables([{ name: '' }, { name: 'app' }], 'S', types).APP_WEBHOOK_EVENTS,
+    'email.*,app:email.opened,app:email.clicked',
+  );
 });
 
 test('a list of webhook secrets is only ever added to', () => {
-  const endpoints = endpointsOf({ vars: { APP_WEBHOOK_URL: 'https://a.example, shop: no address', PRODUCER_RULES: '?' } });
+  const endpoints = endpointsOf({
+    vars: { APP_WEBHOOK_URL: 'https://a.example, shop: no address', PRODUCER_RULES: '?' },
+  });
   assert.equal(withSecrets(endpoints, 'A ,\nshop : B,gone:C'), 'A ,\nshop : B,gone:C');
   assert.match(withSecrets(endpoints, 'A'), /^A,shop:whsec_[^,]+$/);
 });
@@ -62,7 +70,10 @@ function found(how, setting, before, after) {
   const listing = ['admin', '0.4.0'].includes(how) ? listingFrom(runningVars, SECRETS) : undefined;
   if (how === '0.4.0') listing.items = listing.items.map(({ ownRules, dropped, ...item }) => item);
   const secretNames = Object.keys(SECRETS).slice(0, runningVars ? undefined : 2);
-  const { refusals, warnings } = tokenFindings({ title: 'production', config: { vars: { [setting]: after } } }, { runningVars, secretNames, listing });
+  const { refusals, warnings } = tokenFindings(
+    { title: 'production', config: { vars: { [setting]: after } } },
+    { runningVars, secretNames, listing },
+  );
   return [...refusals.map((text) => `refused: ${text}`), ...warnings].join('\n');
 }
 
@@ -86,7 +97,10 @@ test('a name without a token is refused where it may free somebody', () => {
 
 test('a bound app needs no token, and a name that may leave its keys behind is pointed out', () => {
   const vars = { BINDING_APPS: 'blog', PRODUCER_RULES: 'blog: mails=own' };
-  assert.deepEqual(tokenFindings({ title: 'production', config: { vars } }, { secretNames: [] }), { refusals: [], warnings: [] });
+  assert.deepEqual(tokenFindings({ title: 'production', config: { vars } }, { secretNames: [] }), {
+    refusals: [],
+    warnings: [],
+  });
   for (const how of ['admin', 'ci']) {
     assert.match(found(how, 'BINDING_APPS', '', 'blog'), /^BINDING_APPS names blog, which is a new app.*\(app/);
     assert.match(found(how, 'BINDING_APPS', 'blog', 'news'), /names news.*\(blog/);
@@ -101,23 +115,52 @@ test('each restriction that an upload drops is named', () => {
     [/^the rules of the token of shop could not be read/, 'ci', 'PRODUCER_RULES', '', 'shop: resend=contacts'],
     [/^$/, 'admin', 'PRODUCER_RULES', '', 'shop: resend=contacts families=a mails=own'],
     [/^$/, 'admin', 'PRODUCER_RULES', 'shop: mails=own', ''],
-    [/^the app legacy loses mails=own of the deployed PRODUCER_RULES$/, 'ci', 'PRODUCER_RULES', 'legacy: mails=own', ''],
+    [
+      /^the app legacy loses mails=own of the deployed PRODUCER_RULES$/,
+      'ci',
+      'PRODUCER_RULES',
+      'legacy: mails=own',
+      '',
+    ],
     [/^the operator help-desk loses role=viewer/, 'ci', 'OPERATOR_RULES', 'help-desk: role=viewer', ''],
     [/^refused: .*would become admin.*token remove help-desk/, 'admin', 'OPERATOR_RULES', 'help-desk: role=viewer', ''],
     [/^the operator help-desk loses role=viewer/, '0.4.0', 'OPERATOR_RULES', 'help-desk: role=viewer', ''],
     [/^refused: .*would become admin/, '0.4.0', 'OPERATOR_RULES', `${sha256('first').slice(0, 8)}: role=support`, ''],
-    [/^refused: .*monitor would be let in as admin. Write "monitor: role=viewer".*$/, 'admin', 'OPERATOR_RULES', 'monitr: role=viewer', ''],
+    [
+      /^refused: .*monitor would be let in as admin. Write "monitor: role=viewer".*$/,
+      'admin',
+      'OPERATOR_RULES',
+      'monitr: role=viewer',
+      '',
+    ],
     [/^$/, 'admin', 'OPERATOR_RULES', 'monitr: role=viewer', 'monitor: role=viewer'],
-    [/raises bo@a.example from viewer to admin/, 'ci', 'OPERATOR_RULES', 'bo@a.example: role=viewer; @a.example: role=admin', '@a.example: role=admin'],
+    [
+      /raises bo@a.example from viewer to admin/,
+      'ci',
+      'OPERATOR_RULES',
+      'bo@a.example: role=viewer; @a.example: role=admin',
+      '@a.example: role=admin',
+    ],
     [/^$/, 'ci', 'OPERATOR_RULES', 'bo@a.example: role=support; @a.example: role=viewer', '@a.example: role=viewer'],
-    [/raises help-desk from viewer to support/, 'ci', 'OPERATOR_RULES', 'help-desk: role=viewer', 'help-desk: role=support'],
+    [
+      /raises help-desk from viewer to support/,
+      'ci',
+      'OPERATOR_RULES',
+      'help-desk: role=viewer',
+      'help-desk: role=support',
+    ],
   ])
     assert.match(found(...row), expected, String(row));
 });
 
 test("a clone's stack binds the example app, which takes the events only when it is to, and leaves other bound apps alone", () => {
   const hooked = { vars: { APP_WEBHOOK_URL: 'app:https://real.example/' }, services: [{ binding: 'APP_WEBHOOK' }] };
-  const ways = (config) => [config.added.vars.BINDING_APPS, endpointsOf(config).length, handlersOf(config).length, Boolean(config.added.tables)];
+  const ways = (config) => [
+    config.added.vars.BINDING_APPS,
+    endpointsOf(config).length,
+    handlersOf(config).length,
+    Boolean(config.added.tables),
+  ];
   assert.deepEqual(ways(withExample(hooked, true)), ['app', 0, 2, true]);
   assert.deepEqual(ways(withExample(hooked, false)), ['app', 2, 0, false]);
   assert.deepEqual(ways(withExample({ vars: {}, services: [{ binding: 'APP_EVENTS' }] }, true)), ['app', 0, 2, false]);

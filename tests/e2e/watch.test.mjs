@@ -1,13 +1,24 @@
 // While the local stack runs, every way of saving a template or families.toml reaches the Worker's module, again and again.
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { watchProject } from '../../npm/lib/project.mjs';
 
-const family = (template, prefix = 'tea') => `[family.tea]\nprefix = "${prefix}"\ntemplate = "${template}"\nkey = ["id"]\nretry_limit = 5\npriority = 1\n`;
+const family = (template, prefix = 'tea') =>
+  `[family.tea]\nprefix = "${prefix}"\ntemplate = "${template}"\nkey = ["id"]\nretry_limit = 5\npriority = 1\n`;
 
 /** A project that is watched. `shows` waits until its module, or the last thing that was said, has a text. */
 async function watched(context) {
@@ -39,7 +50,8 @@ async function watched(context) {
     rmSync(folder, { recursive: true });
   });
   const shows = async (text) => {
-    while (!(said + readFileSync(at('build/project.js'), 'utf8')).includes(text)) await once(lines, 'line', { signal: context.signal });
+    while (!(said + readFileSync(at('build/project.js'), 'utf8')).includes(text))
+      await once(lines, 'line', { signal: context.signal });
   };
   const move = (from, to) => renameSync(at(from), at(to));
   const remove = (path) => rmSync(at(path), { recursive: true });
@@ -98,11 +110,17 @@ for (const [way, save] of Object.entries(WAYS)) {
     }
     project.write('templates/layout.txt', '{% wrong %}');
     await project.shows('templates/layout.txt: line 1');
-    assert.match(readFileSync(project.at('build/project.js'), 'utf8'), /subject\.txt":"two"/, 'a mistake leaves the Worker as it is');
+    assert.match(
+      readFileSync(project.at('build/project.js'), 'utf8'),
+      /subject\.txt":"two"/,
+      'a mistake leaves the Worker as it is',
+    );
   });
 }
 
-test('a file in another encoding is named, and read once it is UTF-8 or UTF-16', { timeout: 60_000 }, async (context) => {
+test('a file in another encoding is named, and read once it is UTF-8 or UTF-16', {
+  timeout: 60_000,
+}, async (context) => {
   const { at, write, remove, shows } = await watched(context);
   write(SUBJECT, Buffer.from('Grüße', 'latin1'));
   await shows('templates/tea/subject.txt: line 1 is not in the encoding UTF-8');

@@ -35,7 +35,10 @@ git('add', '.');
 
 const operator = (path, body) => stack.fetch(path, { method: 'POST', token: operatorToken, body });
 /** The command with this word that a text advises. */
-const advised = (text, word) => [...text.matchAll(/`npx sealpost ([^`]+)`/g)].map(([, line]) => line.replaceAll("'", '')).find((line) => line.includes(word));
+const advised = (text, word) =>
+  [...text.matchAll(/`npx sealpost ([^`]+)`/g)]
+    .map(([, line]) => line.replaceAll("'", ''))
+    .find((line) => line.includes(word));
 const wordsOf = (line) => (/--(env|url) /.test(line) ? line : `${line} --env production`).split(' ');
 const command = apart(import.meta.resolve('./command.ts'));
 
@@ -61,7 +64,12 @@ async function killingAt(context, step, signal) {
   const between = await serve('127.0.0.1:0', async (call, answer) => {
     if (call.url.endsWith(step)) return child.kill(signal);
     const { method, headers } = call;
-    const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, { method, headers, body: await bodyOf(call), timeoutMs: 60_000 });
+    const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, {
+      method,
+      headers,
+      body: await bodyOf(call),
+      timeoutMs: 60_000,
+    });
     answer.writeHead(status).end(bytes);
   });
   context.after(between.close);
@@ -77,12 +85,15 @@ test('a killed backup or restore leaves no copy, and says that the database may 
       signal === 'SIGKILL' ? signal : 130,
       `backup --close --file killed/mail.db --url ${await killingAt(context, 'close', signal)}`,
     );
-    if (signal !== 'SIGKILL') assert.match(said, /The database is closed, and takes no mail.*restore --reopen --url http/);
+    if (signal !== 'SIGKILL')
+      assert.match(said, /The database is closed, and takes no mail.*restore --reopen --url http/);
     assert.deepEqual(readdirSync(folder), []);
   }
   const old = join(stack.home, 'old.db');
   new Database(old).exec(readFileSync(join(root, 'tests', 'stored', 'schema-11.sql'), 'utf8'));
-  await asProcess('SIGKILL', `restore --file ${old} --url ${await killingAt(context, 'begin-restore', 'SIGKILL')}`, { TMPDIR: folder });
+  await asProcess('SIGKILL', `restore --file ${old} --url ${await killingAt(context, 'begin-restore', 'SIGKILL')}`, {
+    TMPDIR: folder,
+  });
   assert.deepEqual(readdirSync(folder), []);
 });
 
@@ -93,7 +104,8 @@ test('Git ignores a backup of any name, and nothing else', async () => {
     writeFileSync(path, '');
   };
   await asProcess(0, 'backup --file nightly');
-  for (const name of ['../above.sqlite', '#1', '!x', '-a', ':(a)', '*', 'a\\b', 'ends ', 'a\nb', 'ü[1]']) write(join(clone, name));
+  for (const name of ['../above.sqlite', '#1', '!x', '-a', ':(a)', '*', 'a\\b', 'ends ', 'a\nb', 'ü[1]'])
+    write(join(clone, name));
   writeFileSync(join(repository, '.gitignore'), '!*.keep');
   write(join(clone, 'mail.keep'));
   assert.deepEqual(untracked(), ['.gitignore', 'mail [1]/.gitignore']);
@@ -110,18 +122,36 @@ test('an old deployed.json hides neither the address, nor the token, nor that a 
   const former = await serve('127.0.0.1:0', async (_call, answer) => answer.writeHead(404).end());
   context.after(former.close);
   assert.match(await asProcess(1, 'stats --env staging'), /no address of staging/);
-  writeFileSync(kept, JSON.stringify({ workerUrl: former.url, operatorToken: 'removed', keySecrets: `k1:${recipientSecret}`, recipientSecret }));
+  writeFileSync(
+    kept,
+    JSON.stringify({
+      workerUrl: former.url,
+      operatorToken: 'removed',
+      keySecrets: `k1:${recipientSecret}`,
+      recipientSecret,
+    }),
+  );
   assert.match(await asProcess(0, 'backup --file lacking.db'), /lacks the Worker's KEY_SECRETS, /);
-  assert.match(await asProcess(0, 'backup --file having.db', { KEY_SECRETS: keySecrets }), /restore needs, in the environment and \.sealpost\/deployed\.json/);
+  assert.match(
+    await asProcess(0, 'backup --file having.db', { KEY_SECRETS: keySecrets }),
+    /restore needs, in the environment and \.sealpost\/deployed\.json/,
+  );
   writeFileSync(kept, JSON.stringify({ operatorToken, keySecrets, recipientSecret }));
   await asProcess(0, 'stats', { SEALPOST_OPERATOR_TOKEN: 'of-staging' });
 });
 
 test('a dry run counts what the restore then does, and its unknown mails are decided together', async () => {
-  await operator('/v1/pauses', { scope: '*', until: new Date(Date.now() + 86_400_000).toISOString(), reason: 'manual' });
+  await operator('/v1/pauses', {
+    scope: '*',
+    until: new Date(Date.now() + 86_400_000).toISOString(),
+    reason: 'manual',
+  });
   const ids = await record(stack, notices('waiting', 3));
   await record(stack, notices('report', 100, { family: 'report' }));
-  const [scheduled] = await record(stack, notices('scheduled', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }));
+  const [scheduled] = await record(
+    stack,
+    notices('scheduled', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }),
+  );
   await sealpost(0, 'forget --address earlier@example.org --yes');
   await sealpost(0, 'backup --file mail.db');
   await sealpost(0, `cancel ${ids[0]} --yes`);
@@ -130,22 +160,40 @@ test('a dry run counts what the restore then does, and its unknown mails are dec
   await sealpost(0, 'suppress --address left@example.org --yes');
   await record(stack, notices('later', 2));
   const plan = await sealpost(0, 'restore --file mail.db --dry-run');
-  assert.match(plan, /\n2 accepted mails would be dropped: 2 of them still waiting.*\n103 mails of the backup would become unknown/);
-  assert.match(plan, /undoes 2 cancellations.*undoes 1 erasure\..*brings back 100 purged mails.*retry-dead --scope purged/s);
+  assert.match(
+    plan,
+    /\n2 accepted mails would be dropped: 2 of them still waiting.*\n103 mails of the backup would become unknown/,
+  );
+  assert.match(
+    plan,
+    /undoes 2 cancellations.*undoes 1 erasure\..*brings back 100 purged mails.*retry-dead --scope purged/s,
+  );
   await record(stack, notices('still-open', 1));
 
   await sealpost(0, advised(plan, '--close'));
-  assert.match(await sealpost(0, 'restore --file present.db --dry-run'), /0 accepted mails would be dropped, and 0 would/);
+  assert.match(
+    await sealpost(0, 'restore --file present.db --dry-run'),
+    /0 accepted mails would be dropped, and 0 would/,
+  );
   const said = await sealpost(0, 'restore --file mail.db');
   assert.match(await sealpost(0, advised(said, 'resolve')), /mails\s+103/i);
   await sealpost(4, 'resolve --restored --verdict send_again --note asked');
-  const resolved = async (words) => /"resolved": ?(\d+)/.exec(await sealpost(0, `resolve --restored --note decided --yes --json --verdict ${words}`))[1];
-  assert.deepEqual([await resolved('not_sent --family report'), await resolved('send_again'), await resolved('send_again')], ['100', '3', '0']);
+  const resolved = async (words) =>
+    /"resolved": ?(\d+)/.exec(
+      await sealpost(0, `resolve --restored --note decided --yes --json --verdict ${words}`),
+    )[1];
+  assert.deepEqual(
+    [await resolved('not_sent --family report'), await resolved('send_again'), await resolved('send_again')],
+    ['100', '3', '0'],
+  );
   const [hash, ...canceled] = said.match(/(?<=^ {2})\w+$/gm).toReversed();
   assert.deepEqual(canceled.toSorted(), [ids[0], scheduled].toSorted());
   // An unknown mail stays so, and the one in its place stops.
-  for (const id of canceled) await sealpost(id === scheduled ? 0 : 6, `${advised(said, 'cancel').replace('ID', id)} --yes`);
-  assert.deepEqual(await stack.sql('SELECT status FROM outbox WHERE resend_of = ?', [ids[0]]), [{ status: 'canceled' }]);
+  for (const id of canceled)
+    await sealpost(id === scheduled ? 0 : 6, `${advised(said, 'cancel').replace('ID', id)} --yes`);
+  assert.deepEqual(await stack.sql('SELECT status FROM outbox WHERE resend_of = ?', [ids[0]]), [
+    { status: 'canceled' },
+  ]);
   await sealpost(0, `${advised(said, 'forget').replace('HASH', hash)} --yes`);
   assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduled]), []);
   assert.equal((await stack.sql('SELECT 1 FROM suppressions')).length, 1);
@@ -164,7 +212,12 @@ test('a refused restore never advises other secrets for a database with mails, a
 test('after a rollback past a move, all advice is to deploy', async () => {
   await stack.configure({});
   await operator('/v1/backup/retire', { move: { epoch: 1, to: 'the newer one' }, force: true });
-  for (const line of ['restore --reopen', 'restore --file mail.db', 'backup --close --file moved.db', 'backup --file moved.db']) {
+  for (const line of [
+    'restore --reopen',
+    'restore --file mail.db',
+    'backup --close --file moved.db',
+    'backup --file moved.db',
+  ]) {
     const said = await sealpost(3, line);
     assert.deepEqual([advised(said, 'deploy'), advised(said, 'restore')], ['deploy production', undefined]);
   }
@@ -173,7 +226,10 @@ test('after a rollback past a move, all advice is to deploy', async () => {
 test('in place of a lost database, the Worker waits for any backup with its secrets, and takes none for complete', async () => {
   const settings = { DATABASE_JURISDICTION: 'eu', AWAITED_BACKUP: 'any_0a' };
   await stack.configure({ ...settings, RECIPIENT_SECRET: randomBytes(32).toString('base64') });
-  assert.match(await sealpost(3, 'restore --file present.db'), /secret put RECIPIENT_SECRET --config wrangler\.toml --env="" .*in \.sealpost/);
+  assert.match(
+    await sealpost(3, 'restore --file present.db'),
+    /secret put RECIPIENT_SECRET --config wrangler\.toml --env="" .*in \.sealpost/,
+  );
   await stack.configure(settings);
   assert.equal((await stack.intents(notices('later', 1))).status, 503);
   const restore = advised(await sealpost(3, 'restore --reopen'), 'restore');

@@ -26,11 +26,13 @@ const sqld = await startSqld().catch((error) => {
 after(() => sqld.stop());
 await migrate(sqld.url);
 
-const operator = (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token: stack.secrets.operatorToken, body });
+const operator = (path, body) =>
+  stack.fetch(path, { method: body ? 'POST' : 'GET', token: stack.secrets.operatorToken, body });
 const statusOf = async (id) => (await stack.intent(id)).status;
 const reaches = (id, status) => until(async () => (await statusOf(id)) === status, { what: `${id} is ${status}` });
 const received = async (to) => (await stack.accepted()).filter((mail) => mail.to[0] === to);
-const pause = (scope = '*') => operator('/v1/pauses', { scope, until: new Date(Date.now() + 86_400_000).toISOString(), reason: 'manual' });
+const pause = (scope = '*') =>
+  operator('/v1/pauses', { scope, until: new Date(Date.now() + 86_400_000).toISOString(), reason: 'manual' });
 const lift = (scope = '*') => operator(`/v1/pauses/${scope}/lift`, {});
 
 const command = apart(import.meta.resolve('./command.ts'));
@@ -56,7 +58,10 @@ function digests(name) {
   );
   const digest = (table) =>
     inFile(name, `SELECT * FROM ${table} ORDER BY 1`).reduce(
-      (hash, row) => hash.update(JSON.stringify(row.map((cell) => (cell?.byteLength ? Buffer.from(cell).toString('base64') : cell)))),
+      (hash, row) =>
+        hash.update(
+          JSON.stringify(row.map((cell) => (cell?.byteLength ? Buffer.from(cell).toString('base64') : cell))),
+        ),
       createHash('sha256'),
     );
   return {
@@ -66,7 +71,11 @@ function digests(name) {
 }
 
 /** What `deploy` does after a closing backup: it names the other database, and the backup that the Worker waits for. */
-const deploy = (url, file) => stack.configure({ DATABASE_URL: url, AWAITED_BACKUP: JSON.parse(inFile(file, 'SELECT info FROM backup_info')[0][0]).id });
+const deploy = (url, file) =>
+  stack.configure({
+    DATABASE_URL: url,
+    AWAITED_BACKUP: JSON.parse(inFile(file, 'SELECT info FROM backup_info')[0][0]).id,
+  });
 
 const old = notices('old', MAILS);
 const ids = [];
@@ -86,20 +95,33 @@ test('a closing backup waits for the call that is under way, and its database ta
 });
 
 test('a Worker of a release without backups is to be deployed with its present database first', async (context) => {
-  const worker = await serve('127.0.0.1:0', async (_call, answer) => answer.writeHead(404).end('{"code":"no_such_door"}'));
+  const worker = await serve('127.0.0.1:0', async (_call, answer) =>
+    answer.writeHead(404).end('{"code":"no_such_door"}'),
+  );
   context.after(worker.close);
-  assert.match(await sealpost(3, 'backup --file early.db', { url: worker.url }), /deploy ENVIRONMENT` first, with the present database/);
+  assert.match(
+    await sealpost(3, 'backup --file early.db', { url: worker.url }),
+    /deploy ENVIRONMENT` first, with the present database/,
+  );
 });
 
 test('a backup that is taken while mails flow is the database of one moment, and is logged', async (context) => {
   for (let at = 0; at < MAILS; at += 100) ids.push(...(await record(stack, old.slice(at, at + 100))));
-  await until(async () => (await stack.sql('SELECT 1 FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL LIMIT 1')).length === 0, {
-    timeoutMs: 30_000 + MAILS * 10,
-  });
-  assert.match(await sealpost(3, 'backup --file flowing.db', { token: stack.secrets.producerToken }), /refuses the operator token/);
+  await until(
+    async () =>
+      (await stack.sql('SELECT 1 FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL LIMIT 1')).length === 0,
+    {
+      timeoutMs: 30_000 + MAILS * 10,
+    },
+  );
+  assert.match(
+    await sealpost(3, 'backup --file flowing.db', { token: stack.secrets.producerToken }),
+    /refuses the operator token/,
+  );
   let isOver = false;
   const flow = (async () => {
-    for (let round = 0; !isOver; round += 1) await reaches((await record(stack, notices(`flow-${round}`, 3)))[0], 'sent');
+    for (let round = 0; !isOver; round += 1)
+      await reaches((await record(stack, notices(`flow-${round}`, 3)))[0], 'sent');
   })();
   // Once every table has been copied, a copied row changes and a new mail goes out.
   let late;
@@ -110,7 +132,12 @@ test('a backup that is taken while mails flow is the database of one moment, and
       await reaches(late, 'sent');
     }
     const { method, headers } = call;
-    const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, { method, headers, body: await bodyOf(call), timeoutMs: 60_000 });
+    const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, {
+      method,
+      headers,
+      body: await bodyOf(call),
+      timeoutMs: 60_000,
+    });
     answer.writeHead(status).end(bytes);
   });
   context.after(between.close);
@@ -118,9 +145,13 @@ test('a backup that is taken while mails flow is the database of one moment, and
     isOver = true;
   });
   await flow;
-  assert.deepEqual(inFile('flowing.db', `SELECT claim_count, (SELECT status FROM outbox WHERE id = '${late}') FROM outbox WHERE id = '${ids[0]}'`), [
-    [77, 'sent'],
-  ]);
+  assert.deepEqual(
+    inFile(
+      'flowing.db',
+      `SELECT claim_count, (SELECT status FROM outbox WHERE id = '${late}') FROM outbox WHERE id = '${ids[0]}'`,
+    ),
+    [[77, 'sent']],
+  );
 
   const [[mails, recorded, keys, letters, stale]] = inFile(
     'flowing.db',
@@ -130,7 +161,10 @@ test('a backup that is taken while mails flow is the database of one moment, and
   );
   assert.ok(mails > MAILS);
   assert.deepEqual([recorded, keys, letters, stale], [mails, mails, mails, 0]);
-  assert.deepEqual([inFile('flowing.db', 'PRAGMA integrity_check'), inFile('flowing.db', 'PRAGMA foreign_key_check')], [[['ok']], []]);
+  assert.deepEqual(
+    [inFile('flowing.db', 'PRAGMA integrity_check'), inFile('flowing.db', 'PRAGMA foreign_key_check')],
+    [[['ok']], []],
+  );
   assert.equal(statSync(join(stack.home, 'flowing.db')).mode & 0o777, 0o600);
   assert.equal((await operator('/v1/audit')).body.items[0].action, 'backed_up');
   assert.deepEqual(await stack.sql("SELECT name FROM sqlite_schema WHERE sql LIKE '%INTO outbox_changes%'"), []);
@@ -140,15 +174,23 @@ test('a backup that is taken while mails flow is the database of one moment, and
 
 test('a deployment moves to sqld and back with its keys, suppressions, waiting mails and files', async (context) => {
   await operator('/v1/suppressions', { address: 'gone@example.org' });
-  await stack.sql("INSERT INTO parking (hash, source, reason, body, body_bytes, first_seen_at, last_seen_at) VALUES ('nul', 'queue', 'json', ?, 5, ?2, ?2)", [
-    'ab\0cd',
-    Date.now(),
-  ]);
+  await stack.sql(
+    "INSERT INTO parking (hash, source, reason, body, body_bytes, first_seen_at, last_seen_at) VALUES ('nul', 'queue', 'json', ?, 5, ?2, ?2)",
+    ['ab\0cd', Date.now()],
+  );
   const [file, html] = [randomBytes(3 * 2 ** 20), 'é"'.repeat(690_000)];
   await pause('report');
   const attachments = [{ filename: 'a.pdf', content: file.toString('base64') }];
   const waiting = [
-    ...(await record(stack, [{ family: 'report', idempotencyKey: 'file', to: 'file@example.org', content: { subject: 'a', text: 'a' }, attachments }])),
+    ...(await record(stack, [
+      {
+        family: 'report',
+        idempotencyKey: 'file',
+        to: 'file@example.org',
+        content: { subject: 'a', text: 'a' },
+        attachments,
+      },
+    ])),
     ...(await record(stack, [{ ...notices('long', 1)[0], family: 'report', content: { subject: 'a', html } }])),
   ];
   for (const id of waiting) await reaches(id, 'retry');
@@ -159,9 +201,15 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
   const bucket = await stack.worker.bucket();
   for (const { key } of await stack.files()) await bucket.delete(key);
   await deploy(sqld.url, 'there.db');
-  assert.deepEqual([(await stack.intents([old[0]])).status, (await operator(`/v1/intents/${ids[0]}`)).status], [503, 503]);
+  assert.deepEqual(
+    [(await stack.intents([old[0]])).status, (await operator(`/v1/intents/${ids[0]}`)).status],
+    [503, 503],
+  );
   assert.match(await sealpost(3, 'restore --reopen'), /until the move ends/);
-  assert.match(await sealpost(3, 'restore --file unused.db'), /is not the backup that closed.*restore --reopen --url http/s);
+  assert.match(
+    await sealpost(3, 'restore --file unused.db'),
+    /is not the backup that closed.*restore --reopen --url http/s,
+  );
   began = Date.now();
   assert.match(await sealpost(0, 'restore --file there.db'), /waiting mails go on/);
   context.diagnostic(`restore into sqld: ${Date.now() - began} ms`);
@@ -186,7 +234,9 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
   assert.match(await sealpost(0, 'restore --file back.db'), /waiting mails go on/);
   context.diagnostic(`restore into the object: ${Date.now() - began} ms`);
   await areDuplicates();
-  assert.deepEqual(await stack.sql("SELECT hex(body) AS body FROM parking WHERE hash = 'nul'"), [{ body: '6162006364' }]);
+  assert.deepEqual(await stack.sql("SELECT hex(body) AS body FROM parking WHERE hash = 'nul'"), [
+    { body: '6162006364' },
+  ]);
   await lift('report');
   for (const id of waiting) await reaches(id, 'sent');
   assert.deepEqual(
@@ -200,7 +250,10 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
 test('a backup that lacks what happened since sends nothing a second time, and nothing unasked', async () => {
   await pause();
   const [waited] = await record(stack, notices('since', 1));
-  const [scheduled] = await record(stack, notices('later', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }));
+  const [scheduled] = await record(
+    stack,
+    notices('later', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }),
+  );
   await reaches(waited, 'retry');
   await sealpost(0, 'backup --close --file once.db');
   assert.match(await sealpost(0, 'restore --file once.db'), /waiting mails go on/);
@@ -219,7 +272,11 @@ test('a backup that lacks what happened since sends nothing a second time, and n
   await lift();
   await reaches(fresh, 'sent');
   assert.deepEqual([await statusOf(waited), (await received('since-0@example.org')).length], ['unknown', 1]);
-  const verdict = { verdict: 'sent', messageId: (await received('since-0@example.org'))[0].id, note: 'seen at the provider' };
+  const verdict = {
+    verdict: 'sent',
+    messageId: (await received('since-0@example.org'))[0].id,
+    note: 'seen at the provider',
+  };
   assert.equal((await operator(`/v1/unknown/${waited}/resolve`, verdict)).status, 200);
 });
 
@@ -250,7 +307,10 @@ test('a file that does not fit is refused before anything is changed, and one of
     file.exec(readFileSync(join(root, 'tests', 'stored', `schema-${version}.sql`), 'utf8'));
     if (version === 7) file.exec('PRAGMA journal_mode = WAL; UPDATE outbox SET claim_count = 77');
     else file.close();
-    assert.match(await sealpost(0, `restore --file ${version}.db`), /was not written by sealpost backup.*so sending is paused/s);
+    assert.match(
+      await sealpost(0, `restore --file ${version}.db`),
+      /was not written by sealpost backup.*so sending is paused/s,
+    );
     assert.deepEqual(
       (await stack.sql('SELECT id, claim_count FROM outbox ORDER BY seq')).map(Object.values),
       inFile(`${version}.db`, 'SELECT id, claim_count FROM outbox ORDER BY seq'),

@@ -11,11 +11,16 @@ const machine = new Machine(async (verb, options) => {
 });
 
 /** Returns the exit code, and all that the command printed. */
-export async function run(folder: string, words: string[], env: Record<string, string> = {}): Promise<{ code: number; said: string }> {
+export async function run(
+  folder: string,
+  words: string[],
+  env: Record<string, string> = {},
+): Promise<{ code: number; said: string }> {
   const texts: string[] = [];
   process.chdir(folder);
   process.env = { PATH: process.env.PATH, ...env };
-  for (const stream of [process.stdout, process.stderr]) mock.method(stream, 'write', (text: string) => texts.push(text) > 0);
+  for (const stream of [process.stdout, process.stderr])
+    mock.method(stream, 'write', (text: string) => texts.push(text) > 0);
   try {
     return { code: await sealpost(machine, words), said: texts.join('') };
   } finally {

@@ -8,7 +8,8 @@ import { startStack } from '../e2e/harness.mjs';
 const stack = await startStack({ vars: STEADY, isObject: true, isGated: false });
 after(() => stack.stop());
 
-const step = async (name, body = {}) => (await stack.fetch(`/v1/backup/${name}`, { method: 'POST', token: stack.secrets.operatorToken, body })).body;
+const step = async (name, body = {}) =>
+  (await stack.fetch(`/v1/backup/${name}`, { method: 'POST', token: stack.secrets.operatorToken, body })).body;
 const gives = async (code, name, body) => assert.equal((await step(name, body)).code ?? 'ok', code, name);
 const moveOf = (epoch) => ({ epoch, to: 'another', awaited: null });
 const retires = (code, epoch, more) => gives(code, 'retire', { deployment: null, move: moveOf(epoch), ...more });
@@ -59,7 +60,8 @@ test('a moved database can be read, and opens again only for a later version tha
   await close('bkp_moving');
   await retires('ok', 20, { backup: 'bkp_moving' });
   for (const name of ['begin', 'changes']) await gives('ok', name, { backup: 'bkp_reading' });
-  for (const name of ['close', 'reopen', 'begin-restore']) await gives('database_moved', name, { backup: 'bkp_reading' });
+  for (const name of ['close', 'reopen', 'begin-restore'])
+    await gives('database_moved', name, { backup: 'bkp_reading' });
 
   await stack.configure({ DATABASE_EPOCH: '21' });
   await gives('restore_incomplete', 'reopen');

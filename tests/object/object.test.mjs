@@ -11,18 +11,34 @@ import { notices, record, SHORT, STEADY, TICK_POLL_MS } from '../e2e/checks.mjs'
 import { startStack, until } from '../e2e/harness.mjs';
 
 const counts = async (stack) =>
-  Object.fromEntries((await stack.sql('SELECT status, count(*) AS mails FROM outbox GROUP BY 1')).map(({ status, mails }) => [status, mails]));
+  Object.fromEntries(
+    (await stack.sql('SELECT status, count(*) AS mails FROM outbox GROUP BY 1')).map(({ status, mails }) => [
+      status,
+      mails,
+    ]),
+  );
 
-const wasTakenIn = async (stack, id) => JSON.parse(await until(() => new RegExp(`\\{"offered":"${id}".*`).exec(stack.workerLog())?.[0])).hasTaken;
+const wasTakenIn = async (stack, id) =>
+  JSON.parse(await until(() => new RegExp(`\\{"offered":"${id}".*`).exec(stack.workerLog())?.[0])).hasTaken;
 
 describe('the object', async () => {
   // A mail leaves at once only if its call fits into the time after an answer.
-  const stack = await startStack({ vars: { ...STEADY, PROVIDER_TIMEOUT_MS: 20_000 }, isObject: true, isGated: false, files: false });
+  const stack = await startStack({
+    vars: { ...STEADY, PROVIDER_TIMEOUT_MS: 20_000 },
+    isObject: true,
+    isGated: false,
+    files: false,
+  });
   after(() => stack.stop());
-  const operator = (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token: stack.secrets.operatorToken, body });
+  const operator = (path, body) =>
+    stack.fetch(path, { method: body ? 'POST' : 'GET', token: stack.secrets.operatorToken, body });
   const sent = (id) => until(async () => (await stack.intent(id)).status === 'sent', { what: `${id} is sent` });
   const email = async (to) => {
-    const { body } = await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: { to, subject: 'Code', text: '1234' } });
+    const { body } = await stack.fetch('/emails', {
+      method: 'POST',
+      token: stack.secrets.producerToken,
+      body: { to, subject: 'Code', text: '1234' },
+    });
     return body.id;
   };
   const wasTaken = (id) => wasTakenIn(stack, id);
@@ -49,7 +65,11 @@ describe('the object', async () => {
   });
 
   test('takes a batch whose text would be too long for RPC as a string', async () => {
-    const body = Array.from({ length: 100 }, (_, at) => ({ to: `quoted-${at}@example.org`, subject: 'Total', html: `€${'"'.repeat(39_000)}` }));
+    const body = Array.from({ length: 100 }, (_, at) => ({
+      to: `quoted-${at}@example.org`,
+      subject: 'Total',
+      html: `€${'"'.repeat(39_000)}`,
+    }));
     const answer = await stack.fetch('/emails/batch', { method: 'POST', token: stack.secrets.producerToken, body });
     assert.equal(answer.status, 200);
     for (const { id } of answer.body.data) await sent(id);
@@ -70,8 +90,15 @@ describe('the object', async () => {
 
   test('takes the largest mails, shows them, and forgets all of them', async () => {
     const [html, file] = [`<p>${'é"'.repeat(699_000)}</p>`, randomBytes(2 * 2 ** 20)];
-    const files = (contents) => contents.map((content, at) => ({ filename: `${at}.pdf`, content: content.toString('base64') }));
-    const report = (id, attachments) => ({ family: 'report', idempotencyKey: id, to: 'large@example.org', content: { subject: id, text: 'a' }, attachments });
+    const files = (contents) =>
+      contents.map((content, at) => ({ filename: `${at}.pdf`, content: content.toString('base64') }));
+    const report = (id, attachments) => ({
+      family: 'report',
+      idempotencyKey: id,
+      to: 'large@example.org',
+      content: { subject: id, text: 'a' },
+      attachments,
+    });
     const intents = [
       {
         ...notices('text', 1)[0],
@@ -98,7 +125,8 @@ describe('the object', async () => {
     const again = await operator(`/v1/intents/${ids[1]}/send-again`, {});
     await sent(again.body.id);
     assert.ok((await stack.content((await stack.accepted()).at(-1))).html === html);
-    const [{ longest, parts }] = await stack.sql(`SELECT (SELECT count(*) FROM object_parts) AS parts, max(length(CAST(body AS BLOB))) AS longest
+    const [{ longest, parts }] =
+      await stack.sql(`SELECT (SELECT count(*) FROM object_parts) AS parts, max(length(CAST(body AS BLOB))) AS longest
       FROM (SELECT body FROM letters UNION ALL SELECT body FROM attachments UNION ALL SELECT text FROM object_pieces)`);
     assert.ok(longest < 1_900_000 && parts > 0);
     await operator('/v1/recipients/forget', { address: 'large@example.org' });
@@ -106,26 +134,47 @@ describe('the object', async () => {
   });
 
   test('sends and shows a compressed letter, and finds an address in it', async () => {
-    const content = { subject: 'compressed', html: `${mailHtml(1)}<p>Пишите: Named@example.org</p>`, text: '語'.repeat(999) };
+    const content = {
+      subject: 'compressed',
+      html: `${mailHtml(1)}<p>Пишите: Named@example.org</p>`,
+      text: '語'.repeat(999),
+    };
     const [id] = await record(stack, [{ ...notices('compressed', 1)[0], content }]);
     await sent(id);
-    const [{ html, text }, shown] = [await stack.content((await stack.accepted()).at(-1)), await operator(`/v1/intents/${id}/message`, {})];
+    const [{ html, text }, shown] = [
+      await stack.content((await stack.accepted()).at(-1)),
+      await operator(`/v1/intents/${id}/message`, {}),
+    ];
     assert.ok(html === content.html && text === content.text && shown.body.text === text);
-    const [{ bytes, marks }] = await stack.sql('SELECT length(body) AS bytes, (SELECT count(*) FROM object_mark) AS marks FROM letters WHERE outbox_id = ?', [
-      id,
-    ]);
+    const [{ bytes, marks }] = await stack.sql(
+      'SELECT length(body) AS bytes, (SELECT count(*) FROM object_mark) AS marks FROM letters WHERE outbox_id = ?',
+      [id],
+    );
     assert.ok(bytes < 8_500 && marks === 2);
-    assert.equal((await operator('/v1/recipients/forget', { address: 'named@example.org', eraseElsewhere: true })).body.removed.letters, 1);
+    assert.equal(
+      (await operator('/v1/recipients/forget', { address: 'named@example.org', eraseElsewhere: true })).body.removed
+        .letters,
+      1,
+    );
   });
 
   test('says that it has no letterbox', async () => {
-    const { status, body } = await stack.fetch('/v1/wake', { method: 'POST', token: stack.secrets.producerToken, body: { ids: ['a-letter'] } });
+    const { status, body } = await stack.fetch('/v1/wake', {
+      method: 'POST',
+      token: stack.secrets.producerToken,
+      body: { ids: ['a-letter'] },
+    });
     assert.deepEqual([status, body.code], [409, 'no_letterbox']);
   });
 
   test('raises an alarm at DATABASE_ALARM_MB', async () => {
-    await record(stack, [{ ...notices('alarm', 1)[0], content: { subject: 'a', text: randomBytes(750_000).toString('base64') } }]);
-    const alarms = async () => (await stack.tick().then(() => operator('/v1/alarms'))).body.items.filter(({ alarm }) => alarm === 'database_large');
+    await record(stack, [
+      { ...notices('alarm', 1)[0], content: { subject: 'a', text: randomBytes(750_000).toString('base64') } },
+    ]);
+    const alarms = async () =>
+      (await stack.tick().then(() => operator('/v1/alarms'))).body.items.filter(
+        ({ alarm }) => alarm === 'database_large',
+      );
     assert.equal((await alarms()).length, 0);
     await stack.configure({ DATABASE_ALARM_MB: 1 });
     assert.equal((await alarms()).length, 1);
@@ -136,7 +185,11 @@ test('the object starts no consumer for a mail over max_per_recipient', async (c
   const vars = { ...STEADY, PROVIDER_TIMEOUT_MS: 20_000 };
   const stack = await startStack({ vars, build: buildLimited('1/hour'), isObject: true, isGated: false, files: false });
   context.after(() => stack.stop());
-  const request = { method: 'POST', token: stack.secrets.producerToken, body: { to: 'ada@example.org', subject: 'Code', text: '1234' } };
+  const request = {
+    method: 'POST',
+    token: stack.secrets.producerToken,
+    body: { to: 'ada@example.org', subject: 'Code', text: '1234' },
+  };
   for (const status of ['sent', 'suppressed']) {
     const { id } = (await stack.fetch('/emails', request)).body;
     await until(async () => (await stack.intent(id)).status === status, { what: status });
@@ -145,9 +198,15 @@ test('the object starts no consumer for a mail over max_per_recipient', async (c
 });
 
 test('a Worker migrates an object that has an older schema, keeps its rows, and sends new mails', async (context) => {
-  const stack = await startStack({ vars: { ...STEADY, DATABASE_URL: 'http://127.0.0.1:1' }, isObject: true, isGated: false });
+  const stack = await startStack({
+    vars: { ...STEADY, DATABASE_URL: 'http://127.0.0.1:1' },
+    isObject: true,
+    isGated: false,
+  });
   context.after(() => stack.stop());
-  await stack.sql('CREATE TABLE schema_migrations (version INTEGER PRIMARY KEY, name TEXT, sha256 TEXT, serves_from INTEGER, applied_at INTEGER)');
+  await stack.sql(
+    'CREATE TABLE schema_migrations (version INTEGER PRIMARY KEY, name TEXT, sha256 TEXT, serves_from INTEGER, applied_at INTEGER)',
+  );
   const names = readdirSync(join(root, 'migrations')).filter((name) => /^\d/.test(name));
   for (const [at, name] of names.slice(0, -2).entries()) {
     const text = readFileSync(join(root, 'migrations', name), 'utf8');
@@ -159,32 +218,44 @@ test('a Worker migrates an object that has an older schema, keeps its rows, and 
   const answers = await Promise.all(notices('first', 5).map((intent) => stack.intents([intent])));
   assert.deepEqual(new Set(answers.map(({ status }) => status)), new Set([202]));
   await until(async () => (await counts(stack)).sent === 5);
-  assert.deepEqual(await stack.sql("SELECT max(version) AS version, (SELECT count(*) FROM pace WHERE name = 'earlier') AS kept FROM schema_migrations"), [
-    { version: names.length, kept: 1 },
-  ]);
+  assert.deepEqual(
+    await stack.sql(
+      "SELECT max(version) AS version, (SELECT count(*) FROM pace WHERE name = 'earlier') AS kept FROM schema_migrations",
+    ),
+    [{ version: names.length, kept: 1 }],
+  );
 });
 
 test('of 1,000 mails none is lost, doubled or misreported while the runtime is killed and the object loses answers', async (context) => {
   const stack = await startStack({ vars: SHORT, isObject: true, consumer: { maxBatchSize: 20, retryDelay: 0 } });
   context.after(() => stack.stop());
   await stack.faults.database(
-    [7, 11, 17, 23].flatMap((skip) => Array.from({ length: 20 }, (_, at) => ({ kind: at % 4 ? 'drop_after_commit' : 'refuse', skip }))),
+    [7, 11, 17, 23].flatMap((skip) =>
+      Array.from({ length: 20 }, (_, at) => ({ kind: at % 4 ? 'drop_after_commit' : 'refuse', skip })),
+    ),
   );
   const intents = notices('killed', 1_000);
   // Single mails through Resend's API are sent within the object.
-  const requests = [...Array.from({ length: 80 }, (_, at) => intents.slice(at * 10, at * 10 + 10)), ...intents.slice(800)].sort((one, other) =>
-    (one[0] ?? one).to.at(-13).localeCompare((other[0] ?? other).to.at(-13)),
-  );
+  const requests = [
+    ...Array.from({ length: 80 }, (_, at) => intents.slice(at * 10, at * 10 + 10)),
+    ...intents.slice(800),
+  ].sort((one, other) => (one[0] ?? one).to.at(-13).localeCompare((other[0] ?? other).to.at(-13)));
   const ids = [];
   let kills = 0;
   const post = async (mails) => {
     if (Array.isArray(mails)) return (await stack.intents(mails)).body.intents.map(({ id }) => id);
     const headers = { 'idempotency-key': mails.idempotencyKey };
-    const { body } = await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, headers, body: { to: mails.to, ...mails.content } });
+    const { body } = await stack.fetch('/emails', {
+      method: 'POST',
+      token: stack.secrets.producerToken,
+      headers,
+      body: { to: mails.to, ...mails.content },
+    });
     return body.id && [body.id];
   };
   const app = async () => {
-    for (let mails = requests.pop(); mails; mails = requests.pop()) ids.push(...(await until(() => post(mails), { what: 'the request is answered' })));
+    for (let mails = requests.pop(); mails; mails = requests.pop())
+      ids.push(...(await until(() => post(mails), { what: 'the request is answered' })));
   };
   const killer = async () => {
     for (const recorded of [150, 400, 650, 900]) {

@@ -36,13 +36,18 @@ async function restores(schema, context) {
   const build = join(stack.home, 'build');
   cpSync(buildDir, build, { recursive: true });
   writeFileSync(join(build, 'index.js'), clockModule(ahead));
-  await stack.startWorker({ ...settings, ...servers.vars, APP_WEBHOOK_URL: undefined, APP_WEBHOOK_SECRETS: undefined, AWAITED_BACKUP: id }, { build });
+  await stack.startWorker(
+    { ...settings, ...servers.vars, APP_WEBHOOK_URL: undefined, APP_WEBHOOK_SECRETS: undefined, AWAITED_BACKUP: id },
+    { build },
+  );
 
   /** The rows of each table of the backup, with the columns that they have there. */
   async function tablesOf(read) {
     const own = "'backup_info', 'backup_files', 'schema_migrations', 'sqlite_sequence', 'outbox_backup'";
     const tables = {};
-    for (const table of released.column(`SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN (${own})`)) {
+    for (const table of released.column(
+      `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN (${own})`,
+    )) {
       const cells = released.column(`SELECT 'quote(' || name || ')' FROM pragma_table_info('${table}')`);
       tables[table] = await read(`SELECT ${cells} FROM ${table} ORDER BY ${cells}`);
     }
@@ -53,13 +58,28 @@ async function restores(schema, context) {
     let loaded;
     const between = await serve('127.0.0.1:0', async (call, answer) => {
       // After this step, the waiting mails go on.
-      if (call.url.endsWith('/finish')) loaded = await tablesOf(async (sql) => (await stack.sql(sql)).map(Object.values));
+      if (call.url.endsWith('/finish'))
+        loaded = await tablesOf(async (sql) => (await stack.sql(sql)).map(Object.values));
       const { method, headers } = call;
-      const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, { method, headers, body: await bodyOf(call), timeoutMs: 60_000 });
+      const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, {
+        method,
+        headers,
+        body: await bodyOf(call),
+        timeoutMs: 60_000,
+      });
       answer.writeHead(status).end(bytes);
     });
     context.after(between.close);
-    const words = [sealpostCommand, 'restore', '--file', 'released.db', '--url', between.url, '--token', stack.secrets.operatorToken];
+    const words = [
+      sealpostCommand,
+      'restore',
+      '--file',
+      'released.db',
+      '--url',
+      between.url,
+      '--token',
+      stack.secrets.operatorToken,
+    ];
     assert.match((await mustRun('the restore', pinnedNode, words, { cwd: stack.home })).stdout, /waiting mails go on/);
     assert.deepEqual(loaded, await tablesOf((sql) => released.all(sql)));
     assert.ok(loaded.pauses.flat().includes("'provider:resend'"));
@@ -67,19 +87,23 @@ async function restores(schema, context) {
     assert.equal(await (await bucket.get(key)).text(), released.readFile(key).toString());
   });
 
-  await context.test("the requests that it froze for SMTP and SES go out once with their bytes, and its provider's pause ends", async () => {
-    const isOver = async () => {
-      await stack.tick();
-      const sql = "SELECT cause FROM outbox WHERE id IN (?, ?) AND status <> 'sent' UNION SELECT scope FROM pauses WHERE scope LIKE 'provider:%'";
-      assert.deepEqual(await stack.sql(sql, [frozen.smtp.id, frozen.ses.id]), []);
-      return true;
-    };
-    await until(isOver, { what: 'both are sent, and no provider is paused' });
-    for (const [provider, mail] of Object.entries(frozen)) {
-      assert.deepEqual(
-        servers.offered[provider].filter((bytes) => bytes.includes(mail.id)),
-        [mail.bytes],
-      );
-    }
-  });
+  await context.test(
+    "the requests that it froze for SMTP and SES go out once with their bytes, and its provider's pause ends",
+    async () => {
+      const isOver = async () => {
+        await stack.tick();
+        const sql =
+          "SELECT cause FROM outbox WHERE id IN (?, ?) AND status <> 'sent' UNION SELECT scope FROM pauses WHERE scope LIKE 'provider:%'";
+        assert.deepEqual(await stack.sql(sql, [frozen.smtp.id, frozen.ses.id]), []);
+        return true;
+      };
+      await until(isOver, { what: 'both are sent, and no provider is paused' });
+      for (const [provider, mail] of Object.entries(frozen)) {
+        assert.deepEqual(
+          servers.offered[provider].filter((bytes) => bytes.includes(mail.id)),
+          [mail.bytes],
+        );
+      }
+    },
+  );
 }

@@ -22,13 +22,23 @@ async function start(vars) {
   const stack = await startStack({ vars: { ...STEADY, ...vars }, isObject: true, isGated: false });
   const as = (token) => (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token, body });
   const [operator, app] = [as(stack.secrets.operatorToken), as(stack.secrets.producerToken)];
-  return { stack, operator, app, isFull: async () => (await operator('/health')).body.troubles.includes('database_full') };
+  return {
+    stack,
+    operator,
+    app,
+    isFull: async () => (await operator('/health')).body.troubles.includes('database_full'),
+  };
 }
 
 const sealpost = (stack, line) =>
-  mustRun(line, pinnedNode, [sealpostCommand, ...line.split(' '), '--url', stack.settings.workerUrl, '--token', stack.secrets.operatorToken], {
-    cwd: stack.home,
-  });
+  mustRun(
+    line,
+    pinnedNode,
+    [sealpostCommand, ...line.split(' '), '--url', stack.settings.workerUrl, '--token', stack.secrets.operatorToken],
+    {
+      cwd: stack.home,
+    },
+  );
 const refusal = ({ status, body }) => [status, body.code];
 const BULK = { family: 'announcement' };
 
@@ -67,7 +77,11 @@ for (const [name, vars, more, least] of [
 
     await settled(stack, ids, { ticks: true });
     await assertSentOnce(stack, ids);
-    await until(async () => (await stack.sql("SELECT 1 FROM outbox WHERE delivery = 'delivered' AND pruned_at IS NULL")).length === ids.length);
+    await until(
+      async () =>
+        (await stack.sql("SELECT 1 FROM outbox WHERE delivery = 'delivered' AND pruned_at IS NULL")).length ===
+        ids.length,
+    );
     await until(async () => !(await isFull()));
     await record(stack, notices('next', 2, { ...BULK, ...more }));
     const { database } = (await operator('/health')).body;
@@ -89,7 +103,9 @@ describe('a full object', async () => {
     assert.deepEqual(refusal(await stack.intents([...notices('mixed', 1), ...notices('mixed', 1, BULK)])), FULL);
     assert.ok((await fill(stack, 'ordinary', later)).length > 30);
     // No family of this project is urgent.
-    await stack.sql('CREATE TRIGGER urgent AFTER INSERT ON outbox BEGIN UPDATE outbox SET priority = 0 WHERE seq = NEW.seq; END');
+    await stack.sql(
+      'CREATE TRIGGER urgent AFTER INSERT ON outbox BEGIN UPDATE outbox SET priority = 0 WHERE seq = NEW.seq; END',
+    );
     assert.ok((await fill(stack, 'urgent', later)).length > 15);
     await stack.sql('DROP TRIGGER urgent');
   });
@@ -110,7 +126,10 @@ describe('a full object', async () => {
   });
 
   test('answers repeated requests, also beside new ones', async () => {
-    const pairs = notices('bulk-0', 20, { ...BULK, ...later }).flatMap((known, at) => [[known], notices(`beside-${at}`, 1)]);
+    const pairs = notices('bulk-0', 20, { ...BULK, ...later }).flatMap((known, at) => [
+      [known],
+      notices(`beside-${at}`, 1),
+    ]);
     const answers = await Promise.all(pairs.map((intents) => stack.intents(intents)));
     assert.deepEqual(
       answers.map(({ body }) => body.code ?? body.intents[0].id),
@@ -120,7 +139,10 @@ describe('a full object', async () => {
 
   test('cancels, and prunes finished mails early only when its size alone is near the limit', async () => {
     assert.equal((await operator(`/v1/intents/${waiting[0]}/cancel`, {})).status, 200);
-    const pruned = async () => (await stack.tick().then(() => stack.sql('SELECT id FROM outbox WHERE pruned_at > 0 ORDER BY seq'))).map(({ id }) => id);
+    const pruned = async () =>
+      (await stack.tick().then(() => stack.sql('SELECT id FROM outbox WHERE pruned_at > 0 ORDER BY seq'))).map(
+        ({ id }) => id,
+      );
     assert.deepEqual(await pruned(), []);
     const { bytes, limitBytes } = (await operator('/health')).body.database;
     await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${limitBytes * 0.95 - bytes})`);
@@ -145,10 +167,17 @@ test('an object that is full to the last page, with nothing to compress, is back
   context.after(() => stack.stop());
   const ids = [];
   for (const name of ['one', 'two']) {
-    ids.push(...(await record(stack, notices(name, 100, { content: { subject: 'News', text: 'Good news. '.repeat(150) } }))));
+    ids.push(
+      ...(await record(stack, notices(name, 100, { content: { subject: 'News', text: 'Good news. '.repeat(150) } }))),
+    );
     await settled(stack, ids);
   }
-  ids.push(...(await record(stack, notices('waiting', 100, { ...BULK, content: { subject: 'News', text: 'Good news. '.repeat(150) } }))));
+  ids.push(
+    ...(await record(
+      stack,
+      notices('waiting', 100, { ...BULK, content: { subject: 'News', text: 'Good news. '.repeat(150) } }),
+    )),
+  );
   await takeLastPages(stack);
   await sealpost(stack, 'backup --file last.db');
   await settled(stack, ids, { ticks: true });
@@ -160,7 +189,12 @@ test('an object that is full to the last page, with nothing to compress, is back
 test('one that holds only waiting files sends them whole, and forgets them', async (context) => {
   const { stack, operator } = await start({ TEST_PAGES });
   context.after(() => stack.stop());
-  await operator('/v1/pauses', { scope: 'report', until: new Date(Date.now() + HOUR_MS).toISOString(), reason: 'manual', note: 'Until it is full.' });
+  await operator('/v1/pauses', {
+    scope: 'report',
+    until: new Date(Date.now() + HOUR_MS).toISOString(),
+    reason: 'manual',
+    note: 'Until it is full.',
+  });
   const file = randomBytes(30_000);
   const attachments = [{ filename: 'a.pdf', content: file.toString('base64') }];
   const ids = await record(stack, notices('file', 24, { family: 'report', to: 'ada@example.org', attachments }));

@@ -27,7 +27,14 @@ const HOSTS = join(import.meta.dirname, 'quick', 'hosts.cjs');
 /** The variables with which a command reaches only this account, and for each of `hosts` its address on this machine. */
 export function accountEnv(account, home, hosts) {
   const led = { NODE_OPTIONS: `--require "${HOSTS}"`, SEALPOST_TEST_HOSTS: JSON.stringify(hosts) };
-  return { ...UNSET, ...wranglerEnv(home), ...led, XDG_CONFIG_HOME: home, CLOUDFLARE_API_BASE_URL: account.url, CLOUDFLARE_API_TOKEN: API_TOKEN };
+  return {
+    ...UNSET,
+    ...wranglerEnv(home),
+    ...led,
+    XDG_CONFIG_HOME: home,
+    CLOUDFLARE_API_BASE_URL: account.url,
+    CLOUDFLARE_API_TOKEN: API_TOKEN,
+  };
 }
 
 class Refusal extends Error {
@@ -44,32 +51,60 @@ class Refusal extends Error {
  * gives code 10222 before the first upload. `hasMailPreviews` and `verifiedAddresses` are settings of Email Service.
  */
 export async function startAccount(given = {}) {
-  const account = { queues: {}, buckets: [], workers: {}, subscriptions: [], writes: [], zones: [], sendingDomains: [], verifiedAddresses: [] };
-  Object.assign(account, { isFree: false, hasR2: true, mayUseR2: true, accounts: 1, subdomain: 'acme', failsUploads: false }, given);
+  const account = {
+    queues: {},
+    buckets: [],
+    workers: {},
+    subscriptions: [],
+    writes: [],
+    zones: [],
+    sendingDomains: [],
+    verifiedAddresses: [],
+  };
+  Object.assign(
+    account,
+    { isFree: false, hasR2: true, mayUseR2: true, accounts: 1, subdomain: 'acme', failsUploads: false },
+    given,
+  );
   const server = createServer(async (request, response) => {
     const { pathname, searchParams } = new URL(request.url, 'http://127.0.0.1');
     const path = pathname.replace(/^\/client\/v4(\/accounts\/[^/]+(?=\/))?/, '');
-    const body = new Response(Buffer.concat(await request.toArray()), { headers: { 'content-type': request.headers['content-type'] ?? '' } });
+    const body = new Response(Buffer.concat(await request.toArray()), {
+      headers: { 'content-type': request.headers['content-type'] ?? '' },
+    });
     if (request.method !== 'GET') account.writes.push(`${request.method} ${path}`);
     // A wrangler of the pool must not keep a connection for its next command.
     response.setHeader('connection', 'close');
-    const send = (status, envelope) => response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify({ messages: [], ...envelope }));
+    const send = (status, envelope) =>
+      response
+        .writeHead(status, { 'content-type': 'application/json' })
+        .end(JSON.stringify({ messages: [], ...envelope }));
     try {
       if (request.headers.authorization !== `Bearer ${API_TOKEN}`)
-        throw path.endsWith('/verify') ? new Refusal(401, 1000, 'Invalid API Token') : new Refusal(403, 9109, 'Invalid access token');
+        throw path.endsWith('/verify')
+          ? new Refusal(401, 1000, 'Invalid API Token')
+          : new Refusal(403, 9109, 'Invalid access token');
       const result = await answer(account, request.method, path, searchParams, body);
-      const page = Array.isArray(result) && { result_info: { page: 1, per_page: 100, count: result.length, total_count: result.length, total_pages: 1 } };
+      const page = Array.isArray(result) && {
+        result_info: { page: 1, per_page: 100, count: result.length, total_count: result.length, total_pages: 1 },
+      };
       send(200, { success: true, errors: [], result, ...page });
     } catch ({ status = 500, code, message }) {
       send(status, { success: false, errors: [{ code, message }], result: null });
     }
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  return Object.assign(account, { url: `http://127.0.0.1:${server.address().port}/client/v4`, stop: () => server.close() });
+  return Object.assign(account, {
+    url: `http://127.0.0.1:${server.address().port}/client/v4`,
+    stop: () => server.close(),
+  });
 }
 
 async function answer(account, method, path, query, body) {
-  const accounts = Array.from({ length: account.accounts }, (_, at) => ({ id: String(at + 1).repeat(32), name: `Account ${at + 1}` }));
+  const accounts = Array.from({ length: account.accounts }, (_, at) => ({
+    id: String(at + 1).repeat(32),
+    name: `Account ${at + 1}`,
+  }));
   switch (`${method} ${path}`) {
     case 'GET /user/tokens/verify':
       return { id: 'token', status: 'active' };
@@ -81,13 +116,24 @@ async function answer(account, method, path, query, body) {
       return accounts.map((each) => ({ account: each, roles: [] }));
     case 'GET /queues': {
       const names = query.getAll('name');
-      return Number(query.get('page')) > 1 ? [] : Object.values(account.queues).filter(({ queue_name: name }) => names.length === 0 || names.includes(name));
+      return Number(query.get('page')) > 1
+        ? []
+        : Object.values(account.queues).filter(({ queue_name: name }) => names.length === 0 || names.includes(name));
     }
     case 'POST /queues': {
       const { queue_name: name, settings, jurisdiction } = await body.json();
-      if (account.isFree && settings?.message_retention_period > FREE_RETENTION_S) throw new Refusal(400, 100128, 'Invalid queue settings');
+      if (account.isFree && settings?.message_retention_period > FREE_RETENTION_S)
+        throw new Refusal(400, 100128, 'Invalid queue settings');
       const users = { producers: [], consumers: [], producers_total_count: 0, consumers_total_count: 0 };
-      account.queues[name] = { queue_id: `id-${name}`, queue_name: name, settings, jurisdiction, created_on: '', modified_on: '', ...users };
+      account.queues[name] = {
+        queue_id: `id-${name}`,
+        queue_name: name,
+        settings,
+        jurisdiction,
+        created_on: '',
+        modified_on: '',
+        ...users,
+      };
       return account.queues[name];
     }
     case 'GET /event_subscriptions/subscriptions':
@@ -102,7 +148,11 @@ async function answer(account, method, path, query, body) {
     case 'GET /zones':
       return account.zones.filter((name) => name === query.get('name')).map((name) => ({ id: ZONE, name }));
     case `GET /zones/${ZONE}/email/sending/subdomains`:
-      return account.sendingDomains.map((name) => ({ name, enabled: true, preview_enabled: Boolean(account.hasMailPreviews) }));
+      return account.sendingDomains.map((name) => ({
+        name,
+        enabled: true,
+        preview_enabled: Boolean(account.hasMailPreviews),
+      }));
     case `POST /zones/${ZONE}/email/sending/subdomains`:
       account.sendingDomains.push((await body.json()).name);
       return { name: account.sendingDomains.at(-1), enabled: true };
@@ -116,7 +166,8 @@ async function answer(account, method, path, query, body) {
       if (!account.subdomain) throw new Refusal(404, 10007, 'This account has no workers.dev subdomain');
       return { subdomain: account.subdomain };
   }
-  if (method === 'PATCH' && path.startsWith('/event_subscriptions/')) return Object.assign(account.subscriptions[path.split('/')[3]], await body.json());
+  if (method === 'PATCH' && path.startsWith('/event_subscriptions/'))
+    return Object.assign(account.subscriptions[path.split('/')[3]], await body.json());
   if (path.startsWith('/d1/database/')) throw new Refusal(404, 7404, 'The database could not be found');
   if (path.startsWith('/r2/buckets')) return aboutBucket(account, method, path.split('/')[3], body);
   const [, queue] = /^\/queues\/id-([^/]+)\/consumers/.exec(path) ?? [];
@@ -130,7 +181,9 @@ async function answer(account, method, path, query, body) {
   // Asks for none of an app's static files.
   if (rest === '/assets-upload-session') return { buckets: [], jwt: 'e30.e30.' };
   const isUpload = `${method} ${rest}` === 'PUT ' || `${method} ${rest}` === 'POST /versions';
-  return isUpload ? upload(account, name, await body.formData()) : aboutWorker(account, method, { kind, name, rest }, body);
+  return isUpload
+    ? upload(account, name, await body.formData())
+    : aboutWorker(account, method, { kind, name, rest }, body);
 }
 
 async function aboutBucket(account, method, asked, body) {
@@ -141,7 +194,8 @@ async function aboutBucket(account, method, asked, body) {
     return { name: asked };
   }
   const { name } = await body.json();
-  if (account.buckets.includes(name)) throw new Refusal(409, 10004, 'The bucket you tried to create already exists, and you own it.');
+  if (account.buckets.includes(name))
+    throw new Refusal(409, 10004, 'The bucket you tried to create already exists, and you own it.');
   account.buckets.push(name);
   return { name };
 }
@@ -149,7 +203,8 @@ async function aboutBucket(account, method, asked, body) {
 async function aboutWorker(account, method, { kind, name, rest }, body) {
   const worker = account.workers[name];
   if (!worker && name + rest === account.withoutVersion) throw new Refusal(404, 10222, 'This Worker has no versions.');
-  if (!worker) throw new Refusal(404, kind === 'services' ? 10090 : 10007, 'This Worker does not exist on your account.');
+  if (!worker)
+    throw new Refusal(404, kind === 'services' ? 10090 : 10007, 'This Worker does not exist on your account.');
   if (rest.startsWith('/secrets') && method !== 'GET') {
     const { name: secret = rest.split('/')[2], text } = method === 'PUT' ? await body.json() : {};
     // A changed secret is a new version of the Worker.
@@ -157,24 +212,45 @@ async function aboutWorker(account, method, { kind, name, rest }, body) {
     if (method === 'DELETE') delete account.workers[name].secrets[secret];
     return { name: secret, type: 'secret_text' };
   }
-  if (rest === '/subdomain' && method === 'POST') ({ enabled: worker.isPublic, previews_enabled: worker.hasPreviews = worker.isPublic } = await body.json());
+  if (rest === '/subdomain' && method === 'POST')
+    ({ enabled: worker.isPublic, previews_enabled: worker.hasPreviews = worker.isPublic } = await body.json());
   if (rest === '/schedules' && method === 'PUT') worker.schedules = await body.json();
   const subdomain = { enabled: Boolean(worker.isPublic), previews_enabled: Boolean(worker.hasPreviews) };
   if (kind === 'services')
     return {
-      default_environment: { environment: 'production', script: { tag: 'tag', tags: [], last_deployed_from: 'wrangler', migration_tag: worker.migrationTag } },
+      default_environment: {
+        environment: 'production',
+        script: { tag: 'tag', tags: [], last_deployed_from: 'wrangler', migration_tag: worker.migrationTag },
+      },
     };
-  if (kind === 'workers') return { name, subdomain: { ...subdomain, ...(account.subdomain && { url: `https://${name}.${account.subdomain}.workers.dev` }) } };
+  if (kind === 'workers')
+    return {
+      name,
+      subdomain: {
+        ...subdomain,
+        ...(account.subdomain && { url: `https://${name}.${account.subdomain}.workers.dev` }),
+      },
+    };
   const secretsOf = ({ secrets }) => Object.keys(secrets).map((secret) => ({ name: secret, type: 'secret_text' }));
-  const bindingsOf = (version) => ({ bindings: [...version.metadata.bindings.filter(({ type }) => type !== 'secret_text'), ...secretsOf(version)] });
+  const bindingsOf = (version) => ({
+    bindings: [...version.metadata.bindings.filter(({ type }) => type !== 'secret_text'), ...secretsOf(version)],
+  });
   if (rest === '/settings' && account.hidesSettings) throw new Refusal(500, 10013, 'An unknown error has occurred');
   if (rest === '/versions') return { items: [{ id: worker.rolledBackTo ? 'newer' : VERSION }] };
   const deployed = worker.rolledBackTo ?? worker;
   const script = { named_handlers: deployed.entrypoints?.map((each) => ({ name: each })) };
-  if (rest === `/versions/${VERSION}`) return { id: VERSION, metadata: {}, resources: { ...bindingsOf(deployed), script } };
-  const deployments = account.hidesSettings ? [] : [{ id: 'deployment', versions: [{ version_id: VERSION, percentage: 100 }] }];
+  if (rest === `/versions/${VERSION}`)
+    return { id: VERSION, metadata: {}, resources: { ...bindingsOf(deployed), script } };
+  const deployments = account.hidesSettings
+    ? []
+    : [{ id: 'deployment', versions: [{ version_id: VERSION, percentage: 100 }] }];
   return (
-    { '/secrets': secretsOf(worker), '/subdomain': subdomain, '/deployments': { id: 'deployment', deployments }, '/settings': bindingsOf(worker) }[rest] ?? {}
+    {
+      '/secrets': secretsOf(worker),
+      '/subdomain': subdomain,
+      '/deployments': { id: 'deployment', deployments },
+      '/settings': bindingsOf(worker),
+    }[rest] ?? {}
   );
 }
 
@@ -185,7 +261,8 @@ async function upload(account, name, form) {
   const part = form.get('metadata');
   const metadata = JSON.parse(typeof part === 'string' ? part : await part.text());
   for (const { bucket_name: bucket } of metadata.bindings.filter(({ type }) => type === 'r2_bucket')) {
-    if (!account.hasR2 || !account.buckets.includes(bucket)) throw new Refusal(400, 10085, `R2 bucket '${bucket}' not found.`);
+    if (!account.hasR2 || !account.buckets.includes(bucket))
+      throw new Refusal(400, 10085, `R2 bucket '${bucket}' not found.`);
   }
   // An entrypoint is looked for only when it is called.
   for (const { name: binding, service } of metadata.bindings.filter(({ type }) => type === 'service')) {
@@ -195,11 +272,17 @@ async function upload(account, name, form) {
   // A bundler names all exports in one list at the end.
   const exported = [...(await form.get(metadata.main_module).text()).matchAll(/\bexport ?\{([^}]*)\}/g)].at(-1)?.[1];
   const before = account.workers[name];
-  const inherited = (binding) => before?.metadata.bindings.find((old) => old.name === binding.name && old.type !== 'secret_text') ?? binding;
+  const inherited = (binding) =>
+    before?.metadata.bindings.find((old) => old.name === binding.name && old.type !== 'secret_text') ?? binding;
   metadata.bindings = metadata.bindings.map((binding) => (binding.type === 'inherit' ? inherited(binding) : binding));
-  const uploaded = Object.fromEntries(metadata.bindings.filter(({ type }) => type === 'secret_text').map((secret) => [secret.name, secret.text]));
+  const uploaded = Object.fromEntries(
+    metadata.bindings.filter(({ type }) => type === 'secret_text').map((secret) => [secret.name, secret.text]),
+  );
   const secrets = { ...(metadata.keep_bindings?.includes('secret_text') && before?.secrets), ...uploaded };
-  const isKept = (old) => old.type === 'plain_text' && metadata.keep_bindings?.includes(old.type) && !metadata.bindings.some((each) => each.name === old.name);
+  const isKept = (old) =>
+    old.type === 'plain_text' &&
+    metadata.keep_bindings?.includes(old.type) &&
+    !metadata.bindings.some((each) => each.name === old.name);
   metadata.bindings.push(...(before?.metadata.bindings.filter(isKept) ?? []));
   account.workers[name] = {
     ...before,
@@ -211,5 +294,12 @@ async function upload(account, name, form) {
     uploaded,
     secrets,
   };
-  return { id: VERSION, etag: 'etag', deployment_id: VERSION.replaceAll('-', ''), startup_time_ms: 10, resources: { script: { etag: 'etag' } }, metadata: {} };
+  return {
+    id: VERSION,
+    etag: 'etag',
+    deployment_id: VERSION.replaceAll('-', ''),
+    startup_time_ms: 10,
+    resources: { script: { etag: 'etag' } },
+    metadata: {},
+  };
 }

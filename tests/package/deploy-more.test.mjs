@@ -12,7 +12,17 @@ import { startProvider } from '../../npm/lib/stack.mjs';
 import { startDatabase as startGuardedDatabase } from '../../npm/local/database.ts';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { until } from '../e2e/harness.mjs';
-import { addReports, BROUGHT, batchSizes, FILE, FOLLOWED, MAIL_FROM, retentions, STAGING, sendFile } from './deployed.mjs';
+import {
+  addReports,
+  BROUGHT,
+  batchSizes,
+  FILE,
+  FOLLOWED,
+  MAIL_FROM,
+  retentions,
+  STAGING,
+  sendFile,
+} from './deployed.mjs';
 import { startNewEngine } from './new-engine.mjs';
 import { newProject, printed } from './project.mjs';
 
@@ -26,12 +36,29 @@ suite('a deployment', { concurrency: 2 }, () => {
     // As an editor on Windows saves it.
     writeFileSync(join(project.home, 'wrangler.toml'), `\ufeff${project.config().replaceAll('\n', '\r\n')}`);
     for (const [name, table, worker, file, r2, lack] of [
-      ['', 'vars', 'sealpost', 'deployed', { mayUseR2: false }, /^bucket +none, since your Cloudflare token .* 2 MiB .*"Workers R2 Storage: Edit"/m],
-      ['staging', STAGING, 'sealpost-staging', 'deployed-staging', { mayUseR2: true, hasR2: false }, /^bucket +none, since .* no R2.* turn it on/m],
+      [
+        '',
+        'vars',
+        'sealpost',
+        'deployed',
+        { mayUseR2: false },
+        /^bucket +none, since your Cloudflare token .* 2 MiB .*"Workers R2 Storage: Edit"/m,
+      ],
+      [
+        'staging',
+        STAGING,
+        'sealpost-staging',
+        'deployed-staging',
+        { mayUseR2: true, hasR2: false },
+        /^bucket +none, since .* no R2.* turn it on/m,
+      ],
     ]) {
       Object.assign(account, r2);
       const [edge, domain] = [await project.edge(worker), `${name || 'mail'}.acme.example`];
-      project.set({ DATABASE_URL: (await project.database()).url, PUBLIC_URL: edge.url, MAIL_FROM: `mail@${domain}` }, table);
+      project.set(
+        { DATABASE_URL: (await project.database()).url, PUBLIC_URL: edge.url, MAIL_FROM: `mail@${domain}` },
+        table,
+      );
       const said = await says(
         `DATABASE_TOKEN=database-token npx sealpost deploy ${name}`,
         0,
@@ -42,18 +69,33 @@ suite('a deployment', { concurrency: 2 }, () => {
       );
       assert.deepEqual([new Set(retentions(account)), new Set(batchSizes(account))], [new Set([86_400]), new Set([5])]);
       assert.equal('RESEND_API_KEY' in account.workers[worker].secrets, false);
-      assert.deepEqual([bucketOf(account.workers[worker]), readdirSync(project.home).filter((each) => each.startsWith('.wrangler-'))], [undefined, []]);
+      assert.deepEqual(
+        [bucketOf(account.workers[worker]), readdirSync(project.home).filter((each) => each.startsWith('.wrangler-'))],
+        [undefined, []],
+      );
       account.subscriptions.length = 0;
       await says(printed(said, 'subscription create').replace('ZONE_ID', '0'.repeat(32)), 0);
 
       if (name === 'staging') {
         assert.match(said, /^recipients staging mails nobody yet\. .*ALLOWED_RECIPIENTS under \[env\.staging\.vars\]/m);
-        await says(printed(said, 'sealpost check'), 1, /mails nobody yet/, /stopped at "sent".*does not name its recipient.*REDIRECT_TO/);
+        await says(
+          printed(said, 'sealpost check'),
+          1,
+          /mails nobody yet/,
+          /stopped at "sent".*does not name its recipient.*REDIRECT_TO/,
+        );
         project.set({ ALLOWED_RECIPIENTS: 'ada@example.org, @staging.acme.example' }, STAGING);
         account.hasR2 = true;
-        const later = await says('npx sealpost deploy staging', 0, /staging mails only ada@example\.org, @staging\.acme\.example; everybody else is left out/);
+        const later = await says(
+          'npx sealpost deploy staging',
+          0,
+          /staging mails only ada@example\.org, @staging\.acme\.example; everybody else is left out/,
+        );
         assert.doesNotMatch(later, /Left to do|^queue .*was made/m);
-        assert.deepEqual([account.buckets, bucketOf(account.workers[worker])], [['sealpost-staging-files'], 'sealpost-staging-files']);
+        assert.deepEqual(
+          [account.buckets, bucketOf(account.workers[worker])],
+          [['sealpost-staging-files'], 'sealpost-staging-files'],
+        );
       }
 
       await sendFile(edge.url, project.kept(file));
@@ -87,7 +129,12 @@ suite('a deployment', { concurrency: 2 }, () => {
     await refuses('npx sealpost check', /npx sealpost deploy` first/);
 
     const database = await project.ending(
-      startGuardedDatabase({ listen: '127.0.0.1:0', file: join(project.home, 'guarded.db'), latencyMs: 0, token: 'right' }).then((server) => ({
+      startGuardedDatabase({
+        listen: '127.0.0.1:0',
+        file: join(project.home, 'guarded.db'),
+        latencyMs: 0,
+        token: 'right',
+      }).then((server) => ({
         ...server,
         stop: server.close,
       })),
@@ -116,12 +163,18 @@ suite('a deployment', { concurrency: 2 }, () => {
     account.subdomain = 'acme';
     const withTable = project.config();
     project.edit(/^PUBLIC_URL = .*$/m, 'PUBLIC_URL = """\nhttps://change-me.invalid"""');
-    await refuses(`${BROUGHT} DATABASE_TOKEN=right npx sealpost deploy`, /could not be written.*\n {2}PUBLIC_URL = "https:\/\/sealpost\.acme\.workers\.dev"/);
+    await refuses(
+      `${BROUGHT} DATABASE_TOKEN=right npx sealpost deploy`,
+      /could not be written.*\n {2}PUBLIC_URL = "https:\/\/sealpost\.acme\.workers\.dev"/,
+    );
     writeFileSync(join(project.home, 'wrangler.toml'), withTable);
     project.set(right);
 
     await refuses('unset CLOUDFLARE_API_TOKEN; npx sealpost deploy', /Nobody is logged in/);
-    await refuses('CLOUDFLARE_API_TOKEN=expired npx sealpost deploy', /Cloudflare refuses your token.*\nCloudflare said: .*\[code: \d+\]/);
+    await refuses(
+      'CLOUDFLARE_API_TOKEN=expired npx sealpost deploy',
+      /Cloudflare refuses your token.*\nCloudflare said: .*\[code: \d+\]/,
+    );
     account.withoutVersion = 'sealpost/secrets';
     await refuses('npx sealpost deploy', /delete that empty Worker.*code: 10222/s);
     account.withoutVersion = undefined;
@@ -140,10 +193,20 @@ suite('a deployment', { concurrency: 2 }, () => {
     project.edit('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "app.invalid/hook"');
     await refuses('npx sealpost deploy', /APP_WEBHOOK_URL must be/);
     project.set({ APP_WEBHOOK_URL: 'http://127.0.0.1:9/hook' });
-    await refuses(`${BROUGHT} DATABASE_TOKEN=right APP_WEBHOOK_SECRETS=secret npx sealpost deploy`, /APP_WEBHOOK_SECRETS must have/);
+    await refuses(
+      `${BROUGHT} DATABASE_TOKEN=right APP_WEBHOOK_SECRETS=secret npx sealpost deploy`,
+      /APP_WEBHOOK_SECRETS must have/,
+    );
     await refuses(`${BROUGHT} RESEND_API_KEY=producer_a npx sealpost deploy`, /RESEND_API_KEY is an app's token/);
-    await refuses(`${BROUGHT} DATABASE_TOKEN=right WEBHOOK_SECRETS=secret npx sealpost deploy`, /WEBHOOK_SECRETS must be/);
-    await refuses(`${BROUGHT} npx sealpost deploy`, /the database refuses the token/, /DATABASE_TOKEN=… npx sealpost deploy/);
+    await refuses(
+      `${BROUGHT} DATABASE_TOKEN=right WEBHOOK_SECRETS=secret npx sealpost deploy`,
+      /WEBHOOK_SECRETS must be/,
+    );
+    await refuses(
+      `${BROUGHT} npx sealpost deploy`,
+      /the database refuses the token/,
+      /DATABASE_TOKEN=… npx sealpost deploy/,
+    );
     project.set({ DATABASE_URL: (await project.ending(startNewEngine())).url });
     await refuses(`${BROUGHT} npx sealpost deploy`, /Turso's new engine/);
     project.edit(/^/, 'routes = [{ pattern = "mail.acme.example", custom_domain = true }]\n');
@@ -159,7 +222,9 @@ suite('a deployment', { concurrency: 2 }, () => {
     const project = await newProject(context, { init: `--database cloudflare --provider ses --from '${MAIL_FROM}'` });
     const { account, says } = project;
     let isKeyRefused = false;
-    const ses = await serve('127.0.0.1:0', async (_call, answer) => answer.writeHead(isKeyRefused ? 403 : 200).end('{"MessageId":"ses-1"}'));
+    const ses = await serve('127.0.0.1:0', async (_call, answer) =>
+      answer.writeHead(isKeyRefused ? 403 : 200).end('{"MessageId":"ses-1"}'),
+    );
     context.after(ses.close);
     const passwords = [];
     const smtp = new SMTPServer({
@@ -184,7 +249,11 @@ suite('a deployment', { concurrency: 2 }, () => {
     project.edit('\n[vars]', `\n[vars]\nSES_URL = "${ses.url}"\nFALLBACK_PROVIDER = "smtp"\nSMTP_URL = "${smtpUrl}"`);
     await deploy(keys, 1, /SMTP_URL is a secret: remove it/);
     project.edit(/^SMTP_URL = .*\n/m, '');
-    await deploy(`SMTP_URL=${smtpUrl}`, 1, /AWS_ACCESS_KEY_ID is missing.*\n {2}AWS_ACCESS_KEY_ID=… AWS_SECRET_ACCESS_KEY=… npx sealpost deploy/);
+    await deploy(
+      `SMTP_URL=${smtpUrl}`,
+      1,
+      /AWS_ACCESS_KEY_ID is missing.*\n {2}AWS_ACCESS_KEY_ID=… AWS_SECRET_ACCESS_KEY=… npx sealpost deploy/,
+    );
     await deploy(`${keys} SMTP_URL=${smtpUrl.replace('smtp:', 'http:')}`, 1, /SMTP_URL must .*Nothing was uploaded/);
     assert.deepEqual(account.writes, []);
 
@@ -194,10 +263,17 @@ suite('a deployment', { concurrency: 2 }, () => {
       /^warning +SMTP_URL names this machine/m,
       /create-configuration-set .*create-topic .*event-destination .*subscribe /s,
     );
-    assert.deepEqual(JSON.parse(printed(first, 'Statement')).Statement[0].Condition, { StringLike: { 'ses:FromAddress': ['*@acme.example'] } });
+    assert.deepEqual(JSON.parse(printed(first, 'Statement')).Statement[0].Condition, {
+      StringLike: { 'ses:FromAddress': ['*@acme.example'] },
+    });
     const { SMTP_URL, AWS_SECRET_ACCESS_KEY, RESEND_API_KEY } = account.workers.sealpost.secrets;
     assert.deepEqual([SMTP_URL, AWS_SECRET_ACCESS_KEY, RESEND_API_KEY], [smtpUrl, 'hush-aws', undefined]);
-    await says('npx sealpost check', 1, /to success@simulator\.amazonses\.com through ses/, /stopped at "delivered".*create-topic/s);
+    await says(
+      'npx sealpost check',
+      1,
+      /to success@simulator\.amazonses\.com through ses/,
+      /stopped at "delivered".*create-topic/s,
+    );
 
     const topic = 'arn:aws:sns:eu-west-1:123456789012:sealpost-events';
     project.edit('# SES_TOPIC_ARN = ""', `SES_TOPIC_ARN = "${topic}"`);
@@ -223,15 +299,27 @@ suite('a deployment', { concurrency: 2 }, () => {
   test('through SMTP asks for its address, and is not checked with the timeline of an earlier release', async (context) => {
     const project = await newProject(context, { init: `--database cloudflare --provider smtp --from '${MAIL_FROM}'` });
     // One answer that fits every question of the check.
-    const mail = { status: 'sent', claimCount: 1, intents: [{ id: 'a' }], timeline: [{ step: 'app_event', text: 'It is on its way.' }] };
+    const mail = {
+      status: 'sent',
+      claimCount: 1,
+      intents: [{ id: 'a' }],
+      timeline: [{ step: 'app_event', text: 'It is on its way.' }],
+    };
     const earlier = await serve('127.0.0.1:0', async ({ url, method }, answer) =>
-      answer.writeHead(method === 'POST' ? 202 : 200).end(JSON.stringify(url === '/health' ? { status: 'ok', schemaVersion: 11 } : mail)),
+      answer
+        .writeHead(method === 'POST' ? 202 : 200)
+        .end(JSON.stringify(url === '/health' ? { status: 'ok', schemaVersion: 11 } : mail)),
     );
     context.after(earlier.close);
     project.edit(/^PUBLIC_URL = .*$/m, `PUBLIC_URL = "${earlier.url}"\nAPP_WEBHOOK_URL = "${earlier.url}/hook"`);
     await project.says('npx sealpost deploy', 1, /SMTP_URL is missing: smtps:\/\/user:password@host:465/);
     const line = 'SEALPOST_PRODUCER_TOKEN=a SEALPOST_OPERATOR_TOKEN=b npx sealpost check';
-    await project.says(line, 1, /<mail@acme\.example> through smtp/, /stopped at "app".*earlier release.*sealpost deploy` first/);
+    await project.says(
+      line,
+      1,
+      /<mail@acme\.example> through smtp/,
+      /stopped at "app".*earlier release.*sealpost deploy` first/,
+    );
   });
 
   test('goes on where it was stopped, and never takes from mails their files or the secrets that they were recorded with', async (context) => {
@@ -248,11 +336,19 @@ suite('a deployment', { concurrency: 2 }, () => {
     });
     context.after(() => app.close());
     project.edit('\n[vars]', `\n[vars]\nAPP_WEBHOOK_URL = "${app.url}/hook"`);
-    await says(`${BROUGHT} WEBHOOK_SECRETS=${newSigningSecret()} npx sealpost deploy`, 1, /The upload failed/, /goes on from here/);
+    await says(
+      `${BROUGHT} WEBHOOK_SECRETS=${newSigningSecret()} npx sealpost deploy`,
+      1,
+      /The upload failed/,
+      /goes on from here/,
+    );
     const { keySecrets, recipientSecret, APP_WEBHOOK_SECRETS: appSecret } = project.kept();
 
     account.failsUploads = false;
-    assert.doesNotMatch(await says('npx sealpost deploy --wait 0', 1, /was uploaded, but .*answers 404.*PUBLIC_URL/), /was made|create the queues|closed/);
+    assert.doesNotMatch(
+      await says('npx sealpost deploy --wait 0', 1, /was uploaded, but .*answers 404.*PUBLIC_URL/),
+      /was made|create the queues|closed/,
+    );
     await says('npx sealpost check', 1, /stopped at "worker".*answers 404/);
     assert.equal(account.workers.sealpost.secrets.KEY_SECRETS, keySecrets);
     const large = randomBytes(3 * 2 ** 20);
@@ -264,29 +360,54 @@ suite('a deployment', { concurrency: 2 }, () => {
 
     // A further endpoint gets a secret of its own, and the first keeps its secret.
     project.set({ PUBLIC_URL: edge.url, APP_WEBHOOK_URL: `${app.url}/hook, app:${app.url}/own` });
-    const said = await says('npx sealpost deploy', 0, /Events go to .*\/own\. .*deployed\.json: in APP_WEBHOOK_SECRETS, the whsec_… after "app:"/);
-    assert.ok(said.includes(`its webhook to ${nothing.url}/v1/receipts/resend must now lead to\n  ${edge.url}/v1/receipts/resend`), said);
+    const said = await says(
+      'npx sealpost deploy',
+      0,
+      /Events go to .*\/own\. .*deployed\.json: in APP_WEBHOOK_SECRETS, the whsec_… after "app:"/,
+    );
+    assert.ok(
+      said.includes(
+        `its webhook to ${nothing.url}/v1/receipts/resend must now lead to\n  ${edge.url}/v1/receipts/resend`,
+      ),
+      said,
+    );
     const [common, own] = account.workers.sealpost.uploaded.APP_WEBHOOK_SECRETS.split(',app:');
-    assert.deepEqual([common, own === common, said.includes(own), project.kept().APP_WEBHOOK_SECRETS], [appSecret, false, false, `${common},app:${own}`]);
+    assert.deepEqual(
+      [common, own === common, said.includes(own), project.kept().APP_WEBHOOK_SECRETS],
+      [appSecret, false, false, `${common},app:${own}`],
+    );
 
     const withFiles = account.workers.sealpost;
     for (const [right, wrong, pattern] of [
       ['"FILES"', '"OTHER"', /have files in R2, and wrangler\.toml has no \[\[r2_buckets\]\]/],
-      ['"sealpost-files"', '"other-files"', /have files in sealpost-files\/production\/, and the Worker would look for them in other-files/],
+      [
+        '"sealpost-files"',
+        '"other-files"',
+        /have files in sealpost-files\/production\/, and the Worker would look for them in other-files/,
+      ],
     ]) {
       project.edit(right, wrong);
       await says('npx sealpost deploy', 1, pattern);
       project.edit(wrong, right);
     }
     account.hasR2 = false;
-    await says('npx sealpost deploy', 1, /have files in the bucket sealpost-files, but your Cloudflare account has no R2/);
+    await says(
+      'npx sealpost deploy',
+      1,
+      /have files in the bucket sealpost-files, but your Cloudflare account has no R2/,
+    );
     assert.equal(account.workers.sealpost, withFiles, 'nothing was uploaded');
 
     // Somebody else deployed it: this machine knows no secrets, and its token may not use R2.
     Object.assign(account, { hasR2: true, mayUseR2: false });
     const keptPath = join(project.home, '.sealpost', 'deployed.json');
     rmSync(keptPath);
-    await says('DATABASE_TOKEN=database-token npx sealpost deploy', 0, /operators are with whoever deployed it first/, /verifies them is with whoever/);
+    await says(
+      'DATABASE_TOKEN=database-token npx sealpost deploy',
+      0,
+      /operators are with whoever deployed it first/,
+      /verifies them is with whoever/,
+    );
     assert.deepEqual(account.workers.sealpost.uploaded, { DATABASE_TOKEN: 'database-token' });
     assert.equal(bucketOf(account.workers.sealpost), 'sealpost-files');
 

@@ -5,7 +5,17 @@ import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
 import { connectWebhook, startProvider } from '../../npm/lib/stack.mjs';
 import { providerControl } from '../e2e/control.mjs';
-import { addReports, BROUGHT, batchSizes, FILE, FOLLOWED, MAIL_FROM, retentions, STAGING, sendFile } from './deployed.mjs';
+import {
+  addReports,
+  BROUGHT,
+  batchSizes,
+  FILE,
+  FOLLOWED,
+  MAIL_FROM,
+  retentions,
+  STAGING,
+  sendFile,
+} from './deployed.mjs';
 import { newProject, printed } from './project.mjs';
 
 const webhookSecret = () => `whsec_${randomBytes(32).toString('base64')}`;
@@ -14,17 +24,33 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
   const project = await newProject(context, {});
   const { account, says } = project;
   const resend = await project.ending(startProvider({ home: project.home, ratePerSecond: 0 }));
-  const [production, staging] = [await project.edge('sealpost', resend.url), await project.edge('sealpost-staging', resend.url)];
+  const [production, staging] = [
+    await project.edge('sealpost', resend.url),
+    await project.edge('sealpost-staging', resend.url),
+  ];
   const database = await project.database();
   addReports(project);
   project.set({ DATABASE_URL: database.url, PUBLIC_URL: production.url, MAIL_FROM });
   const config = project.config();
 
-  const first = await says(`${BROUGHT} npx sealpost deploy`, 0, /answers, and reaches its database/, /v1\/receipts\/resend/);
-  assert.deepEqual([retentions(account), batchSizes(account), project.config()], [[1_209_600, 1_209_600], [100, 100], config]);
+  const first = await says(
+    `${BROUGHT} npx sealpost deploy`,
+    0,
+    /answers, and reaches its database/,
+    /v1\/receipts\/resend/,
+  );
+  assert.deepEqual(
+    [retentions(account), batchSizes(account), project.config()],
+    [[1_209_600, 1_209_600], [100, 100], config],
+  );
   assert.deepEqual(account.workers.sealpost.schedules, [{ cron: '* * * * *' }]);
   assert.deepEqual([account.buckets, account.workers.sealpost.hasPreviews], [[], false]);
-  assert.ok(first.includes(`RESEND_BASE_URL is ${production.url}, and its RESEND_API_KEY is producerToken of .sealpost/deployed.json`), first);
+  assert.ok(
+    first.includes(
+      `RESEND_BASE_URL is ${production.url}, and its RESEND_API_KEY is producerToken of .sealpost/deployed.json`,
+    ),
+    first,
+  );
   assert.equal((await sendFile(production.url, project.kept())).app, 'app');
   assert.deepEqual(Buffer.from(production.toResend[0].attachments[0].content, 'base64'), FILE);
 
@@ -36,7 +62,13 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
   await says('npx sealpost check production', 0, FOLLOWED, /to delivered@resend\.dev/);
 
   const asDeployed = account.workers.sealpost;
-  const hints = await says('npx sealpost deploy staging', 1, /\[env\.staging\.vars\]/, /turso db create sealpost-staging`/, /deploy staging` again/);
+  const hints = await says(
+    'npx sealpost deploy staging',
+    1,
+    /\[env\.staging\.vars\]/,
+    /turso db create sealpost-staging`/,
+    /deploy staging` again/,
+  );
   assert.doesNotMatch(hints, /db (create|show) sealpost[ `]|\/sealpost\./);
   project.set({ DATABASE_URL: `${database.url}/`, PUBLIC_URL: staging.url, MAIL_FROM }, STAGING);
   await says('npx sealpost deploy staging', 1, /DATABASE_URL is the database of production/);
@@ -53,7 +85,12 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
   await connectWebhook(resend.url, { url: printed(second, 'receipts'), secret: stagingSecret, auto: true });
 
   await providerControl(resend.url).faults({ kind: 'invalid_key' });
-  const paused = await says(printed(second, 'sealpost check'), 1, /stopped at "sent".*refuses our key/, /RESEND_API_KEY=re_… npx sealpost deploy staging/);
+  const paused = await says(
+    printed(second, 'sealpost check'),
+    1,
+    /stopped at "sent".*refuses our key/,
+    /RESEND_API_KEY=re_… npx sealpost deploy staging/,
+  );
   await says(`${printed(paused, 'lift-pause')} --yes`, 0);
   await says('npx sealpost check staging', 0, FOLLOWED);
   assert.equal(account.workers.sealpost, asDeployed, 'nothing was uploaded to production');

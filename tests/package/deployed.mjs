@@ -10,12 +10,18 @@ export const BROUGHT = 'DATABASE_TOKEN=database-token RESEND_API_KEY=re_key';
 export const MAIL_FROM = 'Acme <mail@acme.example>';
 export const STAGING = 'env.staging.vars';
 export const FILE = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(50_000)]);
-export const FOLLOWED = /^worker .*\ndatabase .*\nbackup .*\n(recipients .*\n)?recorded .*\nqueued .*\nconsumed .*\nsent .*\ndelivered .*\nrelay .*\n$/;
+export const FOLLOWED =
+  /^worker .*\ndatabase .*\nbackup .*\n(recipients .*\n)?recorded .*\nqueued .*\nconsumed .*\nsent .*\ndelivered .*\nrelay .*\n$/;
 
 export const addReports = ({ home }) =>
-  appendFileSync(join(home, 'families.toml'), '\n[family.report]\nprefix = "rpt"\nkey = ["id"]\nretry_limit = 3\npriority = 5\nattachments = true\n');
-export const batchSizes = ({ queues }) => Object.values(queues).map(({ consumers }) => consumers[0].settings.batch_size);
-export const retentions = ({ queues }) => Object.values(queues).map(({ settings }) => settings.message_retention_period);
+  appendFileSync(
+    join(home, 'families.toml'),
+    '\n[family.report]\nprefix = "rpt"\nkey = ["id"]\nretry_limit = 3\npriority = 5\nattachments = true\n',
+  );
+export const batchSizes = ({ queues }) =>
+  Object.values(queues).map(({ consumers }) => consumers[0].settings.batch_size);
+export const retentions = ({ queues }) =>
+  Object.values(queues).map(({ settings }) => settings.message_retention_period);
 
 /** Sends a mail with a binary file as an app does, and waits until it is sent. */
 export async function sendFile(url, { producerToken }, file = FILE) {

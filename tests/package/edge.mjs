@@ -35,26 +35,59 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
     // Cloudflare's answer to a Worker that calls another of its zone without this flag.
     if (isInZone && !account.workers[name].metadata.compatibility_flags?.includes('global_fetch_strictly_public'))
       return new Response('error code: 1042', { status: 404 });
-    const url = request.url.replace(origin, (isInZone && hosts[host]) || (host === 'api.resend.com' && resendUrl) || origin);
+    const url = request.url.replace(
+      origin,
+      (isInZone && hosts[host]) || (host === 'api.resend.com' && resendUrl) || origin,
+    );
     if (!url.startsWith('http://127.0.0.1:')) return new Response(null, { status: 502 });
     const body = Buffer.from(await request.arrayBuffer());
     if (host === 'api.resend.com') edge.toResend.push(JSON.parse(body));
-    const answer = await exchange(url, { method: request.method, headers: Object.fromEntries(request.headers), body, timeoutMs: TIMEOUT_MS });
+    const answer = await exchange(url, {
+      method: request.method,
+      headers: Object.fromEntries(request.headers),
+      body,
+      timeoutMs: TIMEOUT_MS,
+    });
     return new Response(answer.bytes, { status: answer.status });
   }
 
   async function start(worker, appWorker) {
     const apps = appWorker
-      ? [{ ...(await workerOptions(account, app, appWorker)), outboundService: outbound, unsafeDirectSockets: [{ host: '127.0.0.1' }] }]
+      ? [
+          {
+            ...(await workerOptions(account, app, appWorker)),
+            outboundService: outbound,
+            unsafeDirectSockets: [{ host: '127.0.0.1' }],
+          },
+        ]
       : [];
-    const options = { ...(await workerOptions(account, name, worker)), outboundService: isDirect ? undefined : outbound };
+    const options = {
+      ...(await workerOptions(account, name, worker)),
+      outboundService: isDirect ? undefined : outbound,
+    };
     // Cloudflare's own services write into queues, too.
     const queueProducers = Object.keys(options.queueConsumers);
-    const cloudflare = { name: 'cloudflare', modules: true, script: PLATFORM, compatibilityDate: PLATFORM_DATE, queueProducers };
+    const cloudflare = {
+      name: 'cloudflare',
+      modules: true,
+      script: PLATFORM,
+      compatibilityDate: PLATFORM_DATE,
+      queueProducers,
+    };
     const handleStructuredLogs = ({ message }) => edge.logs.push(message);
-    const shared = { host: '127.0.0.1', cf: false, logRequests: false, resourceTmpPath: edge.sentFolder, handleStructuredLogs };
+    const shared = {
+      host: '127.0.0.1',
+      cf: false,
+      logRequests: false,
+      resourceTmpPath: edge.sentFolder,
+      handleStructuredLogs,
+    };
     return new Miniflare(
-      convertV4MiniflareOptions({ ...shared, resourcePersistencePath: join(home, `state-${name}`), workers: [options, ...apps, cloudflare] }),
+      convertV4MiniflareOptions({
+        ...shared,
+        resourcePersistencePath: join(home, `state-${name}`),
+        workers: [options, ...apps, cloudflare],
+      }),
     );
   }
 
@@ -74,7 +107,12 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
     const body = Buffer.concat(await request.toArray());
     const address = await (await runtime())?.ready;
     if (!address) return response.writeHead(404).end('There is nothing here yet');
-    const answer = await exchange(address.origin + request.url, { method: request.method, headers: request.headers, body, timeoutMs: TIMEOUT_MS });
+    const answer = await exchange(address.origin + request.url, {
+      method: request.method,
+      headers: request.headers,
+      body,
+      timeoutMs: TIMEOUT_MS,
+    });
     return response.writeHead(answer.status).end(answer.bytes);
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -101,7 +139,8 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
       await stopRuntime();
       running = undefined;
       delete account.workers[name];
-      for (const queue of Object.values(account.queues)) queue.consumers = queue.consumers.filter(({ script }) => script !== name);
+      for (const queue of Object.values(account.queues))
+        queue.consumers = queue.consumers.filter(({ script }) => script !== name);
       rmSync(join(home, `state-${name}`), { recursive: true });
     },
     async stop() {
@@ -117,18 +156,26 @@ async function workerOptions(account, name, { metadata, modules, secrets }) {
   const consumers = Object.values(account.queues).flatMap((queue) =>
     queue.consumers.filter(({ script }) => script === name).map((consumer) => [queue.queue_name, consumer]),
   );
-  const files = modules.filter(([, file]) => file.type in MODULE_TYPES).sort(([one]) => (one === metadata.main_module ? -1 : 1));
+  const files = modules
+    .filter(([, file]) => file.type in MODULE_TYPES)
+    .sort(([one]) => (one === metadata.main_module ? -1 : 1));
   return {
     name,
     compatibilityDate: metadata.compatibility_date,
     compatibilityFlags: metadata.compatibility_flags,
     modulesRoot: '/',
     modules: await Promise.all(
-      files.map(async ([path, file]) => ({ type: MODULE_TYPES[file.type], path: join('/', path), contents: Buffer.from(await file.arrayBuffer()) })),
+      files.map(async ([path, file]) => ({
+        type: MODULE_TYPES[file.type],
+        path: join('/', path),
+        contents: Buffer.from(await file.arrayBuffer()),
+      })),
     ),
     bindings: { ...byName('plain_text', ({ text }) => text), ...byName('json', ({ json }) => json), ...secrets },
     serviceBindings: byName('service', ({ service, entrypoint, props }) =>
-      !entrypoint || account.workers[service].entrypoints.includes(entrypoint) ? { name: service, entrypoint, props } : 'cloudflare',
+      !entrypoint || account.workers[service].entrypoints.includes(entrypoint)
+        ? { name: service, entrypoint, props }
+        : 'cloudflare',
     ),
     ratelimits: byName('ratelimit', ({ namespace_id, simple }) => ({ namespace_id, simple })),
     durableObjects: byName('durable_object_namespace', ({ class_name: className }) => ({ className, useSQLite: true })),
@@ -139,7 +186,12 @@ async function workerOptions(account, name, { metadata, modules, secrets }) {
     queueConsumers: Object.fromEntries(
       consumers.map(([queue, { settings, dead_letter_queue: deadLetterQueue }]) => [
         queue,
-        { maxBatchSize: settings.batch_size, maxBatchTimeout: settings.max_wait_time_ms / 1_000, maxRetries: settings.max_retries, deadLetterQueue },
+        {
+          maxBatchSize: settings.batch_size,
+          maxBatchTimeout: settings.max_wait_time_ms / 1_000,
+          maxRetries: settings.max_retries,
+          deadLetterQueue,
+        },
       ]),
     ),
   };

@@ -26,14 +26,18 @@ export interface App {
 }
 
 /** Fails the app's build if it can see one of Sealpost's secrets. */
-const SEES_NO_SECRET = "for (const name of ['RESEND_API_KEY', 'WEBHOOK_SECRETS', 'SEALPOST_OPERATOR_TOKEN']) if (process.env[name]) throw new Error(name);";
+const SEES_NO_SECRET =
+  "for (const name of ['RESEND_API_KEY', 'WEBHOOK_SECRETS', 'SEALPOST_OPERATOR_TOKEN']) if (process.env[name]) throw new Error(name);";
 
 export async function deployBoth(context: TestContext, { folder, env, command, send, heard }: App): Promise<void> {
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
-  const edit = (file: string, pattern: RegExp, text: string): void => writeFileSync(join(folder, file), read(file).replace(pattern, text));
+  const edit = (file: string, pattern: RegExp, text: string): void =>
+    writeFileSync(join(folder, file), read(file).replace(pattern, text));
   edit('mail/wrangler.toml', /^MAIL_FROM = .*/m, `MAIL_FROM = "${MAIL_FROM}"`);
   edit('vite.config.ts', /$/, `\n${SEES_NO_SECRET}\n`);
-  const [name, app] = [/^name = "(.*)"/m, /^service = "(.*)"/m].map((pattern) => pattern.exec(read('mail/wrangler.toml'))?.[1] ?? '');
+  const [name, app] = [/^name = "(.*)"/m, /^service = "(.*)"/m].map(
+    (pattern) => pattern.exec(read('mail/wrangler.toml'))?.[1] ?? '',
+  );
 
   const home = mkdtempSync(join(tmpdir(), 'sealpost-both-'));
   const [account, resend] = [await startAccount(), await startProvider({ home, ratePerSecond: 0 })];
@@ -44,13 +48,24 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
   });
   const secret = `whsec_${randomBytes(32).toString('base64')}`;
   await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret, auto: true });
-  const brought = { RESEND_API_KEY: 're_key', WEBHOOK_SECRETS: secret, SEALPOST_OPERATOR_TOKEN: 'of_another_deployment' };
-  const variables = pooled({ ...env, ...accountEnv(account, home, { [`${name}.acme.workers.dev`]: edge.url }), ...brought });
+  const brought = {
+    RESEND_API_KEY: 're_key',
+    WEBHOOK_SECRETS: secret,
+    SEALPOST_OPERATOR_TOKEN: 'of_another_deployment',
+  };
+  const variables = pooled({
+    ...env,
+    ...accountEnv(account, home, { [`${name}.acme.workers.dev`]: edge.url }),
+    ...brought,
+  });
   const PATH = [join(import.meta.dirname, 'quick'), join(folder, 'node_modules', '.bin'), env.PATH].join(delimiter);
   const says = async (line: string, wanted: number, pattern: RegExp): Promise<string> => {
     // The guide's own command has the real npx, and shares its terminal with the app's build.
     const how = line === command ? { SEALPOST_TEST_OWN_PROCESS: 'true' } : { PATH };
-    const { code, stdout } = await run('sh', ['-c', `exec 2>&1; ${line}`], { cwd: folder, env: { ...variables, ...how } });
+    const { code, stdout } = await run('sh', ['-c', `exec 2>&1; ${line}`], {
+      cwd: folder,
+      env: { ...variables, ...how },
+    });
     assert.equal(code, wanted, stdout);
     assert.match(stdout, pattern);
     return stdout;
@@ -60,18 +75,24 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
   const uploads: string[] = [];
   let early = Promise.resolve('');
   account.beforeUpload = async (worker: string) => {
-    if (uploads.push(worker) === 3) early = says('npx sealpost check', 1, /stopped at "app".*handler_missing.*has not bound it yet/);
+    if (uploads.push(worker) === 3)
+      early = says('npx sealpost check', 1, /stopped at "app".*handler_missing.*has not bound it yet/);
     await early.catch(() => {});
   };
   const said = await says(command, 0, /No token is needed for .*\nEvents go to MailEvents/);
   assert.deepEqual(uploads, [name, app, name]);
   assert.doesNotMatch(said, /producerToken|RESEND_BASE_URL|Left to do|^warning/m);
-  const { operatorToken, producerToken, keySecrets, recipientSecret } = JSON.parse(read('mail/.sealpost/deployed.json'));
+  const { operatorToken, producerToken, keySecrets, recipientSecret } = JSON.parse(
+    read('mail/.sealpost/deployed.json'),
+  );
   const { metadata, modules } = account.workers[app];
-  const uploaded = JSON.stringify(metadata) + (await Promise.all(modules.map(([, file]: [string, File]) => file.text())));
-  for (const value of [operatorToken, producerToken, keySecrets, recipientSecret, secret]) assert.ok(!(uploaded + said).includes(value), 'a secret is out');
+  const uploaded =
+    JSON.stringify(metadata) + (await Promise.all(modules.map(([, file]: [string, File]) => file.text())));
+  for (const value of [operatorToken, producerToken, keySecrets, recipientSecret, secret])
+    assert.ok(!(uploaded + said).includes(value), 'a secret is out');
 
-  const ask = async (path: string) => (await request(edge.url + path, { headers: { authorization: `Bearer ${operatorToken}` } })).body;
+  const ask = async (path: string) =>
+    (await request(edge.url + path, { headers: { authorization: `Bearer ${operatorToken}` } })).body;
   const [, id, retry] = /^recorded +(\w+).*`(npx sealpost retry-events.*?)`/ms.exec(await early) ?? [];
   await says(`unset SEALPOST_OPERATOR_TOKEN; ${retry} --yes`, 0, /\d/);
   await says('npx sealpost check', 0, /^app +The app's endpoint accepted/m);
@@ -85,6 +106,10 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
   // The first two are those of `check`.
   const provider = providerControl(resend.url);
   const mail = await until(async () => (await provider.accepted())[2]);
-  await provider.deliver({ id: mail.id, type: 'email.bounced', data: { bounce: { type: 'Permanent', subType: 'General', message: 'No such mailbox.' } } });
+  await provider.deliver({
+    id: mail.id,
+    type: 'email.bounced',
+    data: { bounce: { type: 'Permanent', subType: 'General', message: 'No such mailbox.' } },
+  });
   await until(() => assert.match(edge.logs.join('\n'), heard) ?? true);
 }

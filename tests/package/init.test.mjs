@@ -1,6 +1,16 @@
 // `sealpost init` in an app, and the command in that app's folder.
 import assert from 'node:assert/strict';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { readWrangler } from '../../npm/init/config.ts';
@@ -10,7 +20,8 @@ import { newProject } from './project.mjs';
 
 const INIT = 'npx sealpost init --in-app';
 const WITH_TOKEN = { services: [{ binding: 'SEALPOST', service: 'sealpost' }] };
-const viteConfig = (options) => `import { cloudflare } from '@cloudflare/vite-plugin';\nexport default { plugins: [cloudflare(${options})] };\n`;
+const viteConfig = (options) =>
+  `import { cloudflare } from '@cloudflare/vite-plugin';\nexport default { plugins: [cloudflare(${options})] };\n`;
 
 async function newApp(context, config = {}) {
   const { home, says } = await newProject(context, { init: false });
@@ -21,9 +32,13 @@ async function newApp(context, config = {}) {
     writeFileSync(at(file), text);
   };
   write('vite.config.mts', viteConfig(''));
-  write('wrangler.json', JSON.stringify({ name: 'shop', main: 'src/index.js', compatibility_date: '2026-11-01', ...config }));
+  write(
+    'wrangler.json',
+    JSON.stringify({ name: 'shop', main: 'src/index.js', compatibility_date: '2026-11-01', ...config }),
+  );
   write('src/index.js', 'export default { fetch: (request, env) => env.SEALPOST.fetch(request) };\n');
-  const all = () => readdirSync(home, { recursive: true }).map((file) => [file, statSync(at(file)).isFile() && read(file)]);
+  const all = () =>
+    readdirSync(home, { recursive: true }).map((file) => [file, statSync(at(file)).isFile() && read(file)]);
   const changesNothing = async (...said) => {
     const before = all();
     await says(...said);
@@ -53,17 +68,27 @@ test("in a monorepo, a framework's app is bound, and told what to upgrade", asyn
   write('pnpm-workspace.yaml', '');
   const files = {
     'wrangler.json': { name: 'web', main: 'dist/index.js', assets: { directory: '.' }, env: { local: {} } },
-    'package.json': { scripts: { dev: 'wrangler dev -e local', types: 'wrangler types' }, dependencies: { adapter: '1' } },
+    'package.json': {
+      scripts: { dev: 'wrangler dev -e local', types: 'wrangler types' },
+      dependencies: { adapter: '1' },
+    },
     'tsconfig.json': { extends: './.generated/tsconfig.json' },
     'node_modules/wrangler/package.json': { version: '4.9.0' },
     'node_modules/adapter/package.json': { dependencies: { wrangler: '4.9.0' } },
   };
   for (const [name, value] of Object.entries(files)) write(`apps/web/${name}`, JSON.stringify(value));
-  const untouched = { 'dist/index.js': 'export default {};', 'worker-configuration.d.ts': '// by running `wrangler types`' };
+  const untouched = {
+    'dist/index.js': 'export default {};',
+    'worker-configuration.d.ts': '// by running `wrangler types`',
+  };
   for (const [name, text] of Object.entries(untouched)) write(`apps/web/${name}`, text);
 
   await changesNothing(INIT, 1, /the one that sends mail:\n {2}apps\/web/);
-  await says(`cd apps/web; ${INIT}`, 0, /pnpm add -D wrangler@latest.*adapter>wrangler.*pnpm run types.*Next: npx sealpost dev.*pnpm run dev/s);
+  await says(
+    `cd apps/web; ${INIT}`,
+    0,
+    /pnpm add -D wrangler@latest.*adapter>wrangler.*pnpm run types.*Next: npx sealpost dev.*pnpm run dev/s,
+  );
   for (const [name, text] of Object.entries(untouched)) assert.equal(read(`apps/web/${name}`), text);
   assert.equal(readWrangler(at('apps/web/wrangler.json')).env.local.services[0].service, 'web-mail-local');
   assert.deepEqual(JSON.parse(read('apps/web/tsconfig.json')).files, ['mail/sealpost.d.ts']);
@@ -75,8 +100,17 @@ test("in a monorepo, a framework's app is bound, and told what to upgrade", asyn
 test("the app's Biome still passes, and its tests in workerd get the binding", async (context) => {
   const { at, read, write, says } = await newApp(context);
   write('package.json', JSON.stringify({ scripts: { test: 'vitest' }, devDependencies: { '@biomejs/biome': '2' } }));
-  write('biome.json', JSON.stringify({ html: { formatter: { enabled: true } }, linter: { rules: { suspicious: { noConsole: 'error' } } } }));
-  write('vitest.config.js', "import { cloudflareTest } from '@cloudflare/vitest-plugin'; import z from 'z';\n\nz(cloudflareTest({ wrangler: {} }));");
+  write(
+    'biome.json',
+    JSON.stringify({
+      html: { formatter: { enabled: true } },
+      linter: { rules: { suspicious: { noConsole: 'error' } } },
+    }),
+  );
+  write(
+    'vitest.config.js',
+    "import { cloudflareTest } from '@cloudflare/vitest-plugin'; import z from 'z';\n\nz(cloudflareTest({ wrangler: {} }));",
+  );
   mkdirSync(at('node_modules'), { recursive: true });
   symlinkSync(nodeModule('@biomejs'), at('node_modules/@biomejs'));
   const check = 'node node_modules/@biomejs/biome/bin/biome check --error-on-warnings';
@@ -86,16 +120,28 @@ test("the app's Biome still passes, and its tests in workerd get the binding", a
 
 test('init reads the script that it tells people to run, and names the formatter of generated types', async (context) => {
   const { write, says } = await newApp(context);
-  write('package.json', JSON.stringify({ scripts: { start: 'wrangler dev -r -c dev.json' }, devDependencies: { prettier: '3' } }));
+  write(
+    'package.json',
+    JSON.stringify({ scripts: { start: 'wrangler dev -r -c dev.json' }, devDependencies: { prettier: '3' } }),
+  );
   for (const name of ['dev.json', 'tsconfig.json']) write(name, '{}');
-  await says(INIT, 0, /Remove --remote from the script "start"/, /runs dev\.json/, /npx prettier --write worker-configuration\.d\.ts/);
+  await says(
+    INIT,
+    0,
+    /Remove --remote from the script "start"/,
+    /runs dev\.json/,
+    /npx prettier --write worker-configuration\.d\.ts/,
+  );
 });
 
 test('every command names the secrets that a moved checkout has left behind', async (context) => {
   const { at, read, write, says } = await newApp(context);
   write('pnpm-workspace.yaml', '');
   await says(INIT, 0, /secrets +will be in/);
-  write(`state/sealpost/${read('mail/.sealpost-id').trim().split('\n').at(-1)}/former/deployed.json`, '{ "keySecrets": "a" }');
+  write(
+    `state/sealpost/${read('mail/.sealpost-id').trim().split('\n').at(-1)}/former/deployed.json`,
+    '{ "keySecrets": "a" }',
+  );
   await says(`XDG_STATE_HOME="${at('state')}" npx sealpost build`, 0, /copy \S+former\/deployed\.json/);
 });
 
@@ -175,5 +221,10 @@ test('`deploy staging` gives a project its staging, unless it is a dry run', asy
   const { says, config } = await newProject(context, { init: '' });
   await says('npx sealpost deploy staging --dry-run', 1, /init --env staging/);
   assert.doesNotMatch(config(), /staging/);
-  await says('npx sealpost deploy staging', 1, /^changed +wrangler\.toml: the environment staging/m, /turso db create sealpost-staging/);
+  await says(
+    'npx sealpost deploy staging',
+    1,
+    /^changed +wrangler\.toml: the environment staging/m,
+    /turso db create sealpost-staging/,
+  );
 });

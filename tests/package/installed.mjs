@@ -20,7 +20,13 @@ const modules = join(folder, 'node_modules');
 
 export const command = join(modules, '.bin', 'sealpost');
 
-const path = [join(import.meta.dirname, 'quick'), dirname(pinnedNode), dirname(command), join(cache, 'node_modules', '.bin'), process.env.PATH];
+const path = [
+  join(import.meta.dirname, 'quick'),
+  dirname(pinnedNode),
+  dirname(command),
+  join(cache, 'node_modules', '.bin'),
+  process.env.PATH,
+];
 // What runs Workers inside tests has turned wrangler's own words off.
 export const env = { PATH: path.join(delimiter), WRANGLER_LOG: 'log' };
 

@@ -12,15 +12,22 @@ export async function startNewEngine() {
   async function execute({ sql, args = [] }) {
     const statement = await database.prepare(sql);
     const rows = await statement.raw().all(...args.map(fromHrana));
-    return { cols: statement.columns().map(({ name }) => ({ name })), rows: rows.map((row) => row.map(toHrana)), affected_row_count: 0 };
+    return {
+      cols: statement.columns().map(({ name }) => ({ name })),
+      rows: rows.map((row) => row.map(toHrana)),
+      affected_row_count: 0,
+    };
   }
 
   async function batch({ steps }) {
     const result = { step_results: [], step_errors: [] };
     const holds = ({ type, step, cond, conds }) =>
-      ({ ok: () => Boolean(result.step_results[step]), not: () => !holds(cond), and: () => conds.every(holds), is_autocommit: () => !database.inTransaction })[
-        type
-      ]();
+      ({
+        ok: () => Boolean(result.step_results[step]),
+        not: () => !holds(cond),
+        and: () => conds.every(holds),
+        is_autocommit: () => !database.inTransaction,
+      })[type]();
     for (const { stmt, condition } of steps) {
       const [rows, error] =
         condition && !holds(condition)

@@ -27,7 +27,10 @@ function typing(project, answers, line) {
 function loggedIn({ home }) {
   const folder = join(home, '.wrangler', 'config');
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, 'default.toml'), `oauth_token = "${API_TOKEN}"\nexpiration_time = "2999-01-01T00:00:00.000Z"\nscopes = ["account:read"]\n`);
+  writeFileSync(
+    join(folder, 'default.toml'),
+    `oauth_token = "${API_TOKEN}"\nexpiration_time = "2999-01-01T00:00:00.000Z"\nscopes = ["account:read"]\n`,
+  );
   return `unset CLOUDFLARE_API_TOKEN; export HOME="${home}" WRANGLER_AUTH_DOMAIN=127.0.0.1:1;`;
 }
 
@@ -43,8 +46,13 @@ async function server(context, answer) {
   return url;
 }
 
-const NOTICE = { intents: [{ family: 'notice', idempotencyKey: 'one', to: 'ada@example.org', content: { subject: 'Hello', text: 'Hello' } }] };
-const post = (url, { producerToken }) => request(`${url}/v1/intents`, { method: 'POST', headers: { authorization: `Bearer ${producerToken}` }, body: NOTICE });
+const NOTICE = {
+  intents: [
+    { family: 'notice', idempotencyKey: 'one', to: 'ada@example.org', content: { subject: 'Hello', text: 'Hello' } },
+  ],
+};
+const post = (url, { producerToken }) =>
+  request(`${url}/v1/intents`, { method: 'POST', headers: { authorization: `Bearer ${producerToken}` }, body: NOTICE });
 
 suite('a project with the Durable Object', { concurrency: 2 }, () => {
   test('is checked without an event only for a verified destination, and names a bot challenge', async (context) => {
@@ -54,7 +62,10 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     // With this trouble, the check does not wait for an event.
     const health = { status: 'troubled', troubles: ['receipt_door_closed'], schemaVersion: 1 };
     const mail = { status: 'sent', claimCount: 1, intents: [{ id: 'a' }] };
-    const url = await server(context, (call) => [call.method === 'POST' ? 202 : 200, call.url === '/health' ? health : mail]);
+    const url = await server(context, (call) => [
+      call.method === 'POST' ? 202 : 200,
+      call.url === '/health' ? health : mail,
+    ]);
     project.set({ PUBLIC_URL: url });
     const check = 'SEALPOST_PRODUCER_TOKEN=a SEALPOST_OPERATOR_TOKEN=b npx sealpost check';
     await says(`${check} --to ada@example.org`, 1, /no event came.*subscription create/s);
@@ -65,16 +76,26 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const expired = 'CLOUDFLARE_ACCOUNT_ID=id CLOUDFLARE_API_TOKEN=expired';
     await says(`${expired} ${check} --to ada@example.org`, 1, /verified destination.*status 403, code 9109/s);
     project.isQuick = false;
-    await says(typing(project, ['Ada <ada@Example.org>'], check), 0, /^delivered +is not known: .*verified destination/m);
+    await says(
+      typing(project, ['Ada <ada@Example.org>'], check),
+      0,
+      /^delivered +is not known: .*verified destination/m,
+    );
 
-    const zone = await serve('127.0.0.1:0', async (_, response) => response.writeHead(403, { 'cf-mitigated': 'challenge' }).end());
+    const zone = await serve('127.0.0.1:0', async (_, response) =>
+      response.writeHead(403, { 'cf-mitigated': 'challenge' }).end(),
+    );
     context.after(zone.close);
     project.set({ PUBLIC_URL: zone.url });
     assert.doesNotMatch(await says(check, 1, /a bot challenge.*webhooks.*Bot Fight Mode/), /PUBLIC_URL/);
   });
 
   test('reaches a checked mail with init, a login, deploy and check', async (context) => {
-    const project = await newProject(context, { init: false, zones: ['acme.example'], withoutVersion: 'sealpost/settings' });
+    const project = await newProject(context, {
+      init: false,
+      zones: ['acme.example'],
+      withoutVersion: 'sealpost/settings',
+    });
     const { account, says } = project;
     project.isQuick = false;
     const edge = await project.edge('sealpost');
@@ -94,8 +115,13 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     );
     assert.doesNotMatch(said, /Left to do|DATABASE_TOKEN|warn/);
     assert.match(project.config(), /^"PUBLIC_URL" = "https:\/\/sealpost\.acme\.workers\.dev" # ours$/m);
-    assert.deepEqual(account.workers.sealpost.metadata.migrations.steps, [{ new_sqlite_classes: ['SealpostDatabase'] }]);
-    assert.deepEqual([account.sendingDomains, account.subscriptions.map(({ source }) => source.domain)], [['news.acme.example'], ['news.acme.example']]);
+    assert.deepEqual(account.workers.sealpost.metadata.migrations.steps, [
+      { new_sqlite_classes: ['SealpostDatabase'] },
+    ]);
+    assert.deepEqual(
+      [account.sendingDomains, account.subscriptions.map(({ source }) => source.domain)],
+      [['news.acme.example'], ['news.acme.example']],
+    );
     let told;
     const checked = await project.sh('npx sealpost check', (soFar) => {
       const [, messageId] = /took it as (.*)\n/.exec(soFar) ?? [];
@@ -108,13 +134,26 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     project.isQuick = true;
     project.set({ MAIL_FROM: 'Acme <No-Reply@Shop.acme.example>' });
     Object.assign(account, { sendingDomains: ['shop.acme.example'], hasMailPreviews: true });
-    await says('npx sealpost deploy', 0, /^events +those of shop\.acme\.example/m, /^warning .*Turn off "Email preview"/m);
+    await says(
+      'npx sealpost deploy',
+      0,
+      /^events +those of shop\.acme\.example/m,
+      /^warning .*Turn off "Email preview"/m,
+    );
     assert.doesNotMatch(await says('npx sealpost check', 0, /sending was not checked.*\n.*check --to /), /^recorded/m);
     const deployed = account.workers.sealpost;
     delete deployed.secrets.KEY_SECRETS;
-    await says(elsewhere('npx sealpost deploy'), 1, /Durable Object may have mails already.*recorded with KEY_SECRETS/s);
+    await says(
+      elsewhere('npx sealpost deploy'),
+      1,
+      /Durable Object may have mails already.*recorded with KEY_SECRETS/s,
+    );
     writeFileSync(join(project.home, 'wrangler.toml'), fresh);
-    await says(elsewhere('npx sealpost deploy'), 1, /has a Worker sealpost already, and this project would replace it.*other names.*set PUBLIC_URL/s);
+    await says(
+      elsewhere('npx sealpost deploy'),
+      1,
+      /has a Worker sealpost already, and this project would replace it.*other names.*set PUBLIC_URL/s,
+    );
     assert.equal(project.config(), fresh);
     project.edit(/^name = .*$/m, 'name = "shop"');
     await says(elsewhere('npx sealpost deploy'), 1, /would take its queue sealpost-outbox/);
@@ -133,8 +172,14 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
         detached: true,
       });
       try {
-        const [url, secrets] = [`http://127.0.0.1:${ports.SEALPOST_PORT}`, JSON.parse(readFileSync(join(home, '.sealpost', 'secrets.json'), 'utf8'))];
-        await until(async () => (await post(url, secrets)).body.intents[0].status === 'sent', { what: `${line} sends a mail`, timeoutMs: 90_000 });
+        const [url, secrets] = [
+          `http://127.0.0.1:${ports.SEALPOST_PORT}`,
+          JSON.parse(readFileSync(join(home, '.sealpost', 'secrets.json'), 'utf8')),
+        ];
+        await until(async () => (await post(url, secrets)).body.intents[0].status === 'sent', {
+          what: `${line} sends a mail`,
+          timeoutMs: 90_000,
+        });
         assert.equal((await post(url, { producerToken: added })).status, 202);
       } finally {
         process.kill(-child.pid, 'SIGINT');
@@ -162,13 +207,25 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     project.edit(/^compatibility_flags.*$/m, '');
     project.edit('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "https://app.acme.workers.dev/hook"');
     await says('RESEND_API_KEY=re_sends npx sealpost deploy', 0, /Left to do.*resend\.com\/webhooks/);
-    assert.equal(account.workers.sealpost.metadata.bindings.find(({ name }) => name === 'DATABASE_LIMIT_MB').text, '1000');
+    assert.equal(
+      account.workers.sealpost.metadata.bindings.find(({ name }) => name === 'DATABASE_LIMIT_MB').text,
+      '1000',
+    );
     project.set({ PUBLIC_URL: 'https://sealpost.acmee.workers.dev' });
-    await says('RESEND_API_KEY=re_full npx sealpost deploy', 1, /that is https:\/\/sealpost\.acme\.workers\.dev\. Nothing was uploaded/);
+    await says(
+      'RESEND_API_KEY=re_full npx sealpost deploy',
+      1,
+      /that is https:\/\/sealpost\.acme\.workers\.dev\. Nothing was uploaded/,
+    );
     project.set({ PUBLIC_URL: 'https://sealpost.acme.workers.dev' });
     project.edit(/^DATABASE_LIMIT_MB.*$/m, '');
     assert.doesNotMatch(
-      await says('RESEND_API_KEY=re_full npx sealpost deploy', 0, /^events +Resend's webhook .* was made/m, /set DATABASE_LIMIT_MB/),
+      await says(
+        'RESEND_API_KEY=re_full npx sealpost deploy',
+        0,
+        /^events +Resend's webhook .* was made/m,
+        /set DATABASE_LIMIT_MB/,
+      ),
       /Left to do/,
     );
     assert.deepEqual(
@@ -187,7 +244,11 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     project.edit(/^/, 'keep_vars = true\n');
     const [onObject, deployed] = [project.config(), account.workers.sealpost];
     const restoreConfig = () => writeFileSync(join(project.home, 'wrangler.toml'), onObject);
-    const deleteObject = () => appendFileSync(join(project.home, 'wrangler.toml'), '\n[[migrations]]\ntag = "v2"\ndeleted_classes = ["SealpostDatabase"]\n');
+    const deleteObject = () =>
+      appendFileSync(
+        join(project.home, 'wrangler.toml'),
+        '\n[[migrations]]\ntag = "v2"\ndeleted_classes = ["SealpostDatabase"]\n',
+      );
     const database = await project.database();
     const nameTurso = () => project.edit('\n[vars]', `\n[vars]\nDATABASE_URL = "${database.url}"`);
     project.edit(/^name = .*$/m, 'name = "mail"');
@@ -202,18 +263,31 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     account.hidesSettings = false;
     restoreConfig();
     nameTurso();
-    const refused = await says('DATABASE_TOKEN=token npx sealpost deploy', 1, /the first has mails\. Nothing was uploaded/);
+    const refused = await says(
+      'DATABASE_TOKEN=token npx sealpost deploy',
+      1,
+      /the first has mails\. Nothing was uploaded/,
+    );
     assert.deepEqual([account.workers.sealpost === deployed, Object.keys(account.workers)], [true, ['sealpost']]);
 
     const beginMove = async (file) => {
-      await says(printed(refused, 'backup').replace('mail.db', file), 0, /1 large file/, /restore --reopen --env production/);
+      await says(
+        printed(refused, 'backup').replace('mail.db', file),
+        0,
+        /1 large file/,
+        /restore --reopen --env production/,
+      );
       const said = await says('DATABASE_TOKEN=token npx sealpost deploy', 0, /takes no mail until/);
       assert.doesNotMatch(said, /--reopen/);
       return said;
     };
     await beginMove('lost.db');
     restoreConfig();
-    await says(printed(await says('npx sealpost deploy', 0), '--reopen'), 0, /of https:\/\/sealpost\.acme\.workers\.dev is open/);
+    await says(
+      printed(await says('npx sealpost deploy', 0), '--reopen'),
+      0,
+      /of https:\/\/sealpost\.acme\.workers\.dev is open/,
+    );
     nameTurso();
 
     const move = async (file) => {
@@ -239,7 +313,14 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const { events } = webhooks[0];
     webhooks[0].events = ['contact.created', 'email.sent'];
     delete account.workers.sealpost.secrets.WEBHOOK_SECRETS;
-    await says(elsewhere('RESEND_API_KEY=re_full npx sealpost deploy'), 0, /is there, and now also has email\.delivered/);
-    assert.deepEqual([webhooks.map((each) => each.events), account.workers.sealpost.secrets.WEBHOOK_SECRETS], [[['contact.created', ...events]], secret]);
+    await says(
+      elsewhere('RESEND_API_KEY=re_full npx sealpost deploy'),
+      0,
+      /is there, and now also has email\.delivered/,
+    );
+    assert.deepEqual(
+      [webhooks.map((each) => each.events), account.workers.sealpost.secrets.WEBHOOK_SECRETS],
+      [[['contact.created', ...events]], secret],
+    );
   });
 });

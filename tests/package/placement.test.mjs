@@ -39,7 +39,12 @@ async function uploaded(context, text, environment) {
   const script = `import { Account } from './npm/deploy/account.ts';
     import { Environment } from './npm/deploy/environment.ts';
     await new Account(new Environment('${environment}')).upload({});`;
-  const cloudflare = { XDG_CONFIG_HOME: home, CLOUDFLARE_API_BASE_URL: account.url, CLOUDFLARE_API_TOKEN: API_TOKEN, CLOUDFLARE_ACCOUNT_ID: '1'.repeat(32) };
+  const cloudflare = {
+    XDG_CONFIG_HOME: home,
+    CLOUDFLARE_API_BASE_URL: account.url,
+    CLOUDFLARE_API_TOKEN: API_TOKEN,
+    CLOUDFLARE_ACCOUNT_ID: '1'.repeat(32),
+  };
   const env = pooled({ ...wranglerEnv(home), ...cloudflare, CLOUDFLARE_API_KEY: undefined, SEALPOST_HOME: undefined });
   await mustRun('the upload', pinnedNode, ['--input-type=module', '--eval', script], { cwd: home, env });
   assert.equal(readFileSync(join(home, 'wrangler.toml'), 'utf8'), text);
@@ -49,7 +54,10 @@ async function uploaded(context, text, environment) {
 suite('the placement', { concurrency: 2 }, () => {
   test("is the region of the environment's own database", async (context) => {
     assert.deepEqual(await uploaded(context, config(''), ''), { mode: 'targeted', region: 'aws:eu-west-1' });
-    assert.deepEqual(await uploaded(context, config(''), 'staging'), { mode: 'targeted', region: 'aws:ap-northeast-1' });
+    assert.deepEqual(await uploaded(context, config(''), 'staging'), {
+      mode: 'targeted',
+      region: 'aws:ap-northeast-1',
+    });
   });
 
   test('stays as wrangler.toml has it, even where that is inherited and off', async (context) => {
@@ -57,7 +65,13 @@ suite('the placement', { concurrency: 2 }, () => {
   });
 
   test('is not guessed from an address that names no region', () => {
-    for (const url of ['libsql://mail-acme.turso.io', 'libsql://aws-eu-west-1.turso.io', 'https://db.aws-eu-west-1.turso.io.example', 'nonsense', undefined]) {
+    for (const url of [
+      'libsql://mail-acme.turso.io',
+      'libsql://aws-eu-west-1.turso.io',
+      'https://db.aws-eu-west-1.turso.io.example',
+      'nonsense',
+      undefined,
+    ]) {
       assert.equal(addedPlacement({ config: {}, variable: () => url }), undefined, url);
     }
   });

@@ -33,7 +33,10 @@ for (const commit of ['1770e08', '12fdd94', 'f319be2']) {
   test(`the project that ${commit} wrote builds without a warning, and its mails say what they said`, async () => {
     const cwd = mkdtempSync(join(folder, 'released-'));
     cpSync(join(import.meta.dirname, `released-${commit}`), cwd, { recursive: true });
-    assert.match((await mustRun('sealpost build', command, ['build'], { cwd, env })).stdout, /^build +5 families.*samples: 8\n$/);
+    assert.match(
+      (await mustRun('sealpost build', command, ['build'], { cwd, env })).stdout,
+      /^build +5 families.*samples: 8\n$/,
+    );
 
     writeFileSync(join(cwd, 'app.js'), APP);
     const mails = JSON.parse((await mustRun('the app', pinnedNode, ['app.js'], { cwd })).stdout);

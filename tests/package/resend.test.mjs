@@ -25,7 +25,8 @@ suite("Resend's SDKs", () => {
     const direct = await connect(project.providerUrl, project.providerKey);
     const through = await connect(baseUrl, project.producerToken);
     const stranger = await connect(baseUrl, project.providerKey);
-    for (const [title, calls] of Object.entries(CALLS)) await context.test(title, () => calls({ project, direct, through, stranger }));
+    for (const [title, calls] of Object.entries(CALLS))
+      await context.test(title, () => calls({ project, direct, through, stranger }));
   }
 
   test('Node, the newest', (context) => makeCalls(context, newest));
@@ -44,5 +45,6 @@ suite("Resend's SDKs", () => {
 
   for (const [title, follow] of Object.entries(RECIPES)) test(title, () => follow(project));
 
-  test('`dev` with Turso tells of an eleventh code, and its inbox resets the count', () => reachAndResetLimit(project, project.said));
+  test('`dev` with Turso tells of an eleventh code, and its inbox resets the count', () =>
+    reachAndResetLimit(project, project.said));
 });

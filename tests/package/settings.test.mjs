@@ -11,7 +11,10 @@ const init = '--env staging --database cloudflare --provider cloudflare --from m
 test("deploy takes wrangler's variables from the env files, and names what nothing reads", async (context) => {
   const project = await newProject(context, { init });
   const write = (file, text) => writeFileSync(join(project.home, file), text);
-  write('.env', 'CLOUDFLARE_API_TOKEN=wrong\r\nCLOUDFLARE_API_BASE_URL=http://127.0.0.1:1\r\nRESEND_API_KEY=re_private\r\nOWN=1\r\n');
+  write(
+    '.env',
+    'CLOUDFLARE_API_TOKEN=wrong\r\nCLOUDFLARE_API_BASE_URL=http://127.0.0.1:1\r\nRESEND_API_KEY=re_private\r\nOWN=1\r\n',
+  );
   write('.env.staging', '\ufeffexport CLOUDFLARE_API_TOKEN="$OF_SHELL" # staging\nREDIRECT_TO=private@acme.example');
   write('wrangler.jsonc', '{}');
   project.edit('\nALLOWED_RECIPIENTS =', '\n"ALARM_URL\u200b" = ""\nOWN = { a = 1 }\nALLOWED_RECIPIENT =');

@@ -35,13 +35,28 @@ const MAILS = [
   ['Ihr Anmeldecode für Tea & Co', [], '482913', '10 Minuten'],
   ['Reset your password for Tea & Co', ['https://example.com/reset?token=sample'], '30 minutes'],
   ['Ihr Passwort bei Tea & Co zurücksetzen', ['https://example.com/reset?token=sample'], '30 Minuten'],
-  ['Your receipt 2027-0042 from Tea & Co', ['https://example.com/orders/2027-0042'], 'January 8, 2027', 'Extra seat', '€177.00', '€1,414.00'],
-  ['Ihr Beleg 2027-0042 von Tea & Co', ['https://example.com/orders/2027-0042'], '8. Januar 2027', 'Gesamt', '177,00\u00a0€', '1.414,00\u00a0€'],
+  [
+    'Your receipt 2027-0042 from Tea & Co',
+    ['https://example.com/orders/2027-0042'],
+    'January 8, 2027',
+    'Extra seat',
+    '€177.00',
+    '€1,414.00',
+  ],
+  [
+    'Ihr Beleg 2027-0042 von Tea & Co',
+    ['https://example.com/orders/2027-0042'],
+    '8. Januar 2027',
+    'Gesamt',
+    '177,00\u00a0€',
+    '1.414,00\u00a0€',
+  ],
 ];
 
 test("a new project's mails go out in English and German with its logo, and a sample that does not fit fails the build", async () => {
   const cwd = mkdtempSync(join(folder, 'starter-'));
-  const edit = (path, text, replacement) => writeFileSync(join(cwd, path), readFileSync(join(cwd, path), 'utf8').replace(text, replacement));
+  const edit = (path, text, replacement) =>
+    writeFileSync(join(cwd, path), readFileSync(join(cwd, path), 'utf8').replace(text, replacement));
   await mustRun('sealpost init', command, ['init'], { cwd, env });
   const built = await mustRun('sealpost build', command, ['build'], { cwd, env });
   assert.match(built.stdout, /^build +5 families.*samples: 8\n$/);
@@ -70,7 +85,15 @@ test('init keeps backups and secrets out of git, and says what a jurisdiction do
   assert.match(stdout, /eu holds for the bucket.*does not cover.*Turso.*provider.*Worker.*queues/s);
   assert.match(readFileSync(join(cwd, 'wrangler.toml'), 'utf8'), /^jurisdiction = "eu"$/m);
   await mustRun('git init', 'git', ['init'], { cwd });
-  const hidden = ['mail.db', 'backups/mail.db', 'mail.db-wal', '.env', '.env.staging', '.dev.vars', '.sealpost/deployed.json'];
+  const hidden = [
+    'mail.db',
+    'backups/mail.db',
+    'mail.db-wal',
+    '.env',
+    '.env.staging',
+    '.dev.vars',
+    '.sealpost/deployed.json',
+  ];
   const ignored = await mustRun('git check-ignore', 'git', ['check-ignore', 'wrangler.toml', ...hidden], { cwd });
   assert.deepEqual(ignored.stdout.trim().split('\n'), hidden);
 });

@@ -18,7 +18,9 @@ const random = () => randomBytes(32).toString('base64');
 const inClone = (line) => `export SEALPOST_HOME="$PWD/clone"; ${line}; ended=$?; rm -rf clone; exit $ended`;
 
 async function teamProject(context) {
-  const project = await newProject(context, { init: `--env staging --database cloudflare --provider ses --from '${MAIL_FROM}'` });
+  const project = await newProject(context, {
+    init: `--env staging --database cloudflare --provider ses --from '${MAIL_FROM}'`,
+  });
   const sent = [];
   const ses = await serve('127.0.0.1:0', async (call, answer) => {
     const [, name] = /(\w+)@example\.org/.exec(await bodyOf(call));
@@ -31,11 +33,23 @@ async function teamProject(context) {
   const add = (line) => project.edit('\n[vars]', `\n[vars]\n${line}`);
   add(`SES_URL = "${ses.url}"`);
   async function post(name, token = project.kept().producerToken) {
-    const intents = [{ family: 'notice', idempotencyKey: name, to: `${name}@example.org`, content: { subject: 'Hello', text: 'Hello' } }];
-    const { status, body } = await request(`${edge.url}/v1/intents`, { method: 'POST', headers: { authorization: `Bearer ${token}` }, body: { intents } });
+    const intents = [
+      {
+        family: 'notice',
+        idempotencyKey: name,
+        to: `${name}@example.org`,
+        content: { subject: 'Hello', text: 'Hello' },
+      },
+    ];
+    const { status, body } = await request(`${edge.url}/v1/intents`, {
+      method: 'POST',
+      headers: { authorization: `Bearer ${token}` },
+      body: { intents },
+    });
     return body.intents?.[0] ?? status;
   }
-  const sends = (name, token) => until(async () => (await post(name, token)).status === 'sent', { what: `the mail to ${name} is sent` });
+  const sends = (name, token) =>
+    until(async () => (await post(name, token)).status === 'sent', { what: `the mail to ${name} is sent` });
   return { project, ...project, edge, sent, add, post, sends };
 }
 
@@ -50,8 +64,18 @@ suite('a team', { concurrency: 2 }, () => {
     await says(build('shop', `${brought} npx sealpost deploy`), 1, /belongs to the Worker shop/);
     await says(build('sealpost', `${brought} npx sealpost deploy staging`), 1, /replace that with sealpost-staging/);
     await says(build('sealpost', `${AWS} npx sealpost deploy`), 1, /nobody would have .*KEY_SECRETS, RECIPIENT_SECRET/);
-    await says(`${AWS} npx sealpost deploy --await-backup`, 1, /RECIPIENT_SECRET=… npx sealpost deploy --await-backup$/m);
-    await says(`CI=true ${AWS} npx sealpost deploy --dry-run`, 0, /^warning +this looks like CI/m, /^2\. create the queues/m, /Nothing was changed/);
+    await says(
+      `${AWS} npx sealpost deploy --await-backup`,
+      1,
+      /RECIPIENT_SECRET=… npx sealpost deploy --await-backup$/m,
+    );
+    await says(
+      `CI=true ${AWS} npx sealpost deploy --dry-run`,
+      0,
+      /^warning +this looks like CI/m,
+      /^2\. create the queues/m,
+      /Nothing was changed/,
+    );
     assert.deepEqual([account.writes, existsSync(join(project.home, '.sealpost', 'deployed.json'))], [[], false]);
 
     project.edit(/^/, 'workers_dve = true\n');
@@ -65,8 +89,16 @@ suite('a team', { concurrency: 2 }, () => {
     await says(asAdmin('backup --file mail.db'), 0);
 
     await edge.delete();
-    await says(inClone(`CI=true ${AWS} npx sealpost deploy`), 1, /no Worker sealpost, although its queues are there.*KEY_SECRETS=…/s);
-    await says(inClone(`CI=true ${brought} npx sealpost deploy`), 1, /lacks its earlier mails.*restore --file mail\.db --env production/s);
+    await says(
+      inClone(`CI=true ${AWS} npx sealpost deploy`),
+      1,
+      /no Worker sealpost, although its queues are there.*KEY_SECRETS=…/s,
+    );
+    await says(
+      inClone(`CI=true ${brought} npx sealpost deploy`),
+      1,
+      /lacks its earlier mails.*restore --file mail\.db --env production/s,
+    );
     assert.equal(await post('ada', app), 503);
     await says(asAdmin('restore --file mail.db'), 0);
     assert.deepEqual([(await post('ada', app)).duplicate, sent], [true, ['ada']]);
@@ -104,8 +136,16 @@ suite('a team', { concurrency: 2 }, () => {
     await post('ada');
     const former = project.config();
     add('DATABASE_JURISDICTION = "eu"');
-    const steps = await says('npx sealpost deploy', 1, /to the Durable Object of sealpost in eu, and the first has mails/);
-    const [restore, reopen, moved] = [printed(steps, 'restore'), 'npx sealpost restore --reopen --env production', project.config()];
+    const steps = await says(
+      'npx sealpost deploy',
+      1,
+      /to the Durable Object of sealpost in eu, and the first has mails/,
+    );
+    const [restore, reopen, moved] = [
+      printed(steps, 'restore'),
+      'npx sealpost restore --reopen --env production',
+      project.config(),
+    ];
     await says(printed(steps, 'backup'), 0);
     edge.lateVersion = before;
     await says('npx sealpost deploy --wait 0', 1, /another Sealpost answers .*the version before/);
@@ -127,7 +167,10 @@ suite('a team', { concurrency: 2 }, () => {
   });
 
   test('gives production the events of its domain, although staging came first', async (context) => {
-    const project = await newProject(context, { init: '--env staging --database cloudflare --provider cloudflare --jurisdiction eu', zones: ['acme.example'] });
+    const project = await newProject(context, {
+      init: '--env staging --database cloudflare --provider cloudflare --jurisdiction eu',
+      zones: ['acme.example'],
+    });
     const { account, says } = project;
     const queues = () => account.subscriptions.map(({ destination }) => destination.queue_id);
     for (const name of ['sealpost', 'sealpost-staging']) await project.edge(name);

@@ -15,7 +15,9 @@ import { folder } from './installed.mjs';
 
 const inPackage = (...names) => join(folder, 'node_modules', 'sealpost', ...names);
 const load = (name) => import(pathToFileURL(createRequire(join(folder, 'package.json')).resolve(name)));
-const [{ createTestClient, testBinding }, { SealpostError, createClient, verifyEvent }] = await Promise.all(['sealpost/testing', 'sealpost'].map(load));
+const [{ createTestClient, testBinding }, { SealpostError, createClient, verifyEvent }] = await Promise.all(
+  ['sealpost/testing', 'sealpost'].map(load),
+);
 
 /** A project as `init` writes it, with these folders of the package copied over it. */
 function newProject(...more) {
@@ -60,12 +62,21 @@ const IN_WORKERD = `export default {
 
 const HOUR_MS = 3_600_000;
 const project = newProject('flows');
-for (const mode of ['hold', 'shadow']) appendFileSync(join(project, 'families.toml'), `\n[family.in_${mode}]\nkey = ["id"]\nmode = "${mode}"\n`);
+for (const mode of ['hold', 'shadow'])
+  appendFileSync(join(project, 'families.toml'), `\n[family.in_${mode}]\nkey = ["id"]\nmode = "${mode}"\n`);
 appendFileSync(join(project, 'families.toml'), '\n[family.limited]\nkey = ["id"]\nmax_per_recipient = "1/hour"\n');
-const notice = (key, more) => ({ family: 'notice', idempotencyKey: key, to: 'ada@example.com', content: { subject: key, text: 'Hello.' }, ...more });
+const notice = (key, more) => ({
+  family: 'notice',
+  idempotencyKey: key,
+  to: 'ada@example.com',
+  content: { subject: key, text: 'Hello.' },
+  ...more,
+});
 const subjects = ({ mails }) => mails.map(({ subject }) => subject);
 const refusal = (call) =>
-  call.then(assert.fail, (error) => (error instanceof SealpostError ? [error.code, ...error.errors.map(({ path, code }) => `${path} ${code}`)] : error));
+  call.then(assert.fail, (error) =>
+    error instanceof SealpostError ? [error.code, ...error.errors.map(({ path, code }) => `${path} ${code}`)] : error,
+  );
 
 suite('sealpost/testing', () => {
   test("the README's test sees that a mail was owed, and follows its link", async () => {
@@ -73,7 +84,10 @@ suite('sealpost/testing', () => {
     const [, example] = /```js\n(.*?)```/s.exec(readFileSync(inPackage('client', 'README.md'), 'utf8'));
     writeFileSync(join(home, 'app.js'), APP);
     writeFileSync(join(home, 'app.test.js'), example);
-    const { code, stdout } = await run(pinnedNode, ['--test-reporter=tap', 'app.test.js'], { cwd: home, env: { NODE_TEST_CONTEXT: undefined } });
+    const { code, stdout } = await run(pinnedNode, ['--test-reporter=tap', 'app.test.js'], {
+      cwd: home,
+      env: { NODE_TEST_CONTEXT: undefined },
+    });
     assert.deepEqual([code, /^# pass 1$/m.test(stdout)], [0, true], stdout);
   });
 
@@ -81,8 +95,14 @@ suite('sealpost/testing', () => {
     const sealpost = await createTestClient({ project });
     await sealpost.recordIntents([notice('once')]);
     const refused = (intent, by = sealpost) => refusal(by.recordIntents([intent]));
-    assert.deepEqual(await refused(notice('a', { to: 'nobody' })), ['intents_invalid', '/intents/0/to address_at_missing']);
-    assert.match((await refused({ family: 'invitation', idempotencyKey: 'b', to: 'ada@example.com', data: {} }))[1], /template_data_incomplete$/);
+    assert.deepEqual(await refused(notice('a', { to: 'nobody' })), [
+      'intents_invalid',
+      '/intents/0/to address_at_missing',
+    ]);
+    assert.match(
+      (await refused({ family: 'invitation', idempotencyKey: 'b', to: 'ada@example.com', data: {} }))[1],
+      /template_data_incomplete$/,
+    );
     assert.equal((await refused(notice('once', { to: 'alan@example.com' })))[0], 'key_known_with_other_meaning');
     assert.deepEqual(subjects(sealpost), ['once']);
 
@@ -126,12 +146,22 @@ suite('sealpost/testing', () => {
   test('a test inside workerd reads its own mails, and not those of another runtime', async (context) => {
     const SEALPOST = testBinding({ project, vars: { BINDING_APPS: 'shop' } });
     const otherRuntime = {};
-    await createClient({ fetcher: { fetch: (url, init) => SEALPOST(new Request(url, init), otherRuntime) } }).send(notice('other'));
+    await createClient({ fetcher: { fetch: (url, init) => SEALPOST(new Request(url, init), otherRuntime) } }).send(
+      notice('other'),
+    );
     const inbox = readFileSync(createRequire(join(folder, 'package.json')).resolve('sealpost/testing/inbox'), 'utf8');
-    const worker = { modules: true, script: inbox.replace(/^export \{.*/ms, IN_WORKERD), serviceBindings: { SEALPOST } };
-    const runtime = new Miniflare(convertV4MiniflareOptions({ host: '127.0.0.1', cf: false, compatibilityDate: '2026-01-01', ...worker }));
+    const worker = {
+      modules: true,
+      script: inbox.replace(/^export \{.*/ms, IN_WORKERD),
+      serviceBindings: { SEALPOST },
+    };
+    const runtime = new Miniflare(
+      convertV4MiniflareOptions({ host: '127.0.0.1', cf: false, compatibilityDate: '2026-01-01', ...worker }),
+    );
     context.after(() => runtime.dispose());
-    const intents = [notice('own', { family: 'report', delay: HOUR_MS, attachments: [{ filename: 'a.txt', content: btoa('file') }] })];
+    const intents = [
+      notice('own', { family: 'report', delay: HOUR_MS, attachments: [{ filename: 'a.txt', content: btoa('file') }] }),
+    ];
     const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ intents }) };
     assert.deepEqual(await (await fetch(await runtime.ready, init)).json(), [[], 'file', 'email.bounced', 'No mail']);
   });
@@ -142,20 +172,36 @@ suite('sealpost/testing', () => {
     const html = `<!-- <a href="https://hidden.example/"> --><a class=b href='https://a.example/?x=1&amp;y=&#x32;.'>A</a><a href="mailto:a@b.example">B</a>`;
     const content = { subject: 'Report', html, text: 'See https://a.example/?x=1&y=2. or (https://b.example/c).' };
     const file = { filename: 'a.pdf', contentType: 'application/pdf', content: pdf };
-    const intents = [{ family: 'report', idempotencyKey: 'r', to: 'ada@example.com', cc: 'alan@example.com', content, attachments: [file] }, notice('n')];
+    const intents = [
+      {
+        family: 'report',
+        idempotencyKey: 'r',
+        to: 'ada@example.com',
+        cc: 'alan@example.com',
+        content,
+        attachments: [file],
+      },
+      notice('n'),
+    ];
     const mailOf = async (intent) => {
       const [receipt] = await sealpost.recordIntents([intent]);
       return sealpost.mails.find(({ id }) => id === receipt.id);
     };
     const [report, other] = await Promise.all(intents.map(mailOf));
-    assert.deepEqual([report.from, report.cc, report.html, other.family], ['"Acme" <mail@acme.example>', ['alan@example.com'], html, 'notice']);
+    assert.deepEqual(
+      [report.from, report.cc, report.html, other.family],
+      ['"Acme" <mail@acme.example>', ['alan@example.com'], html, 'notice'],
+    );
     assert.deepEqual(report.links, ['https://a.example/?x=1&y=2.', 'https://b.example/c']);
     assert.deepEqual(report.attachments, [file]);
   });
 
   test('a backlog of bulk mails goes out whole', async () => {
     const sealpost = await createTestClient({ project });
-    await sealpost.replay({ batch: 'backlog', intents: Array.from({ length: 250 }, (_, index) => notice(`${index}`, { family: 'announcement' })) });
+    await sealpost.replay({
+      batch: 'backlog',
+      intents: Array.from({ length: 250 }, (_, index) => notice(`${index}`, { family: 'announcement' })),
+    });
     assert.equal(new Set(subjects(sealpost)).size, 250);
   });
 
@@ -169,7 +215,11 @@ suite('sealpost/testing', () => {
     assert.deepEqual(subjects(sealpost).slice(2), ['later']);
 
     const link = sealpost.mails[0].headers['List-Unsubscribe'].slice(1, -1);
-    assert.equal((await sealpost.fetch(link, { method: 'POST', body: new URLSearchParams({ 'List-Unsubscribe': 'One-Click' }) })).status, 200);
+    assert.equal(
+      (await sealpost.fetch(link, { method: 'POST', body: new URLSearchParams({ 'List-Unsubscribe': 'One-Click' }) }))
+        .status,
+      200,
+    );
     const [{ id }] = await sealpost.recordIntents([campaign('unwanted')]);
     await sealpost.advance(12 * HOUR_MS);
     assert.deepEqual([subjects(sealpost).slice(3), (await sealpost.intent(id)).status], [['night'], 'suppressed']);
@@ -177,15 +227,32 @@ suite('sealpost/testing', () => {
 
   test("its events are the Worker's, and Resend's SDK takes them", async () => {
     const sealpost = await createTestClient({ project, now: new Date('2020-01-01T00:00:00Z') });
-    const [mail, waiting] = await sealpost.recordIntents([notice('first', { tags: { plan: 'a b' } }), notice('waits', { delay: HOUR_MS })]);
+    const [mail, waiting] = await sealpost.recordIntents([
+      notice('first', { tags: { plan: 'a b' } }),
+      notice('waits', { delay: HOUR_MS }),
+    ]);
     const bounce = { type: 'Transient', subType: 'MailboxFull', message: 'Full.' };
     const { data } = await verifyEvent(await sealpost.report(mail, 'email.bounced', { bounce }), sealpost.secret);
-    assert.deepEqual([data.email_id, data.to, data.tags, data.bounce], [mail.id, ['ada@example.com'], { plan: 'a b' }, bounce]);
+    assert.deepEqual(
+      [data.email_id, data.to, data.tags, data.bounce],
+      [mail.id, ['ada@example.com'], { plan: 'a b' }, bounce],
+    );
 
-    for (const type of ['delivery_delayed', 'delivered', 'opened', 'clicked', 'failed', 'suppressed', 'complained'].map((name) => `email.${name}`)) {
+    for (const type of ['delivery_delayed', 'delivered', 'opened', 'clicked', 'failed', 'suppressed', 'complained'].map(
+      (name) => `email.${name}`,
+    )) {
       const request = await sealpost.report(mail, type);
-      const headers = Object.fromEntries(['id', 'timestamp', 'signature'].map((name) => [name, request.headers.get(`svix-${name}`)]));
-      assert.equal(new Resend('re_unused').webhooks.verify({ payload: await request.text(), headers, webhookSecret: sealpost.secret }).type, type);
+      const headers = Object.fromEntries(
+        ['id', 'timestamp', 'signature'].map((name) => [name, request.headers.get(`svix-${name}`)]),
+      );
+      assert.equal(
+        new Resend('re_unused').webhooks.verify({
+          payload: await request.text(),
+          headers,
+          webhookSecret: sealpost.secret,
+        }).type,
+        type,
+      );
     }
     assert.equal((await sealpost.intent(mail.id)).delivery, 'complained');
 
@@ -202,19 +269,29 @@ suite('sealpost/testing', () => {
       if (type === 'email.bounced') await own.recordIntents([notice('alert', { to: 'team@example.com' })]);
       if (type === 'email.complained') throw new Error('of the handler');
     }
-    const sealpost = await createTestClient({ project, vars: { BINDING_APPS: 'shop', PRODUCER_RULES: 'shop: mails=own' }, onEvent });
+    const sealpost = await createTestClient({
+      project,
+      vars: { BINDING_APPS: 'shop', PRODUCER_RULES: 'shop: mails=own' },
+      onEvent,
+    });
     const own = createClient({ fetcher: sealpost.binding });
     const [mail] = await own.recordIntents([notice('first')]);
     await sealpost.report(mail, 'email.bounced');
     assert.deepEqual(heard, ['email.sent first', 'email.bounced first', 'email.sent alert']);
     await assert.rejects(sealpost.report(mail, 'email.complained'), /of the handler/);
     await assert.rejects(own.recordIntents([notice('a', { family: 'invitation' })]), /remove `template`/);
-    await assert.rejects(createClient({ fetcher: (await createTestClient({ project })).binding }).status([mail.id]), /BINDING_APPS/);
+    await assert.rejects(
+      createClient({ fetcher: (await createTestClient({ project })).binding }).status([mail.id]),
+      /BINDING_APPS/,
+    );
   });
 
   test('a mistake in the set-up is named', async () => {
     await assert.rejects(createTestClient({ project: join(project, 'templates') }), /is no Sealpost project/);
-    await assert.rejects(createTestClient({ project, vars: { MAIL_FROM: 'Acme Ltd' } }), /wrangler\.toml: MAIL_FROM must be one mailbox/);
+    await assert.rejects(
+      createTestClient({ project, vars: { MAIL_FROM: 'Acme Ltd' } }),
+      /wrangler\.toml: MAIL_FROM must be one mailbox/,
+    );
     const other = newProject();
     await assert.rejects(createTestClient({ project: other }), /in a process of its own/);
     appendFileSync(join(other, 'families.toml'), 'unheard = 1\n');

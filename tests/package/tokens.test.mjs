@@ -37,7 +37,10 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const { url } = await project.edge('sealpost-staging');
     const token = (words) => `npx sealpost token ${words} --env staging`;
     const secrets = () => account.workers['sealpost-staging'].secrets;
-    project.edit(`\n[${STAGING}]`, `\n[${STAGING}]\nOPERATOR_RULES = "lead: role=admin; ada@acme.example: role=admin"\nPRODUCER_RULES = "app: mails=own"`);
+    project.edit(
+      `\n[${STAGING}]`,
+      `\n[${STAGING}]\nOPERATOR_RULES = "lead: role=admin; ada@acme.example: role=admin"\nPRODUCER_RULES = "app: mails=own"`,
+    );
     await says('npx sealpost deploy staging', 0, /answers, and reaches its database/);
     const { operatorToken: first, producerToken } = project.kept('deployed-staging');
     await says('npx sealpost token add ada --role admin --env production', 1, /production is not deployed yet/);
@@ -49,7 +52,10 @@ suite('sealpost token', { concurrency: 2 }, () => {
     project.isQuick = false;
     const admin = await add(project, elsewhere(printed(refused, '--role admin').replace('NAME', 'night-shift')));
     project.isQuick = true;
-    assert.equal(secrets()[`OPERATOR_TOKEN_NIGHT_SHIFT_${idOf(admin).toUpperCase()}`], `night-shift:${hash('sha256', admin)} role=admin`);
+    assert.equal(
+      secrets()[`OPERATOR_TOKEN_NIGHT_SHIFT_${idOf(admin).toUpperCase()}`],
+      `night-shift:${hash('sha256', admin)} role=admin`,
+    );
     const asAdmin = (line) => `export SEALPOST_OPERATOR_TOKEN=${admin}; ${line}`;
     await says(token('add shop --app --rules mails=own'), 1, /has the rules .* all its tokens share that/);
     const second = await add(project, elsewhere(asAdmin(token('add shop --app'))));
@@ -61,14 +67,33 @@ suite('sealpost token', { concurrency: 2 }, () => {
     await says('npx sealpost check staging', 1, /token add check --role admin --env staging/);
     await says('npx sealpost stats --env staging', 1, /set SEALPOST_OPERATOR_TOKEN/);
     project.set({ OPERATOR_RULES: 'nigt-shift: role=viewer' }, STAGING);
-    await says(asAdmin('npx sealpost deploy staging'), 1, /names nigt-shift, which has no token, and night-shift would have no entry.*token add nigt-shift/);
+    await says(
+      asAdmin('npx sealpost deploy staging'),
+      1,
+      /names nigt-shift, which has no token, and night-shift would have no entry.*token add nigt-shift/,
+    );
     // A colleague has deployed since, at another address.
     const keptFile = join(project.home, '.sealpost', 'deployed-staging.json');
-    writeFileSync(keptFile, JSON.stringify({ ...project.kept('deployed-staging'), workerUrl: `http://127.0.0.1:${await freePort()}` }));
-    const listed = await says(asAdmin(token('list')), 0, /tokens of staging/, /app +shop +families=notice,receipt mails=own$/m);
+    writeFileSync(
+      keptFile,
+      JSON.stringify({ ...project.kept('deployed-staging'), workerUrl: `http://127.0.0.1:${await freePort()}` }),
+    );
+    const listed = await says(
+      asAdmin(token('list')),
+      0,
+      /tokens of staging/,
+      /app +shop +families=notice,receipt mails=own$/m,
+    );
     assert.deepEqual(listed.match(/^[0-9a-f]{8}/gm).sort(), [producerToken, second, admin].map(idOf).sort());
-    const statuses = await Promise.all([get(`${url}/v1/events`, shop), get(`${url}/v1/events`, second), get(`${url}/v1/tokens`, first)]);
-    assert.deepEqual([statuses.map(({ status }) => status), Object.keys(account.workers)], [[401, 200, 401], ['sealpost-staging']]);
+    const statuses = await Promise.all([
+      get(`${url}/v1/events`, shop),
+      get(`${url}/v1/events`, second),
+      get(`${url}/v1/tokens`, first),
+    ]);
+    assert.deepEqual(
+      [statuses.map(({ status }) => status), Object.keys(account.workers)],
+      [[401, 200, 401], ['sealpost-staging']],
+    );
   });
 
   test('removes a token at once, and changes the rights of nobody else', async (context) => {
@@ -78,9 +103,11 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const token = (words) => `npx sealpost token ${words} --env staging`;
     project.edit(`\n[${STAGING}]`, `\n[${STAGING}]\nOPERATOR_RULES = "vic: role=viewer"`);
     await says('npx sealpost deploy staging', 0);
-    account.workers['sealpost-staging'].secrets.OPERATOR_TOKENS += `,vic:${hash('sha256', 'vic')},ada:${hash('sha256', 'ada')}`;
+    account.workers['sealpost-staging'].secrets.OPERATOR_TOKENS +=
+      `,vic:${hash('sha256', 'vic')},ada:${hash('sha256', 'ada')}`;
     const shop = await add(project, token('add shop --app --rules mails=own'));
-    const statuses = () => Promise.all(['vic', 'ada'].map(async (name) => (await get(`${url}/v1/tokens`, name)).status));
+    const statuses = () =>
+      Promise.all(['vic', 'ada'].map(async (name) => (await get(`${url}/v1/tokens`, name)).status));
     assert.deepEqual(await statuses(), [403, 200]);
 
     project.set({ OPERATOR_RULES: '' }, STAGING);
@@ -93,7 +120,11 @@ suite('sealpost token', { concurrency: 2 }, () => {
     await says(token('remove shop'), 0, /removing it too opens the mails/);
     assert.equal((await get(`${url}/v1/events`, shop)).status, 401);
     assert.doesNotMatch(await says(token('list'), 0, /shop\.removed admits nobody.* mails=own/), /\bvic\b/);
-    await says(token('remove shop.removed'), 0, /from other apps.*token add shop --app --rules 'mails=own' --env staging.*Removed from/s);
+    await says(
+      token('remove shop.removed'),
+      0,
+      /from other apps.*token add shop --app --rules 'mails=own' --env staging.*Removed from/s,
+    );
 
     await add(project, token('add blog --app --rules families=notice'));
     project.edit(`\n[${STAGING}]`, `\n[${STAGING}]\nBINDING_APPS = "blog"`);
@@ -103,7 +134,11 @@ suite('sealpost token', { concurrency: 2 }, () => {
 
     const families = join(project.home, 'families.toml');
     writeFileSync(families, readFileSync(families, 'utf8').replace('[family.welcome]', '$&\nsensitive = true'));
-    await says('npx sealpost token add desk --role support', 0, /can read and redirect: .*receipt.*emails\. Closed to it: welcome\./);
+    await says(
+      'npx sealpost token add desk --role support',
+      0,
+      /can read and redirect: .*receipt.*emails\. Closed to it: welcome\./,
+    );
   });
 
   test('tells of the mails that a leaked token leaves, keeps their limit, and prints the command that cancels them', async (context) => {
@@ -115,23 +150,44 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const shop = await add(project, token('add shop --app --rules per_day=0'));
     const headers = { authorization: `Bearer ${shop}`, 'content-type': 'application/json' };
     for (const time of [undefined, 'in 2 days']) {
-      const body = JSON.stringify({ from: MAIL_FROM, to: 'delivered@resend.dev', subject: 'Hello', text: 'Hello', scheduled_at: time });
+      const body = JSON.stringify({
+        from: MAIL_FROM,
+        to: 'delivered@resend.dev',
+        subject: 'Hello',
+        text: 'Hello',
+        scheduled_at: time,
+      });
       const answer = await fetch(`${url}/emails`, { method: 'POST', headers, body });
       assert.equal(answer.status, 200, await answer.text());
     }
-    const said = await says(token('remove shop'), 0, /stay as shop\.removed/, /scheduled ones included: 2\. Its per_day holds them back/);
+    const said = await says(
+      token('remove shop'),
+      0,
+      /stay as shop\.removed/,
+      /scheduled ones included: 2\. Its per_day holds them back/,
+    );
     await says(`${printed(said, 'purge')} --yes --json`, 0, /"purged": ?2/, /"remaining": ?0/);
     await add(project, token('add shop --app'));
     await says(token('list'), 0, /app +shop +per_day=0$/m);
     await says(token('remove shop.removed'), 0, /No mail of shop waits/);
     await add(project, 'npx sealpost token add blog --app');
-    await says('npx sealpost token remove blog', 0, /may still wait: the Worker did not say how many.*purge --app=blog/s);
+    await says(
+      'npx sealpost token remove blog',
+      0,
+      /may still wait: the Worker did not say how many.*purge --app=blog/s,
+    );
   });
 
   test('keeps the other tokens of a list, and an emptied list', async (context) => {
     const project = await newProject(context, { init: INIT });
     const [a, b, c] = [...'abc'].map((digit) => digit.repeat(64));
-    const worker = { secrets: { PRODUCER_TOKENS: `app:${a}`, OPERATOR_TOKENS: `ada:${b},${c},bob:${'d'.repeat(64)}`, OPERATOR_TOKEN_X: 'x' } };
+    const worker = {
+      secrets: {
+        PRODUCER_TOKENS: `app:${a}`,
+        OPERATOR_TOKENS: `ada:${b},${c},bob:${'d'.repeat(64)}`,
+        OPERATOR_TOKEN_X: 'x',
+      },
+    };
     project.account.workers.sealpost = { ...worker, metadata: { bindings: [] } };
     const secrets = () => project.account.workers.sealpost.secrets;
     const itemsOf = (kind, secret) =>
@@ -143,13 +199,20 @@ suite('sealpost token', { concurrency: 2 }, () => {
     // It stands in for the Worker, which takes a second to start after each change.
     const { url, close } = await serve('127.0.0.1:0', async (_, response) => {
       const items = [...itemsOf('app', 'PRODUCER_TOKENS'), ...itemsOf('operator', 'OPERATOR_TOKENS')];
-      response.writeHead(isOld ? 404 : 200).end(JSON.stringify(isOld ? { code: 'no_such_endpoint' } : { items, broken: ['OPERATOR_TOKEN_X'] }));
+      response
+        .writeHead(isOld ? 404 : 200)
+        .end(JSON.stringify(isOld ? { code: 'no_such_endpoint' } : { items, broken: ['OPERATOR_TOKEN_X'] }));
     });
     context.after(close);
     project.set({ PUBLIC_URL: url });
-    await project.says('npx sealpost token add ada --role viewer --env production', 1, /earlier release.*sealpost deploy` first/);
+    await project.says(
+      'npx sealpost token add ada --role viewer --env production',
+      1,
+      /earlier release.*sealpost deploy` first/,
+    );
     isOld = false;
-    for (const name of ['bob', 'app', 'OPERATOR_TOKEN_X']) await project.says(`npx sealpost token remove ${name} --env production`, 0);
+    for (const name of ['bob', 'app', 'OPERATOR_TOKEN_X'])
+      await project.says(`npx sealpost token remove ${name} --env production`, 0);
     assert.deepEqual(secrets(), { PRODUCER_TOKENS: ',', OPERATOR_TOKENS: `ada:${b},${c}` });
   });
 
@@ -158,7 +221,10 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const { home, says } = project;
     const devVariables = () => readFileSync(join(home, '.dev.vars'), 'utf8');
     const before = devVariables();
-    project.edit('\n[vars]', '\n[vars]\nOPERATOR_RULES = "lead: role=viewer"\nPRODUCER_RULES = "far: mails=own"\nOPERATOR_ROLES = ""');
+    project.edit(
+      '\n[vars]',
+      '\n[vars]\nOPERATOR_RULES = "lead: role=viewer"\nPRODUCER_RULES = "far: mails=own"\nOPERATOR_ROLES = ""',
+    );
     appendFileSync(join(home, 'wrangler.toml'), '\n[secrets]\nrequired = ["KEY_SECRETS"]\n');
     await says('npx sealpost token add a:b --app', 1, /1 to 32 letters/);
     await says('npx sealpost token add shop --app --rules families=none', 1, /--rules names a family/);
@@ -166,30 +232,50 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const ada = await add(project, 'npx sealpost token add ada --role admin');
 
     const ports = { SEALPOST_PORT: await freePort(), SEALPOST_PROVIDER_PORT: await freePort() };
-    const child = spawn('sealpost', ['dev'], { cwd: home, env: { ...process.env, ...env, ...ports }, stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn('sealpost', ['dev'], {
+      cwd: home,
+      env: { ...process.env, ...env, ...ports },
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
     const ended = once(child, 'exit');
     let said = '';
     child.stdout.on('data', (text) => (said += text));
-    const hears = (pattern) => until(() => pattern.test(said), { what: `sealpost dev says ${pattern}`, timeoutMs: 90_000 });
+    const hears = (pattern) =>
+      until(() => pattern.test(said), { what: `sealpost dev says ${pattern}`, timeoutMs: 90_000 });
     const status = async (path, token) => (await get(`http://127.0.0.1:${ports.SEALPOST_PORT}${path}`, token)).status;
     try {
       await hears(/sealpost ready/);
       assert.match(said, /^warning +OPERATOR_ROLES under \[vars\].*Did you mean OPERATOR_RULES/m);
-      assert.doesNotMatch(await (await fetch(`http://127.0.0.1:${ports.SEALPOST_PORT}/health`)).text(), /without_token/);
+      assert.doesNotMatch(
+        await (await fetch(`http://127.0.0.1:${ports.SEALPOST_PORT}/health`)).text(),
+        /without_token/,
+      );
       assert.equal(await status('/v1/tokens', ada), 200);
       const shop = await add(project, 'npx sealpost token add shop --app --rules mails=own');
       assert.equal(await status('/v1/events', shop), 200);
-      assert.match(devVariables(), new RegExp(`^PRODUCER_TOKEN_SHOP_\\w{8}='shop:${hash('sha256', shop)} mails=own'$`, 'm'));
+      assert.match(
+        devVariables(),
+        new RegExp(`^PRODUCER_TOKEN_SHOP_\\w{8}='shop:${hash('sha256', shop)} mails=own'$`, 'm'),
+      );
 
       project.set({ OPERATOR_RULES: `${'a'.repeat(33)}: role=viewer` });
       await hears(/^settings +wrangler\.toml: OPERATOR_RULES /m);
       project.set({ OPERATOR_RULES: 'ada: role=viewer' });
       await hears(/^settings +the Worker has the changed wrangler\.toml/m);
       assert.equal(await status('/v1/tokens', ada), 403);
-      await says('npx sealpost token list', 0, /the local stack/, /operator +ada +role=viewer$/m, /app +shop +mails=own$/m);
+      await says(
+        'npx sealpost token list',
+        0,
+        /the local stack/,
+        /operator +ada +role=viewer$/m,
+        /app +shop +mails=own$/m,
+      );
       await says('npx sealpost token remove app', 1, /needs the two tokens that it has made itself/);
       await says('npx sealpost token remove ada', 0);
-      assert.deepEqual([await status('/v1/tokens', ada), devVariables().replace(/^PRODUCER_TOKEN_.*\n/m, '')], [401, before]);
+      assert.deepEqual(
+        [await status('/v1/tokens', ada), devVariables().replace(/^PRODUCER_TOKEN_.*\n/m, '')],
+        [401, before],
+      );
 
       // A wrangler that hangs is replaced, and the command waits for that.
       const pidOfWorker = () => JSON.parse(readFileSync(join(home, '.sealpost', 'dev.json'), 'utf8')).pids.worker;
@@ -213,6 +299,11 @@ suite('sealpost token', { concurrency: 2 }, () => {
       await ended;
     }
     project.set({ PRODUCER_RULES: 'shop: resend=contacts' });
-    await says('npx sealpost token list', 0, /app +shop +resend=contacts$/m, /the app shop loses mails=own of its token/);
+    await says(
+      'npx sealpost token list',
+      0,
+      /app +shop +resend=contacts$/m,
+      /the app shop loses mails=own of its token/,
+    );
   });
 });

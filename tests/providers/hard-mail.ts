@@ -13,12 +13,17 @@ interface File {
 
 const LINE_BYTES_MAX = 998;
 
-const CALENDAR = 'BEGIN:VCALENDAR\r\nVERSION:2.0\r\nMETHOD:REQUEST\r\nBEGIN:VEVENT\r\nUID:1\r\nSUMMARY:Grüße\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n';
+const CALENDAR =
+  'BEGIN:VCALENDAR\r\nVERSION:2.0\r\nMETHOD:REQUEST\r\nBEGIN:VEVENT\r\nUID:1\r\nSUMMARY:Grüße\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n';
 
 export const FILES: File[] = [
   { filename: 'logo.png', contentType: 'image/png', content: randomBytes(100), contentId: 'logo' },
   { filename: 'invite.ics', contentType: 'text/calendar; method=REQUEST', content: Buffer.from(CALENDAR) },
-  { filename: 'Счёт; "май" 100%.txt', contentType: 'text/plain', content: Buffer.from('bare\nends\rstay\r\n.\r\nin a file') },
+  {
+    filename: 'Счёт; "май" 100%.txt',
+    contentType: 'text/plain',
+    content: Buffer.from('bare\nends\rstay\r\n.\r\nin a file'),
+  },
   // The smallest: an empty file is refused at the intake.
   { filename: 'קטן.pdf', contentType: 'application/pdf', content: Buffer.alloc(1) },
   // Large enough for R2, and no multiple of the 3 bytes of base64.
@@ -46,7 +51,12 @@ export const HARD = {
 /** Plain ASCII, which a library is tempted to write as it is. */
 export const LONG = {
   ...HARD,
-  content: { ...HARD.content, subject: 's'.repeat(LINE_BYTES_MAX), text: '.first\n.\n..two\r.\rlast', html: `<p>${'y'.repeat(5_000)}</p>` },
+  content: {
+    ...HARD.content,
+    subject: 's'.repeat(LINE_BYTES_MAX),
+    text: '.first\n.\n..two\r.\rlast',
+    html: `<p>${'y'.repeat(5_000)}</p>`,
+  },
   attachments: undefined,
 };
 
@@ -57,14 +67,21 @@ export const lines = (text: string): string[] => text.replace(/[\r\n]+$/, '').sp
 export function summary({ filename, contentType, content, contentId }: File) {
   const type = contentType.split(';')[0];
   const bytes = type === 'text/calendar' ? lines(content.toString()).join('\n') : content;
-  return { filename, type, contentId: contentId?.replace(/^<|>$/g, ''), sha256: createHash('sha256').update(bytes).digest('hex') };
+  return {
+    filename,
+    type,
+    contentId: contentId?.replace(/^<|>$/g, ''),
+    sha256: createHash('sha256').update(bytes).digest('hex'),
+  };
 }
 
-const people = (list: { name: string; address?: string }[] = []) => list.map(({ name, address }) => ({ email: address, name }));
+const people = (list: { name: string; address?: string }[] = []) =>
+  list.map(({ name, address }) => ({ email: address, name }));
 
 async function byMailparser(raw: Buffer) {
   const read = await simpleParser(raw, { keepCidLinks: true });
-  const files: (File & { related?: boolean; headers: Map<string, { params: { method?: string } }> })[] = read.attachments;
+  const files: (File & { related?: boolean; headers: Map<string, { params: { method?: string } }> })[] =
+    read.attachments;
   assert.ok(
     files.every(({ contentId, related }) => !contentId || related),
     'an inline image is in multipart/related',
@@ -87,7 +104,12 @@ async function byPostalMime(raw: Buffer) {
     bodies: [read.text ?? '', read.html ?? ''].map(lines),
     header: decodeWords(read.headers.find(({ key }) => key === 'x-long')?.value ?? ''),
     files: read.attachments.map(({ filename, mimeType, content, contentId }) =>
-      summary({ filename: filename ?? '', contentType: mimeType, content: Buffer.from(content as ArrayBuffer), contentId }),
+      summary({
+        filename: filename ?? '',
+        contentType: mimeType,
+        content: Buffer.from(content as ArrayBuffer),
+        contentId,
+      }),
     ),
     methods: read.attachments.flatMap(({ method }) => method ?? []),
   };

@@ -12,12 +12,28 @@ after(() => postfix.stop());
 
 // Miniflare reads it when it is imported.
 process.env.NODE_EXTRA_CA_CERTS = postfix.caFile;
-const { assertKept, assertNotRepeated, assertUntold, mail, pauses, resume, sent, somebody, soon, stack, suppressions, tried } = await import('./stack.ts');
+const {
+  assertKept,
+  assertNotRepeated,
+  assertUntold,
+  mail,
+  pauses,
+  resume,
+  sent,
+  somebody,
+  soon,
+  stack,
+  suppressions,
+  tried,
+} = await import('./stack.ts');
 
 const { trusted, untrusted } = postfix.ports;
 
 function use(scheme, port = trusted[scheme], password = undefined) {
-  return stack.configure({ PROVIDER: 'smtp', SMTP_URL: smtpUrl(port, { scheme, password, query: scheme === 'smtp' ? '?starttls' : '' }) });
+  return stack.configure({
+    PROVIDER: 'smtp',
+    SMTP_URL: smtpUrl(port, { scheme, password, query: scheme === 'smtp' ? '?starttls' : '' }),
+  });
 }
 
 async function mailsTo(address) {
@@ -36,7 +52,9 @@ async function assertRecovers(scheme, id, to) {
 
 /** Tries a mail through a proxy with this fault. With smtps the proxy reads the whole dialogue, with STARTTLS only its beginning. */
 async function triedThrough(context, scheme, fault, intent) {
-  const proxy = Object.assign(await startProxy(trusted[scheme], scheme === 'smtps' ? postfix.secure : undefined), { fault });
+  const proxy = Object.assign(await startProxy(trusted[scheme], scheme === 'smtps' ? postfix.secure : undefined), {
+    fault,
+  });
   context.after(() => proxy.stop());
   await use(scheme, proxy.port);
   const [story] = await tried(intent);
@@ -79,10 +97,18 @@ test('a recipient whom Postfix does not know is left out and suppressed', async 
   await use('smtps');
   const to = ['nobody@example.org', somebody()];
   const [{ status, recipientsLeftOut }] = await tried(mail({ to }));
-  assert.deepEqual([status, recipientsLeftOut, await suppressions(to[0]), (await mailsTo(to[1])).length], ['sent', 1, ['bounced'], 1]);
+  assert.deepEqual(
+    [status, recipientsLeftOut, await suppressions(to[0]), (await mailsTo(to[1])).length],
+    ['sent', 1, ['bounced'], 1],
+  );
 });
 
-const both = (scheme, command) => ['command', 'reply'].map((loses) => [`the ${loses} of ${command}`, scheme, { at: new RegExp(`^${command}`, 'm'), loses }]);
+const both = (scheme, command) =>
+  ['command', 'reply'].map((loses) => [
+    `the ${loses} of ${command}`,
+    scheme,
+    { at: new RegExp(`^${command}`, 'm'), loses },
+  ]);
 
 const BEFORE_THE_DOT = [
   ['the greeting', 'smtps', { at: /^$/, loses: 'reply' }],
@@ -112,8 +138,15 @@ for (const [step, scheme, fault] of both('smtps', 'DATA')) {
 
 test('after a cut in the middle of the message, the mail goes out once, and nothing pauses', async (context) => {
   // More than the buffers of a connection hold, so that the Worker cannot have written the dot when the first bytes arrive.
-  const intent = mail({ attachments: [{ filename: 'large.pdf', content: randomBytes(18 * 2 ** 20).toString('base64') }] });
-  const { id, status, lastError } = await triedThrough(context, 'smtps', { at: /DATA\r\n.{100000}/s, loses: 'command' }, intent);
+  const intent = mail({
+    attachments: [{ filename: 'large.pdf', content: randomBytes(18 * 2 ** 20).toString('base64') }],
+  });
+  const { id, status, lastError } = await triedThrough(
+    context,
+    'smtps',
+    { at: /DATA\r\n.{100000}/s, loses: 'command' },
+    intent,
+  );
   assert.deepEqual([status, lastError, await pauses()], ['retry', 'unreachable', {}]);
   await assertRecovers('smtps', id, intent.to);
 });

@@ -1,7 +1,17 @@
 // A private Postfix on 127.0.0.1, with its settings, queue and certificates in a folder of its own. It delivers example.org into one
 // maildir. It has no SMTP client and asks no name server, so nothing can leave it.
 import { execFileSync } from 'node:child_process';
-import { chmodSync, chownSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  chownSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Part } from '../../npm/lib/part.mjs';
@@ -59,8 +69,21 @@ smtpd_relay_restrictions = reject_unauth_destination
 /** Makes `name.pem` and `name.key`: a certificate for 127.0.0.1 that `issuer` signs, or else an authority. */
 function certify(home: string, name: string, issuer?: string) {
   const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', `${name}.key`];
-  const leaf = ['-CA', `${issuer}.pem`, '-CAkey', `${issuer}.key`, '-addext', 'subjectAltName=IP:127.0.0.1', '-addext', 'basicConstraints=CA:FALSE'];
-  execFileSync('openssl', ['req', '-x509', '-subj', `/CN=${name}`, '-out', `${name}.pem`, ...key, ...(issuer ? leaf : [])], { cwd: home, stdio: 'pipe' });
+  const leaf = [
+    '-CA',
+    `${issuer}.pem`,
+    '-CAkey',
+    `${issuer}.key`,
+    '-addext',
+    'subjectAltName=IP:127.0.0.1',
+    '-addext',
+    'basicConstraints=CA:FALSE',
+  ];
+  execFileSync(
+    'openssl',
+    ['req', '-x509', '-subj', `/CN=${name}`, '-out', `${name}.pem`, ...key, ...(issuer ? leaf : [])],
+    { cwd: home, stdio: 'pipe' },
+  );
 }
 
 export async function startPostfix() {
@@ -82,19 +105,34 @@ export async function startPostfix() {
   writeFileSync(at('config/master.cf'), services);
   writeFileSync(at('config/main.cf'), settings(home));
   writeFileSync(at('config/mailboxes'), '!/^nobody@|^@/ inbox/\n');
-  writeFileSync(at('config/sasl/smtpd.conf'), `pwcheck_method: auxprop\nauxprop_plugin: sasldb\nsasldb_path: ${at('sasldb')}\nmech_list: PLAIN LOGIN\n`);
+  writeFileSync(
+    at('config/sasl/smtpd.conf'),
+    `pwcheck_method: auxprop\nauxprop_plugin: sasldb\nsasldb_path: ${at('sasldb')}\nmech_list: PLAIN LOGIN\n`,
+  );
   execFileSync(SASLPASSWD, ['-f', at('sasldb'), '-c', '-p', USER], { input: PASSWORD });
   chmodSync(at('sasldb'), 0o644);
   // It makes the folders of the queue.
   execFileSync('/usr/sbin/postfix', ['-c', at('config'), 'check'], { stdio: 'pipe' });
 
-  const master = new Part({ name: 'Postfix', program: MASTER, args: ['-c', at('config'), '-d'], logPath: at('master.log') });
-  await master.ready(() => existsSync(at('mail.log')) && readFileSync(at('mail.log'), 'utf8').includes('daemon started'), 30_000);
+  const master = new Part({
+    name: 'Postfix',
+    program: MASTER,
+    args: ['-c', at('config'), '-d'],
+    logPath: at('master.log'),
+  });
+  await master.ready(
+    () => existsSync(at('mail.log')) && readFileSync(at('mail.log'), 'utf8').includes('daemon started'),
+    30_000,
+  );
   const list = (folder: string) => (existsSync(at(folder)) ? readdirSync(at(folder)) : []);
   return {
     ports,
     caFile: at('trusted-ca.pem'),
-    secure: { key: readFileSync(at('trusted.key')), cert: readFileSync(at('trusted.pem')), ca: readFileSync(at('trusted-ca.pem')) },
+    secure: {
+      key: readFileSync(at('trusted.key')),
+      cert: readFileSync(at('trusted.pem')),
+      ca: readFileSync(at('trusted-ca.pem')),
+    },
     /** Whether it has delivered all that it took. */
     isIdle: () => ['incoming', 'active', 'deferred'].every((queue) => list(`queue/${queue}`).length === 0),
     /** The mails for an address. A maildir ends lines with LF. */

@@ -13,12 +13,27 @@ import emulator from 'aws-ses-v2-local';
 import { request } from '../e2e/control.mjs';
 import { freePort } from '../e2e/ports.mjs';
 import { assertReadsAs, FILES, HARD, lines, summary } from './hard-mail.ts';
-import { assertKept, assertNotRepeated, assertUntold, mail, operator, pauses, resume, sent, somebody, stack, suppressions, tried } from './stack.ts';
+import {
+  assertKept,
+  assertNotRepeated,
+  assertUntold,
+  mail,
+  operator,
+  pauses,
+  resume,
+  sent,
+  somebody,
+  stack,
+  suppressions,
+  tried,
+} from './stack.ts';
 
 const REGION = 'eu-west-1';
 const TOPIC = `arn:aws:sns:${REGION}:123456789012:sealpost`;
 const CREDENTIALS = { accessKeyId: 'AKIDEXAMPLE', secretAccessKey: 'a/test+secret' };
-const [KEY, CERTIFICATE] = ['sns.key', 'sns.pem'].map((name) => readFileSync(join(import.meta.dirname, 'certificates', name)));
+const [KEY, CERTIFICATE] = ['sns.key', 'sns.pem'].map((name) =>
+  readFileSync(join(import.meta.dirname, 'certificates', name)),
+);
 
 // With it, the emulator would pass every mail on.
 delete process.env.SMTP_TRANSPORT;
@@ -40,8 +55,15 @@ describe('Amazon SES', () => {
     }
     const call = { method, url, headers, body: await buffer(incoming) };
     calls.push(call);
-    if (fault?.status) return response.writeHead(fault.status, { 'x-amzn-ErrorType': fault.type }).end(JSON.stringify({ message: fault.message }));
-    const answer = await request(urlOf(ses) + url, { method, headers: { authorization: headers.authorization }, body: call.body });
+    if (fault?.status)
+      return response
+        .writeHead(fault.status, { 'x-amzn-ErrorType': fault.type })
+        .end(JSON.stringify({ message: fault.message }));
+    const answer = await request(urlOf(ses) + url, {
+      method,
+      headers: { authorization: headers.authorization },
+      body: call.body,
+    });
     call.messageId = answer.body.MessageId;
     if (fault === 'lost') response.destroy();
     else response.writeHead(answer.status, { 'content-type': 'application/json' }).end(JSON.stringify(answer.body));
@@ -74,10 +96,22 @@ describe('Amazon SES', () => {
   });
 
   async function assertSigned({ method, url, headers, body }, credentials) {
-    const signer = new SignatureV4({ service: 'ses', region: REGION, credentials, sha256: Sha256, applyChecksum: false });
+    const signer = new SignatureV4({
+      service: 'ses',
+      region: REGION,
+      credentials,
+      sha256: Sha256,
+      applyChecksum: false,
+    });
     const signingDate = new Date(headers['x-amz-date'].replace(/(....)(..)(..T..)(..)/, '$1-$2-$3:$4:'));
-    const unsigned = { method, path: url, headers: { host: headers.host, 'content-type': headers['content-type'] }, body };
-    for (const [name, value] of Object.entries((await signer.sign(unsigned, { signingDate })).headers)) assert.equal(headers[name], value, name);
+    const unsigned = {
+      method,
+      path: url,
+      headers: { host: headers.host, 'content-type': headers['content-type'] },
+      body,
+    };
+    for (const [name, value] of Object.entries((await signer.sign(unsigned, { signingDate })).headers))
+      assert.equal(headers[name], value, name);
     assert.ok(Math.abs(Date.now() - signingDate) < 300_000, 'AWS takes a signature for five minutes');
   }
 
@@ -92,11 +126,19 @@ describe('Amazon SES', () => {
       SigningCertURL: `${urlOf(front)}/SimpleNotificationService-test.pem`,
       ...fields,
     };
-    const names = ['Message', 'MessageId', 'Subject', 'SubscribeURL', 'Timestamp', 'Token', 'TopicArn', 'Type'].filter((name) => name in message);
+    const names = ['Message', 'MessageId', 'Subject', 'SubscribeURL', 'Timestamp', 'Token', 'TopicArn', 'Type'].filter(
+      (name) => name in message,
+    );
     const text = names.map((name) => `${name}\n${message[name]}\n`).join('');
-    const Signature = sign(message.SignatureVersion === '1' ? 'sha1' : 'sha256', Buffer.from(text), key).toString('base64');
+    const Signature = sign(message.SignatureVersion === '1' ? 'sha1' : 'sha256', Buffer.from(text), key).toString(
+      'base64',
+    );
     const headers = { 'content-type': 'text/plain; charset=UTF-8', 'x-amz-sns-message-type': message.Type };
-    return stack.fetch('/v1/receipts/ses', { method: 'POST', headers, body: JSON.stringify({ ...message, Signature, ...forged }) });
+    return stack.fetch('/v1/receipts/ses', {
+      method: 'POST',
+      headers,
+      body: JSON.stringify({ ...message, Signature, ...forged }),
+    });
   }
 
   const subscription = (server = front) => ({
@@ -116,11 +158,17 @@ describe('Amazon SES', () => {
       destination: Object.values(Destination).flat(),
       tags: Object.fromEntries(EmailTags.map(({ Name, Value }) => [Name, [Value]])),
     };
-    return { Message: JSON.stringify({ eventType, mail: about, [eventType.toLowerCase()]: { timestamp, ...details } }) };
+    return {
+      Message: JSON.stringify({ eventType, mail: about, [eventType.toLowerCase()]: { timestamp, ...details } }),
+    };
   }
 
   const bounce = (call, ...to) =>
-    event(call, 'Bounce', { bounceType: 'Permanent', bounceSubType: 'General', bouncedRecipients: to.map((emailAddress) => ({ emailAddress })) });
+    event(call, 'Bounce', {
+      bounceType: 'Permanent',
+      bounceSubType: 'General',
+      bouncedRecipients: to.map((emailAddress) => ({ emailAddress })),
+    });
 
   test("the emulator takes a mail with a stored file and reads it as it went in, and AWS's signer gives its signature", async () => {
     const [{ id, status, provider, providerMessageId }] = await tried(mail(HARD));
@@ -129,12 +177,19 @@ describe('Amazon SES', () => {
     await assertSigned(call, CREDENTIALS);
 
     const { Content, Destination, EmailTags, ConfigurationSetName } = JSON.parse(call.body);
-    const [ToAddresses, CcAddresses, BccAddresses] = [HARD.to, HARD.cc, HARD.bcc].map((list) => list.map(({ email }) => email));
+    const [ToAddresses, CcAddresses, BccAddresses] = [HARD.to, HARD.cc, HARD.bcc].map((list) =>
+      list.map(({ email }) => email),
+    );
     assert.deepEqual([Destination, ConfigurationSetName], [{ ToAddresses, CcAddresses, BccAddresses }, 'events']);
-    assert.deepEqual(Object.fromEntries(EmailTags.map(({ Name, Value }) => [Name, Value])), { sealpost_env: 'local', sealpost_id: id });
+    assert.deepEqual(Object.fromEntries(EmailTags.map(({ Name, Value }) => [Name, Value])), {
+      sealpost_env: 'local',
+      sealpost_id: id,
+    });
     await assertReadsAs(Buffer.from(Content.Raw.Data, 'base64'), HARD);
 
-    const stored = (await request(`${urlOf(ses)}/store`)).body.emails.find(({ messageId }) => messageId === providerMessageId);
+    const stored = (await request(`${urlOf(ses)}/store`)).body.emails.find(
+      ({ messageId }) => messageId === providerMessageId,
+    );
     assert.deepEqual([stored.subject, lines(stored.body.text)], [HARD.content.subject, lines(HARD.content.text)]);
     assert.deepEqual(
       stored.attachments.map((file) => summary({ ...file, content: Buffer.from(file.content, 'base64') })),
@@ -143,7 +198,11 @@ describe('Amazon SES', () => {
   });
 
   test('a wrong key pauses, and the second try is signed anew over the same bytes', async () => {
-    fault = { status: 403, type: 'InvalidSignatureException', message: 'The request signature we calculated does not match.' };
+    fault = {
+      status: 403,
+      type: 'InvalidSignatureException',
+      message: 'The request signature we calculated does not match.',
+    };
     const [story] = await tried(mail(HARD));
     await assertKept(story, 'unauthorized');
     await assertUntold(story.id, [CREDENTIALS.secretAccessKey]);
@@ -199,7 +258,9 @@ describe('Amazon SES', () => {
       'another key, version 1': [{ ...bounced, SignatureVersion: '1' }, { key }],
       'a changed message': [{ Message: '{}' }, { forged: bounced }],
       'another topic': [{ ...bounced, TopicArn: `${TOPIC}-2` }],
-      'a certificate elsewhere': [{ ...bounced, SigningCertURL: `${urlOf(stranger)}/SimpleNotificationService-test.pem` }],
+      'a certificate elsewhere': [
+        { ...bounced, SigningCertURL: `${urlOf(stranger)}/SimpleNotificationService-test.pem` },
+      ],
       'a forged subscription': [subscription(), { key }],
       'a subscription to another topic': [{ ...subscription(), TopicArn: `${TOPIC}-2` }],
       'a subscription elsewhere': [subscription(stranger)],

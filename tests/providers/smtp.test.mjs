@@ -9,11 +9,26 @@ import { freePort } from '../e2e/ports.mjs';
 import { PASSWORD, smtpUrl, USER } from './account.ts';
 import { assertReadsAs, HARD, LONG } from './hard-mail.ts';
 import { FINAL_DOT, startProxy } from './proxy.ts';
-import { assertKept, assertNotRepeated, assertUntold, mail, operator, pauses, resume, sent, somebody, soon, stack, suppressions, tried } from './stack.ts';
+import {
+  assertKept,
+  assertNotRepeated,
+  assertUntold,
+  mail,
+  operator,
+  pauses,
+  resume,
+  sent,
+  somebody,
+  soon,
+  stack,
+  suppressions,
+  tried,
+} from './stack.ts';
 
 const IN_A_ROW = { CALLS_AT_ONCE: 1, SUBREQUEST_BUDGET: 50, PROVIDER_TIMEOUT_MS: 10_000 };
 
-const refusal = (reply) => reply && Object.assign(new Error(reply.slice(4)), { responseCode: Number(reply.slice(0, 3)) });
+const refusal = (reply) =>
+  reply && Object.assign(new Error(reply.slice(4)), { responseCode: Number(reply.slice(0, 3)) });
 
 /**
  * Starts a server behind a proxy for one test, and makes it the provider. `replies` are its refusals, by `greeting`, `AUTH`, `MAIL`,
@@ -42,7 +57,12 @@ async function startSmtp(context, { replies = {}, fault, options } = {}) {
       const raw = await buffer(stream).catch(done);
       if (!raw) return;
       if (smtp.replies.dot) return done(refusal(smtp.replies.dot));
-      smtp.mails.push({ raw, from: envelope.mailFrom.address, to: envelope.rcptTo.map(({ address }) => address), method: user });
+      smtp.mails.push({
+        raw,
+        from: envelope.mailFrom.address,
+        to: envelope.rcptTo.map(({ address }) => address),
+        method: user,
+      });
       done(null, `Ok: queued as Q${smtp.mails.length}`);
     },
   });
@@ -113,7 +133,10 @@ describe('SMTP', () => {
     const smtp = await startSmtp(context, { fault: { at: /\r\n\.\r\n./s, loses: 'command' } });
     await smtp.use(IN_A_ROW);
     const stories = await tried(mail(), mail());
-    assert.deepEqual([stories.map(({ status }) => status), smtp.mails.length, smtp.connections, await pauses()], [['sent', 'sent'], 2, 2, {}]);
+    assert.deepEqual(
+      [stories.map(({ status }) => status), smtp.mails.length, smtp.connections, await pauses()],
+      [['sent', 'sent'], 2, 2, {}],
+    );
   });
 
   for (const [maxClients, connections] of [
@@ -144,12 +167,31 @@ describe('SMTP', () => {
     ['4xx at EHLO', 'service_unavailable', { fault: { at: /^EHLO .*\r\n$/, answers: '451 4.3.0 Try later' } }],
     ['4xx at AUTH', 'service_unavailable', { replies: { AUTH: '454 4.7.0 Temporary authentication failure' } }],
     ['4xx at MAIL FROM', 'service_unavailable', { replies: { MAIL: '451 4.3.0 Try later' } }],
-    ['a server that stays silent', 'unreachable', { fault: { at: /^EHLO/, answers: '250-more follows' } }, () => ({ PROVIDER_TIMEOUT_MS: 200 })],
+    [
+      'a server that stays silent',
+      'unreachable',
+      { fault: { at: /^EHLO/, answers: '250-more follows' } },
+      () => ({ PROVIDER_TIMEOUT_MS: 200 }),
+    ],
     ['no connection', 'unreachable', {}, async () => ({ SMTP_URL: smtpUrl(await freePort()) })],
     ['530 without a login', 'unauthorized', {}, (port) => ({ SMTP_URL: `smtp://127.0.0.1:${port}` })],
-    ['a refused sender', 'domain_not_verified', { replies: { MAIL: '553 5.7.1 Sender address rejected: not owned by user' } }],
-    ['no STARTTLS', 'tls_failed', { options: { disabledCommands: ['STARTTLS'] } }, (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) })],
-    ['a certificate that nobody signed', 'tls_failed', {}, (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) })],
+    [
+      'a refused sender',
+      'domain_not_verified',
+      { replies: { MAIL: '553 5.7.1 Sender address rejected: not owned by user' } },
+    ],
+    [
+      'no STARTTLS',
+      'tls_failed',
+      { options: { disabledCommands: ['STARTTLS'] } },
+      (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) }),
+    ],
+    [
+      'a certificate that nobody signed',
+      'tls_failed',
+      {},
+      (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) }),
+    ],
   ];
   for (const [name, reason, behaviour, settings] of PAUSING) {
     test(`${name} pauses with ${reason} and keeps the mail`, async (context) => {
@@ -166,7 +208,12 @@ describe('SMTP', () => {
     await smtp.use({ SMTP_URL: smtpUrl(smtp.proxy.port, { password }) });
     const [story] = await tried(intent);
     await assertKept(story, 'unauthorized');
-    await assertUntold(story.id, [password, encodeURIComponent(password), btoa(password), btoa(`\0${USER}\0${password}`)]);
+    await assertUntold(story.id, [
+      password,
+      encodeURIComponent(password),
+      btoa(password),
+      btoa(`\0${USER}\0${password}`),
+    ]);
     await assertRecovers(smtp, story.id, [intent.to]);
   });
 
@@ -179,14 +226,23 @@ describe('SMTP', () => {
     ['5xx at DATA', 'retry', 'refusal_unexplained', { fault: { at: /DATA\r\n$/, answers: '554 5.5.0 No' } }],
     ['5xx after the dot', 'failed', 'refused_by_server', { replies: { dot: '554 5.7.1 Spam' } }],
     ['552 after the dot', 'failed', 'request_too_large', { replies: { dot: '552 5.3.4 Message too big' } }],
-    ['"No such user" for the only recipient', 'failed', 'recipient_unknown', { replies: { RCPT: '550 No such user' } }, ['bounced']],
+    [
+      '"No such user" for the only recipient',
+      'failed',
+      'recipient_unknown',
+      { replies: { RCPT: '550 No such user' } },
+      ['bounced'],
+    ],
   ];
   for (const [name, status, code, behaviour, suppressed = []] of ABOUT_ONE_MAIL) {
     test(`after ${name} the mail is ${status} with ${code}, and nothing pauses`, async (context) => {
       await startSmtp(context, behaviour);
       const intent = mail();
       const [story] = await tried(intent);
-      assert.deepEqual([story.status, story.lastError, await pauses(), await suppressions(intent.to)], [status, code, {}, suppressed]);
+      assert.deepEqual(
+        [story.status, story.lastError, await pauses(), await suppressions(intent.to)],
+        [status, code, {}, suppressed],
+      );
     });
   }
 
@@ -206,7 +262,9 @@ describe('SMTP', () => {
 
   test('refused recipients are left out and named, the unknown one is suppressed, and the others get the mail', async (context) => {
     const to = Array.from({ length: 4 }, somebody);
-    const smtp = await startSmtp(context, { replies: { [to[1]]: '550 5.1.1 Mailbox unavailable', [to[2]]: '550 5.7.1 Refused by policy' } });
+    const smtp = await startSmtp(context, {
+      replies: { [to[1]]: '550 5.1.1 Mailbox unavailable', [to[2]]: '550 5.7.1 Refused by policy' },
+    });
     const [{ id, status, recipientsLeftOut }] = await tried(mail({ to }));
     assert.deepEqual([status, recipientsLeftOut, smtp.recipients()], ['sent', 2, [[to[0], to[3]]]]);
     const { recipients } = await operator(`/v1/intents/${id}/timeline`);

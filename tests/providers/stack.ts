@@ -40,7 +40,13 @@ export async function operator(path: string, body?: object) {
 export const somebody = (): string => `${randomUUID()}@example.org`;
 
 export function mail(more: object = {}) {
-  return { family: 'report', idempotencyKey: randomUUID(), to: somebody(), content: { subject: 'Hello', text: 'Good news.' }, ...more };
+  return {
+    family: 'report',
+    idempotencyKey: randomUUID(),
+    to: somebody(),
+    content: { subject: 'Hello', text: 'Good news.' },
+    ...more,
+  };
 }
 
 function reaches(id: string, what: string, isThere: (story: Story) => boolean): Promise<Story> {
@@ -58,7 +64,13 @@ export async function tried(...intents: object[]): Promise<Story[]> {
   const ids: string[] = await record(stack, intents);
   const stories = [];
   for (const id of ids)
-    stories.push(await reaches(id, 'the mail was tried', ({ status, lastError }) => !BUSY.includes(status) || (status === 'pending' && lastError !== null)));
+    stories.push(
+      await reaches(
+        id,
+        'the mail was tried',
+        ({ status, lastError }) => !BUSY.includes(status) || (status === 'pending' && lastError !== null),
+      ),
+    );
   return stories;
 }
 
@@ -99,7 +111,19 @@ export async function suppressions(address: string): Promise<string[]> {
 
 /** None of these texts is in the Worker's log, or in what it says about this mail and about itself. */
 export async function assertUntold(id: string, secrets: string[]) {
-  const paths = [`/v1/intents/${id}`, `/v1/intents/${id}/timeline`, `/v1/explain/${id}`, '/v1/pauses', '/v1/causes', '/v1/alarms', '/health'];
-  const told = [...(await Promise.all(paths.map(async (path) => [path, JSON.stringify(await operator(path))]))), ['the log', stack.workerLog()]];
-  for (const [place, text] of told) for (const secret of secrets) assert.ok(!text.includes(secret), `${place} has ${secret}`);
+  const paths = [
+    `/v1/intents/${id}`,
+    `/v1/intents/${id}/timeline`,
+    `/v1/explain/${id}`,
+    '/v1/pauses',
+    '/v1/causes',
+    '/v1/alarms',
+    '/health',
+  ];
+  const told = [
+    ...(await Promise.all(paths.map(async (path) => [path, JSON.stringify(await operator(path))]))),
+    ['the log', stack.workerLog()],
+  ];
+  for (const [place, text] of told)
+    for (const secret of secrets) assert.ok(!text.includes(secret), `${place} has ${secret}`);
 }

@@ -27,8 +27,12 @@ test('their code and tests name no module and no file that the crates lack', () 
     if (path.startsWith('decisions')) modules.push(...named(/\bsuper::(?!super)([a-z_]+)::/g));
     const files = named(/include_(?:str|bytes)!\("(.*?)"/g).filter((file) => !existsSync(join(cwd, path, '..', file)));
     // The root of `decisions` also has the modules of `mail`.
-    const ofMail = path.startsWith('decisions') ? globSync('*', { cwd: join(cwd, 'src/mail') }).map((name) => name.replace('.rs', '')) : [];
-    return [...modules.filter((name) => ![...PURE, ...DECISIONS, ...ofMail].includes(name)), ...files].map((name) => `${path}: ${name}`);
+    const ofMail = path.startsWith('decisions')
+      ? globSync('*', { cwd: join(cwd, 'src/mail') }).map((name) => name.replace('.rs', ''))
+      : [];
+    return [...modules.filter((name) => ![...PURE, ...DECISIONS, ...ofMail].includes(name)), ...files].map(
+      (name) => `${path}: ${name}`,
+    );
   });
   assert.deepEqual(lacking, []);
 });

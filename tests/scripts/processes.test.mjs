@@ -20,7 +20,12 @@ after(() => rmSync(home, { recursive: true }));
 // A slim container has no `ps`, and no other tool may take its place.
 process.env.PATH = '';
 
-const running = (code) => ({ name: 'worker', program: process.execPath, args: ['-e', code], logPath: join(home, 'log') });
+const running = (code) => ({
+  name: 'worker',
+  program: process.execPath,
+  args: ['-e', code],
+  logPath: join(home, 'log'),
+});
 
 async function listen(context) {
   const server = createServer((socket) => socket.resume()).listen(0, '127.0.0.1');
@@ -34,7 +39,10 @@ test("a killed supervisor takes its parts' children with it", { timeout: WAIT_MS
   const child = `net.connect(${server.address().port}, '127.0.0.1')`;
   const part = running(`child_process.spawn(process.execPath, ['-e', ${JSON.stringify(child)}])`);
   const module = JSON.stringify(import.meta.resolve('../../npm/lib/part.mjs'));
-  const supervisor = spawn(process.execPath, ['-e', `import(${module}).then(({ Part }) => new Part(${JSON.stringify(part)}))`]);
+  const supervisor = spawn(process.execPath, [
+    '-e',
+    `import(${module}).then(({ Part }) => new Part(${JSON.stringify(part)}))`,
+  ]);
   const [socket] = await once(server, 'connection');
   context.after(() => socket.destroy());
   supervisor.kill('SIGKILL');

@@ -7,19 +7,35 @@ import { ADDRESSES_MAX } from '../../npm/suppress/rows.ts';
 /** Each entry as `local part:reason`, and then the places that are left out. */
 function read(content, name = 'list.csv', reason = undefined) {
   const { entries, leftOut } = readList(Buffer.from(content), name, reason);
-  return [...entries.map((entry) => `${entry.address.replace('@x.example', '')}:${entry.reason}`), ...leftOut.map(({ at }) => at)].join(' ');
+  return [
+    ...entries.map((entry) => `${entry.address.replace('@x.example', '')}:${entry.reason}`),
+    ...leftOut.map(({ at }) => at),
+  ].join(' ');
 }
 
 const [A, B, C, D] = [...'abcd'].map((letter) => `${letter}@x.example`);
 const SENDGRID = `status,reason,email,created\n550,"Refused,\nask <${D}>",${A},1\n4.2.2,later,${B},1\n5.7.1,listed,${C},1`;
-const ses = (EmailAddress, Reason, NextToken) => JSON.stringify({ SuppressedDestinationSummaries: [{ EmailAddress, Reason }], NextToken }, null, 2);
+const ses = (EmailAddress, Reason, NextToken) =>
+  JSON.stringify({ SuppressedDestinationSummaries: [{ EmailAddress, Reason }], NextToken }, null, 2);
 
 const READ = [
-  ['Resend', `id,email,origin,source_id,created_at\n1,${A},bounce,,\n2,${B},complaint,,\n3,${C},manual,,`, 'a:bounced b:complained c:manual'],
-  ['one page of several', JSON.stringify({ has_more: true, data: [{ email: A, origin: 'bounce', source_id: null }] }), 'a:bounced 2'],
+  [
+    'Resend',
+    `id,email,origin,source_id,created_at\n1,${A},bounce,,\n2,${B},complaint,,\n3,${C},manual,,`,
+    'a:bounced b:complained c:manual',
+  ],
+  [
+    'one page of several',
+    JSON.stringify({ has_more: true, data: [{ email: A, origin: 'bounce', source_id: null }] }),
+    'a:bounced 2',
+  ],
   ['SES, two pages', ses(A, 'BOUNCE', 'next') + ses(B, 'COMPLAINT'), 'a:bounced b:complained'],
   ['SES as text', `SUPPRESSEDDESTINATIONSUMMARIES\t${A}\t2026-04-10T21:03:05Z\tCOMPLAINT`, 'a:complained'],
-  ['SES as a table', `----\n| ListSuppressedDestinations |\n|| EmailAddress | Reason ||\n|+--+--+|\n|| ${A} | BOUNCE ||`, 'a:bounced'],
+  [
+    'SES as a table',
+    `----\n| ListSuppressedDestinations |\n|| EmailAddress | Reason ||\n|+--+--+|\n|| ${A} | BOUNCE ||`,
+    'a:bounced',
+  ],
   [
     'Postmark',
     `Email Address,Suppression Reason,Origin\n${A},HardBounce,Recipient\nx,HardBounce,Recipient\n${B},ManualSuppression,Recipient\n${C},ManualSuppression,Customer`,
@@ -33,41 +49,80 @@ const READ = [
   ["SendGrid's bounces", SENDGRID, 'a:bounced 4 5', 'suppression_bounces (1).csv'],
   ['a reply that proves a bounce', `status,reason,email\n5.1.1,gone,${A}\n550,no,${B}`, 'a:bounced 3'],
   ["SendGrid's spam reports", `ip,email,created\n,${A},1`, 'a:complained'],
-  ["SendGrid's invalid addresses", `reason,email,created\nUnknown domain,${A},1`, 'a:bounced', 'suppression_invalid_emails.csv'],
-  ["Mailgun's bounces and unsubscribes", `address,code,error,created_at\n${A},550,no,\naddress,tags,created_at\n${B},*,`, 'a:bounced b:unsubscribed'],
+  [
+    "SendGrid's invalid addresses",
+    `reason,email,created\nUnknown domain,${A},1`,
+    'a:bounced',
+    'suppression_invalid_emails.csv',
+  ],
+  [
+    "Mailgun's bounces and unsubscribes",
+    `address,code,error,created_at\n${A},550,no,\naddress,tags,created_at\n${B},*,`,
+    'a:bounced b:unsubscribed',
+  ],
   ["Mailgun's complaints", `address,created_at\n${A},"Fri, 21 Oct 2026"`, 'a:complained', 'complaints.csv'],
-  ['contacts', `email,first_name,unsubscribed\n${A},Hard,false\n${B},Bo,true`, 'b:unsubscribed 2', 'list.csv', 'bounced'],
-  ['activity', `from,to,last_event\n${D},${A},delivered\n${D},${B},bounced\n${D},${C},unheard_of`, 'b:bounced 2 4', 'list.csv', 'manual'],
+  [
+    'contacts',
+    `email,first_name,unsubscribed\n${A},Hard,false\n${B},Bo,true`,
+    'b:unsubscribed 2',
+    'list.csv',
+    'bounced',
+  ],
+  [
+    'activity',
+    `from,to,last_event\n${D},${A},delivered\n${D},${B},bounced\n${D},${C},unheard_of`,
+    'b:bounced 2 4',
+    'list.csv',
+    'manual',
+  ],
   ['a reply about the sender', `reason,email\n550 5.1.0 Sender address rejected: User unknown,${A}`, '2'],
   ['an unsubscription that was entered by hand', `email,source\n${A},manual`, 'a:unsubscribed', 'unsubscribes.csv'],
-  ['bullets, and a reason within an address', `- spam.${A}\n2. b@bounce.example`, 'spam.a:manual b@bounce.example:manual'],
+  [
+    'bullets, and a reason within an address',
+    `- spam.${A}\n2. b@bounce.example`,
+    'spam.a:manual b@bounce.example:manual',
+  ],
   ['a reactivation', `${A},bounce\n${B},bounce\n${A},reactivated`, 'b:bounced 3 1'],
   ['senders only', `from,subject\n${A},Hello`, '2', 'bounces.csv'],
   ['a sender without a header', `${D},${A},bounce\n${B},550 5.1.1 <${C}>`, 'b:bounced 1'],
-  ['a typed list', `# ours\n"L, Ada" <${A}>; Bo <${B}>\n\n mailto:${C}  O'${D}\n${A.toUpperCase()}\nask ${D} first`, "a:manual b:manual c:manual o'd:manual 6"],
+  [
+    'a typed list',
+    `# ours\n"L, Ada" <${A}>; Bo <${B}>\n\n mailto:${C}  O'${D}\n${A.toUpperCase()}\nask ${D} first`,
+    "a:manual b:manual c:manual o'd:manual 6",
+  ],
   ['a title', `sep=;\nAccount;${D}\n\nName;E-Mail-Adresse\nL, Ada;${A}`, 'a:manual 2'],
   ['a stray quotation mark', `email,note\n${A},"x\n${B},y\n${C},"z"`, 'b:manual c:manual 2'],
   ['two stray quotation marks', `email,note\n${A},"x\n${B},y\n${C},z"`, 'a:manual 3 4'],
   ['Windows-1252', Buffer.from('a@bücher.example', 'latin1'), 'a@bücher.example:manual'],
 ];
-for (const [what, content, expected, name, reason] of READ) test(`reads ${what}`, () => assert.equal(read(content, name, reason), expected));
+for (const [what, content, expected, name, reason] of READ)
+  test(`reads ${what}`, () => assert.equal(read(content, name, reason), expected));
 
 const REFUSED = [
   ['blocks', SENDGRID, /--reason/, 'suppression_blocks.csv'],
   ['an export of an unknown kind', `address,created_at\n${A},1`, /--reason/],
   ['an allowlist by its name', A, /allowlist/, 'whitelists.csv', 'manual'],
   ['an allowlist by its columns', `address,domain\n${A},`, /allowlist/, 'list.csv', 'manual'],
-  ['an allowlist as JSON', JSON.stringify({ items: [{ value: A, reason: '', type: 'address', createdAt: '' }] }), /allowlist/],
+  [
+    'an allowlist as JSON',
+    JSON.stringify({ items: [{ value: A, reason: '', type: 'address', createdAt: '' }] }),
+    /allowlist/,
+  ],
   ['a spreadsheet', 'PK\x03\x04\x14\0', /save it as CSV/],
   ['an empty file', '\n', /is empty/],
   ['a reason in a heading', `# Unsubscribed\n${A}`, /--reason/],
   ['a reason in a note', `email,notes\n${A},unsubscribed by phone`, /--reason/],
   ['half of a JSON file', `[{"email": "${A}"`, /cut off/],
   // Its first row would be refused as that of an allowlist.
-  ['too many rows before it reads one', `address,domain\n${'"a@b",\n'.repeat(ADDRESSES_MAX + 1)}`, /more than 1,000,000/],
+  [
+    'too many rows before it reads one',
+    `address,domain\n${'"a@b",\n'.repeat(ADDRESSES_MAX + 1)}`,
+    /more than 1,000,000/,
+  ],
   ['too many addresses', `${'a@b '.repeat(1_000)}\n`.repeat(ADDRESSES_MAX / 1_000 + 1), /more than 1,000,000/],
 ];
-for (const [what, content, said, name, reason] of REFUSED) test(`refuses ${what}`, () => assert.throws(() => read(content, name, reason), said));
+for (const [what, content, said, name, reason] of REFUSED)
+  test(`refuses ${what}`, () => assert.throws(() => read(content, name, reason), said));
 
 test('however a table is saved, each good row is read and each broken one is named by its line', () => {
   let seed = 1;

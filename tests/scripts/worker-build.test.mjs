@@ -18,6 +18,13 @@ test('a build of other sources serves nothing', () => {
 });
 
 test('no dependency of the tools changes how the Worker reads and writes JSON', async () => {
-  const { stdout } = await mustRun('cargo tree', 'cargo', ['tree', '--locked', ...WASM_PACKAGES, '--invert=serde_json', '--depth=0', '--format={f}']);
+  const { stdout } = await mustRun('cargo tree', 'cargo', [
+    'tree',
+    '--locked',
+    ...WASM_PACKAGES,
+    '--invert=serde_json',
+    '--depth=0',
+    '--format={f}',
+  ]);
   assert.equal(stdout.trim(), 'default,float_roundtrip,std');
 });

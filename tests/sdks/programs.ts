@@ -21,10 +21,32 @@ interface Language {
 }
 
 export const LANGUAGES = {
-  ruby: { source: 'call.rb', install: ['gem install --no-document --install-dir gems resend:1.10.0'], start: 'ruby call.rb', env: { GEM_HOME: 'gems' } },
-  php: { source: 'call.php', manifest: 'composer.json', install: ['composer update --no-interaction --no-plugins --no-scripts'], start: 'php call.php' },
-  go: { source: 'call.go', manifest: 'go.mod', install: ['go mod tidy', 'go mod vendor'], build: 'go build -buildvcs=false -o call', start: './call' },
-  rust: { source: 'call.rs', manifest: 'Cargo.toml', install: ['cargo fetch'], build: 'cargo build --offline --target-dir out', start: 'out/debug/call' },
+  ruby: {
+    source: 'call.rb',
+    install: ['gem install --no-document --install-dir gems resend:1.10.0'],
+    start: 'ruby call.rb',
+    env: { GEM_HOME: 'gems' },
+  },
+  php: {
+    source: 'call.php',
+    manifest: 'composer.json',
+    install: ['composer update --no-interaction --no-plugins --no-scripts'],
+    start: 'php call.php',
+  },
+  go: {
+    source: 'call.go',
+    manifest: 'go.mod',
+    install: ['go mod tidy', 'go mod vendor'],
+    build: 'go build -buildvcs=false -o call',
+    start: './call',
+  },
+  rust: {
+    source: 'call.rs',
+    manifest: 'Cargo.toml',
+    install: ['cargo fetch'],
+    build: 'cargo build --offline --target-dir out',
+    start: 'out/debug/call',
+  },
   dotnet: {
     source: 'call.cs',
     manifest: 'call.csproj',
@@ -35,7 +57,10 @@ export const LANGUAGES = {
   },
   python: {
     source: 'call.py',
-    install: ['python3 -m venv --clear venv', 'venv/bin/pip install --disable-pip-version-check django-anymail==15.3 django==5.2.20 svix==2.9.1'],
+    install: [
+      'python3 -m venv --clear venv',
+      'venv/bin/pip install --disable-pip-version-check django-anymail==15.3 django==5.2.20 svix==2.9.1',
+    ],
     start: 'venv/bin/python call.py',
   },
 } satisfies Record<string, Language>;
@@ -66,7 +91,8 @@ export async function prepare(language: Language): Promise<void> {
   if (manifest && missing.length > 0) writeFileSync(join(cwd, manifest), textOf(manifest));
   for (const [tool, ...args] of missing.map(words)) {
     const { code, stdout, stderr } = await run(tool, args, { cwd, env });
-    if (code !== 0) throw new Unavailable(`${tool} ${args[0]} failed: ${(stderr || stdout).replace(/\s+/g, ' ').trim().slice(-300)}`);
+    if (code !== 0)
+      throw new Unavailable(`${tool} ${args[0]} failed: ${(stderr || stdout).replace(/\s+/g, ' ').trim().slice(-300)}`);
   }
   writeFileSync(stamp, '');
   if (!build) return;

@@ -15,7 +15,12 @@ const CALENDAR = Buffer.from('BEGIN:VCALENDAR\r\nVERSION:2.0\r\nSUMMARY:Grüße\
 /** Symfony's Mime component, which Laravel uses too, encodes and folds it. */
 const LONG = 'Größenänderung'.repeat(12);
 
-const file = (filename, content_type, bytes, more) => ({ filename, content_type, content: bytes.toString('base64'), ...more });
+const file = (filename, content_type, bytes, more) => ({
+  filename,
+  content_type,
+  content: bytes.toString('base64'),
+  ...more,
+});
 const invoice = (filename) => ({ attachments: [file(filename, 'application/pdf', Buffer.from('%PDF-1.7'))] });
 
 /**
@@ -41,15 +46,36 @@ const MAILS = {
     },
   },
   'a reply address': { mail: { reply_to: 'Jörg Müller <help@acme.test>' } },
-  'headers that the mail system sets': { mail: { headers: { ...headers, 'Idempotency-Key': 'k1', 'Return-Path': 'back@acme.test' } }, arrives: { headers } },
+  'headers that the mail system sets': {
+    mail: { headers: { ...headers, 'Idempotency-Key': 'k1', 'Return-Path': 'back@acme.test' } },
+    arrives: { headers },
+  },
   'a tab in the subject': { mail: { subject: 'one\ttwo' }, direct: { subject: 'one two' } },
   'a slash in the name of a file': { mail: invoice('2026/001.pdf'), direct: invoice('2026_001.pdf') },
   "quotation marks in the sender's name": { mail: { from: '"Acme" status <shop@acme.test>' } },
-  'a folded header': { only: /SDK/, mail: { headers: { 'X-Note': 'one\r\n two' } }, direct: { headers: { 'X-Note': 'one two' } } },
-  'a long header': { only: /Symfony|Laravel/, mail: { headers: { 'X-Note': LONG } }, direct: {}, arrives: { headers: { 'X-Note': LONG } } },
+  'a folded header': {
+    only: /SDK/,
+    mail: { headers: { 'X-Note': 'one\r\n two' } },
+    direct: { headers: { 'X-Note': 'one two' } },
+  },
+  'a long header': {
+    only: /Symfony|Laravel/,
+    mail: { headers: { 'X-Note': LONG } },
+    direct: {},
+    arrives: { headers: { 'X-Note': LONG } },
+  },
   // The second is only in the header.
-  'two reply addresses': { only: /Symfony/, mail: { reply_to: ['a@acme.test', 'b@acme.test'] }, arrives: { replyTo: ['a@acme.test', 'b@acme.test'] } },
-  'tags without names': { only: /Symfony/, mail: { labels: ['a', 'b'] }, direct: {}, arrives: { tags: { 'X-Tag': 'a', 'X-Tag_2': 'b' } } },
+  'two reply addresses': {
+    only: /Symfony/,
+    mail: { reply_to: ['a@acme.test', 'b@acme.test'] },
+    arrives: { replyTo: ['a@acme.test', 'b@acme.test'] },
+  },
+  'tags without names': {
+    only: /Symfony/,
+    mail: { labels: ['a', 'b'] },
+    direct: {},
+    arrives: { tags: { 'X-Tag': 'a', 'X-Tag_2': 'b' } },
+  },
   'tags in a header': { only: /Laravel|Anymail/, mail: { labels: ['a', 'b'] } },
   'a calendar file as text': {
     only: /Laravel/,
@@ -57,7 +83,12 @@ const MAILS = {
     direct: {},
     arrives: {
       attachments: [
-        { filename: 'invite.ics', contentType: 'text/calendar', bytes: CALENDAR.length, sha256: createHash('sha256').update(CALENDAR).digest('hex') },
+        {
+          filename: 'invite.ics',
+          contentType: 'text/calendar',
+          bytes: CALENDAR.length,
+          sha256: createHash('sha256').update(CALENDAR).digest('hex'),
+        },
       ],
     },
   },
@@ -99,17 +130,23 @@ after(async () => {
 
 /** Waits for the mail that has this id, at the provider or in Sealpost. */
 function accepted(id) {
-  const matches = (mail) => mail.id === id || mail.tags.some(({ name, value }) => name === 'sealpost_id' && value === id);
+  const matches = (mail) =>
+    mail.id === id || mail.tags.some(({ name, value }) => name === 'sealpost_id' && value === id);
   return until(async () => (await stack.accepted()).find(matches), { what: `${id} arrives` });
 }
 
 /** A name means the same in quotation marks (RFC 5322, section 3.2.4), and a header in encoded words (RFC 2047). */
-const unquoted = (mailbox) => mailbox.replace(/^"((?:[^"\\]|\\.)*)" </, (_, name) => `${name.replace(/\\(.)/g, '$1')} <`);
-const decoded = (value) => value.replace(/=\?utf-8\?Q\?(.*?)\?=(?: (?==\?))?/g, (_, word) => decodeURIComponent(word.replace(/_/g, ' ').replace(/=/g, '%')));
+const unquoted = (mailbox) =>
+  mailbox.replace(/^"((?:[^"\\]|\\.)*)" </, (_, name) => `${name.replace(/\\(.)/g, '$1')} <`);
+const decoded = (value) =>
+  value.replace(/=\?utf-8\?Q\?(.*?)\?=(?: (?==\?))?/g, (_, word) =>
+    decodeURIComponent(word.replace(/_/g, ' ').replace(/=/g, '%')),
+  );
 
 /** What the provider got, without what it adds and without our labels: two tags and a Message-ID. */
 async function arrived(mailId) {
-  const { id, idempotencyKey, bodySha256, acceptedAt, tags, headers, from, to, replyTo, ...mail } = await accepted(mailId);
+  const { id, idempotencyKey, bodySha256, acceptedAt, tags, headers, from, to, replyTo, ...mail } =
+    await accepted(mailId);
   const { body } = await request(`${stack.settings.providerUrl}/emails/${id}`, {
     headers: { authorization: `Bearer ${stack.secrets.providerKey}`, 'user-agent': 'test' },
   });
@@ -121,7 +158,9 @@ async function arrived(mailId) {
     from: unquoted(from),
     to: to.map(unquoted),
     replyTo: replyTo.map(unquoted),
-    headers: Object.fromEntries(Object.entries(headers).flatMap(([name, value]) => (name === 'Message-ID' ? [] : [[name, decoded(value)]]))),
+    headers: Object.fromEntries(
+      Object.entries(headers).flatMap(([name, value]) => (name === 'Message-ID' ? [] : [[name, decoded(value)]])),
+    ),
     tags: Object.fromEntries(tags.flatMap(({ name, value }) => (name.startsWith('sealpost_') ? [] : [[name, value]]))),
   };
 }
@@ -130,7 +169,9 @@ async function arrived(mailId) {
 async function reported(id, type) {
   const mail = await accepted(id);
   if (type !== 'sent') await stack.deliver(mail.id, `email.${type}`, EVENTS[type]);
-  return until(() => posted.find(({ event }) => event.type === `email.${type}` && event.data.email_id === id), { what: `the app hears ${type}` });
+  return until(() => posted.find(({ event }) => event.type === `email.${type}` && event.data.email_id === id), {
+    what: `the app hears ${type}`,
+  });
 }
 
 /** A bounce suppresses its recipient, so each mail with events has its own. */
@@ -171,7 +212,8 @@ async function makesCalls(context, { direct, through }) {
     assert.equal((await through('get', { id })).last_event, 'canceled');
   });
   await context.test('a refusal is the same kind of error', async () => {
-    const refusal = (sdk) => sdk('send', { mail: { ...PLAIN, to: ['nobody'] } }).then(assert.fail, ({ message }) => message);
+    const refusal = (sdk) =>
+      sdk('send', { mail: { ...PLAIN, to: ['nobody'] } }).then(assert.fail, ({ message }) => message);
     const [ours, theirs] = [await refusal(through), await refusal(direct)];
     assert.match(ours, /: `to/);
     assert.equal(ours.split(': ')[0], theirs.split(': ')[0]);
@@ -182,20 +224,23 @@ async function parsesEvents(context, { through }) {
   for (const [type, detail] of Object.entries(EVENTS)) {
     await context.test(`the event ${type}`, async () => {
       const mail = { ...PLAIN, to: newRecipient(), tags: [{ name: 'plan', value: 'pro' }] };
-      const { id } = (await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: mail })).body;
+      const { id } = (await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: mail }))
+        .body;
       const { headers, body } = await reported(id, type);
       // As the SDK writes what it has parsed.
       const { type: parsed, data } = await through('event', { headers, body });
       assert.deepEqual([parsed, data.email_id, data.to, data.tags], [`email.${type}`, id, mail.to, { plan: 'pro' }]);
       assert.equal(data.message_id, (await accepted(id)).headers['Message-ID']);
       // The SDK for Rust has no `open`.
-      for (const name of Object.keys(detail)) if (name !== 'open' || !context.name.includes('Rust')) assert.deepEqual(data[name], detail[name]);
+      for (const name of Object.keys(detail))
+        if (name !== 'open' || !context.name.includes('Rust')) assert.deepEqual(data[name], detail[name]);
     });
   }
 }
 
 async function tracksMails(context, { through }) {
-  const send = (to) => through('send', { mail: { ...PLAIN, to, tags: [{ name: 'user', value: 'Jörg 7' }], labels: ['tag 1', 'tag 2'] } });
+  const send = (to) =>
+    through('send', { mail: { ...PLAIN, to, tags: [{ name: 'user', value: 'Jörg 7' }], labels: ['tag 1', 'tag 2'] } });
   for (const type of ['sent', 'delivered', 'opened', 'clicked', 'bounced']) {
     await context.test(`the webhook view reads ${type}`, async () => {
       const to = newRecipient();
@@ -241,8 +286,16 @@ for (const [name, { language, slash = '', env, checks = [] }] of Object.entries(
     }
     const { settings, secrets } = stack;
     const to = (url, key) =>
-      connect(context, LANGUAGES[language], { ...env, RESEND_BASE_URL: url + slash, RESEND_API_KEY: key, WEBHOOK_SECRET: secrets.appWebhookSecret });
-    const sdks = { direct: to(settings.providerUrl, secrets.providerKey), through: to(settings.workerUrl, secrets.producerToken) };
+      connect(context, LANGUAGES[language], {
+        ...env,
+        RESEND_BASE_URL: url + slash,
+        RESEND_API_KEY: key,
+        WEBHOOK_SECRET: secrets.appWebhookSecret,
+      });
+    const sdks = {
+      direct: to(settings.providerUrl, secrets.providerKey),
+      through: to(settings.workerUrl, secrets.producerToken),
+    };
     for (const check of [sendsMails, ...checks]) await check(context, sdks);
   });
 }

@@ -40,12 +40,19 @@ export const EARLIER_RULES = 'blog: mails=own; store: senders=example.org';
 
 /** Each token is its app's word. `producer` and `bare` have no name, and `shop` has no rule. */
 export const APP_SETTINGS = {
-  PRODUCER_TOKENS: [sha256('producer'), sha256('bare'), ...['shop', 'blog', 'club', 'store', 'capped'].map((app) => `${app}:${sha256(app)}`)].join(','),
+  PRODUCER_TOKENS: [
+    sha256('producer'),
+    sha256('bare'),
+    ...['shop', 'blog', 'club', 'store', 'capped'].map((app) => `${app}:${sha256(app)}`),
+  ].join(','),
   PRODUCER_RULES: `${EARLIER_RULES}; club: mails=own; capped: per_day=2`,
   FORM_ORIGINS: PAGE_ORIGIN,
 };
 
-export const keyed = (token: string, key: string, more = {}): Caller => ({ token, headers: { 'idempotency-key': key, ...more } });
+export const keyed = (token: string, key: string, more = {}): Caller => ({
+  token,
+  headers: { 'idempotency-key': key, ...more },
+});
 
 export function email({ address }: Steps, stage: string, more: Json = {}): Json {
   return { from: 'mail@example.org', to: address(stage), subject: `The mail "${stage}"`, text: 'Good news.', ...more };
@@ -86,12 +93,23 @@ async function everyWayIn(steps: Steps, token: string): Promise<void> {
   await ask([of('intent')], '/v1/intents', { intents: [notice(of('intent'))] }, { token });
   await ask([of('email')], '/emails', email(steps, of('email')), keyed(token, 'order-1'));
   await ask(batch, '/emails/batch', emails, keyed(token, 'batch-1'));
-  await ask([of('pledge')], '/v1/flows/pledges', { ...person('pledge'), amount: '5', currency: 'EUR', beneficiary: 'The library' }, { token });
+  await ask(
+    [of('pledge')],
+    '/v1/flows/pledges',
+    { ...person('pledge'), amount: '5', currency: 'EUR', beneficiary: 'The library' },
+    { token },
+  );
   await ask([of('demo'), of('demo_held')], '/v1/flows/demo-requests', person('demo'), { token });
   await ask([of('invited')], '/v1/flows/invitations', invitation, { token });
   await ask([of('renewal')], '/v1/flows/renewal-notices', { notices: [renewal('renewal', 60)] }, { token });
-  await ask([of('renewal_waiting')], '/v1/flows/renewal-notices', { notices: [renewal('renewal_waiting', 96)] }, { token });
-  for (const name of ['intent', 'email', 'batch_one', 'batch_other', 'pledge', 'demo', 'invited']) await reach(of(name), 'sent');
+  await ask(
+    [of('renewal_waiting')],
+    '/v1/flows/renewal-notices',
+    { notices: [renewal('renewal_waiting', 96)] },
+    { token },
+  );
+  for (const name of ['intent', 'email', 'batch_one', 'batch_other', 'pledge', 'demo', 'invited'])
+    await reach(of(name), 'sent');
   await reach(of('renewal'), 'sent', { ticks: true });
 }
 
@@ -110,30 +128,62 @@ export async function appsSend(steps: Steps): Promise<void> {
   for (const token of ['bare', 'shop', 'blog']) await everyWayIn(steps, token);
   await clubAsks(steps);
 
-  const pledge = { id: 'form-page-pledge', name: 'Ada', email: address('page_pledge'), amount: '7', currency: 'EUR', beneficiary: 'The library' };
+  const pledge = {
+    id: 'form-page-pledge',
+    name: 'Ada',
+    email: address('page_pledge'),
+    amount: '7',
+    currency: 'EUR',
+    beneficiary: 'The library',
+  };
   await send('/v1/flows/pledges', pledge, undefined, { origin: PAGE_ORIGIN });
   await ask(['page_pledge'], '/v1/flows/pledges', pledge, { token: 'shop' });
 
   // A rule refuses the first mail of one batch; the other batch has a wrong address in its middle.
   const permissive = (token: string) => keyed(token, 'batch-2', { 'x-batch-validation': 'permissive' });
-  const afterRefused = [email(steps, 'refused_by_rule', { from: 'mail@example.net' }), email(steps, 'after_refused'), email(steps, 'last_after_refused')];
+  const afterRefused = [
+    email(steps, 'refused_by_rule', { from: 'mail@example.net' }),
+    email(steps, 'after_refused'),
+    email(steps, 'last_after_refused'),
+  ];
   await ask(['after_refused', 'last_after_refused'], '/emails/batch', afterRefused, permissive('store'));
-  const aroundInvalid = [email(steps, 'before_invalid'), email(steps, 'invalid', { to: 'nobody' }), email(steps, 'after_invalid')];
+  const aroundInvalid = [
+    email(steps, 'before_invalid'),
+    email(steps, 'invalid', { to: 'nobody' }),
+    email(steps, 'after_invalid'),
+  ];
   await ask(['before_invalid', 'after_invalid'], '/emails/batch', aroundInvalid, permissive('shop'));
-  await ask(['two_replies'], '/emails', email(steps, 'two_replies', { reply_to: ['a@example.org', 'b@example.org'] }), keyed('shop', 'order-2'));
-  await ask(['email_scheduled'], '/emails', email(steps, 'email_scheduled', { scheduled_at: 'in 20 hours' }), keyed('shop', 'order-3'));
+  await ask(
+    ['two_replies'],
+    '/emails',
+    email(steps, 'two_replies', { reply_to: ['a@example.org', 'b@example.org'] }),
+    keyed('shop', 'order-2'),
+  );
+  await ask(
+    ['email_scheduled'],
+    '/emails',
+    email(steps, 'email_scheduled', { scheduled_at: 'in 20 hours' }),
+    keyed('shop', 'order-3'),
+  );
   mails.email_without_key = { id: (await send('/emails', email(steps, 'email_without_key'), 'shop')).id };
 
   await ask(['several'], '/v1/intents', { intents: [toSeveral(steps, 'several')] });
-  const copy = async (stage: string, more: Json) => ({ id: (await order(`/v1/intents/${mails[stage]?.id}/send-again`, more)).id });
+  const copy = async (stage: string, more: Json) => ({
+    id: (await order(`/v1/intents/${mails[stage]?.id}/send-again`, more)).id,
+  });
   mails.copy = await copy('shop_intent', { to: address('copy'), orderId: 'copy-of-a-sent-mail' });
   mails.copy_of_dead = await copy('dead_recipient_copied', { orderId: 'copy-of-a-dead-letter' });
-  const last = 'page_pledge after_refused last_after_refused before_invalid after_invalid two_replies email_without_key several copy copy_of_dead';
+  const last =
+    'page_pledge after_refused last_after_refused before_invalid after_invalid two_replies email_without_key several copy copy_of_dead';
   for (const stage of last.split(' ')) await reach(stage, 'sent');
 
   await hear('email.delivered', 'blog_email', { data: {} });
-  await hear('email.clicked', 'shop_email', { data: { click: { link: 'https://www.example.org/news', ipAddress: '192.0.2.1', userAgent: 'A browser' } } });
-  await hear('email.clicked', 'shop_renewal', { data: { click: { link: 'https://www.example.org/cancel/shop_renewal' } } });
+  await hear('email.clicked', 'shop_email', {
+    data: { click: { link: 'https://www.example.org/news', ipAddress: '192.0.2.1', userAgent: 'A browser' } },
+  });
+  await hear('email.clicked', 'shop_renewal', {
+    data: { click: { link: 'https://www.example.org/cancel/shop_renewal' } },
+  });
 }
 
 /** A mail with a file in R2 and one in the database. The caller sees to it that its first call fails. */

@@ -22,7 +22,10 @@ export async function sendCopy({ mails, order }: Steps, stage: string, copy: str
 }
 
 async function resend({ mails, order }: Steps, stage: string, again: string): Promise<void> {
-  mails[again] = { id: (await order(`/v1/unknown/${mails[stage]?.id}/resolve`, { verdict: 'send_again', note: 'it has not arrived' })).id };
+  mails[again] = {
+    id: (await order(`/v1/unknown/${mails[stage]?.id}/resolve`, { verdict: 'send_again', note: 'it has not arrived' }))
+      .id,
+  };
 }
 
 /** Resends that end unknown, sent and failed. The dead copy of a dead letter gets a copy that fails, and that one a copy that is sent. */
@@ -64,7 +67,9 @@ export async function limitsAreReached(steps: Steps): Promise<void> {
     ['bcc_left_out', 'sent', {}],
     ['waiting_bcc_left_out', 'pending', { notBefore: time(10 * HOUR_MS) }],
   ] as const) {
-    await ask([stage], '/v1/intents', { intents: [notice(stage, { family: 'report_test', bcc: address('archive'), ...more })] });
+    await ask([stage], '/v1/intents', {
+      intents: [notice(stage, { family: 'report_test', bcc: address('archive'), ...more })],
+    });
     await reach(stage, status);
   }
   for (const [stage, status] of Object.entries({ capped_one: 'sent', capped_other: 'sent', capped_email: 'retry' })) {
@@ -78,7 +83,9 @@ export async function limitsAreReached(steps: Steps): Promise<void> {
 /** Resend refuses three people without a reason, which pauses their family. Then it refuses its key beside a fallback, and is paused itself. */
 export async function providerRefuses({ addFaults, ask, notice, reach, restart }: Steps): Promise<void> {
   const refuser = await serve('127.0.0.1:0', async (_request, response) => {
-    response.writeHead(400, { 'content-type': 'application/json' }).end('{"statusCode":400,"name":"validation_error","message":"Not today."}');
+    response
+      .writeHead(400, { 'content-type': 'application/json' })
+      .end('{"statusCode":400,"name":"validation_error","message":"Not today."}');
   });
   try {
     await restart({ PROVIDER_URL: refuser.url });

@@ -20,7 +20,15 @@ export async function newApp(files) {
   await unpack(await pack(outer), path('node_modules'));
   for (const name of ['vite', '@cloudflare']) symlinkSync(join(appModules, name), path(`node_modules/${name}`));
   for (const name of ['wrangler', 'chokidar', 'libsql']) symlinkSync(nodeModule(name), path(`node_modules/${name}`));
-  for (const [name, content] of Object.entries({ 'package.json': '{ "type": "module" }', ...files })) write(name, content);
+  for (const [name, content] of Object.entries({ 'package.json': '{ "type": "module" }', ...files }))
+    write(name, content);
   const read = (name) => readFileSync(path(name), 'utf8');
-  return { outer, folder, path, read, write, edit: (name, text, replacement) => write(name, read(name).replace(text, replacement)) };
+  return {
+    outer,
+    folder,
+    path,
+    read,
+    write,
+    edit: (name, text, replacement) => write(name, read(name).replace(text, replacement)),
+  };
 }

@@ -25,7 +25,13 @@ const app = await newApp({
 });
 const vite = await import(app.path('node_modules/vite/dist/node/index.js'));
 const { sealpost } = await import(app.path('node_modules/sealpost/dist/vite.mjs'));
-const configWith = (more) => ({ root: app.folder, configFile: false, logLevel: 'silent', plugins: [sealpost()], ...more });
+const configWith = (more) => ({
+  root: app.folder,
+  configFile: false,
+  logLevel: 'silent',
+  plugins: [sealpost()],
+  ...more,
+});
 
 const names = readdirSync(join(root, 'migrations')).filter((name) => /^\d/.test(name));
 const scripts = [...names, 'schema.sql'].map((name) => readFileSync(join(root, 'migrations', name), 'utf8'));
@@ -38,10 +44,21 @@ app.write('monday-wal', SECRET);
 new BackupFile(app.path('public/own.db')).run('CREATE TABLE cities (name)');
 symlinkSync(app.path(KEPT), app.path('link.json'));
 symlinkSync(app.path('mail/.sealpost'), app.path('linked'));
-const FILES = [KEPT, 'mail/.dev.vars', 'mail/old.db.gz', 'monday', 'monday.gz', 'monday-wal', 'link.json', 'linked/deployed.json'];
+const FILES = [
+  KEPT,
+  'mail/.dev.vars',
+  'mail/old.db.gz',
+  'monday',
+  'monday.gz',
+  'monday-wal',
+  'link.json',
+  'linked/deployed.json',
+];
 
 async function serve(context, { base, fs, ...more }) {
-  const server = await vite.createServer(configWith({ base, server: { middlewareMode: true, ws: false, watch: null, fs }, ...more }));
+  const server = await vite.createServer(
+    configWith({ base, server: { middlewareMode: true, ws: false, watch: null, fs }, ...more }),
+  );
   const http = createServer(server.middlewares).listen(0, '127.0.0.1');
   await once(http, 'listening');
   context.after(() => Promise.all([server.close(), http.close()]));
@@ -61,14 +78,32 @@ function spellings(count) {
     seed = (seed * 48_271) % 2_147_483_647;
     return choices[seed % choices.length];
   };
-  const starts = ['', '', '/@id', '/@id/', ...['', '/@fs', '/@fs/', '/@id/', '/@id/file://', '/@id/__x00__', '/@id//@fs'].map((start) => start + app.folder)];
+  const starts = [
+    '',
+    '',
+    '/@id',
+    '/@id/',
+    ...['', '/@fs', '/@fs/', '/@id/', '/@id/file://', '/@id/__x00__', '/@id//@fs'].map((start) => start + app.folder),
+  ];
   return Array.from({ length: count }, () => {
     const path = `/${pick(...FILES)}`.replace(/./g, (each) => {
       const encoded = `%${each.charCodeAt(0).toString(16)}`;
       if (each === '/') return pick('/', '/', '/', '/', '//', '/./', '/x/../', '/x/%2e%2e/', '\\', encoded);
       return pick(...each.repeat(60), encoded, encoded, encoded, encodeURI(encoded), each.toUpperCase());
     });
-    const query = pick('', '', '?raw', '?import', '?import&raw', '?url', '?import&inline', '?import&raw??', '?.svg?.wasm?init', '#x', '%3Fraw');
+    const query = pick(
+      '',
+      '',
+      '?raw',
+      '?import',
+      '?import&raw',
+      '?url',
+      '?import&inline',
+      '?import&raw??',
+      '?.svg?.wasm?init',
+      '#x',
+      '%3Fraw',
+    );
     return `${pick(...starts)}${path}${pick('', '', '', '', '/', '/.', '.map', '%20')}${query}`.replace(/^(?!\/)/, '/');
   });
 }
@@ -88,12 +123,16 @@ test('no URL gives a secret or a backup, also without fs.strict and below a base
 
 test("the app's own files and Vite's own denials stay, and no module has a secret", async (context) => {
   const { server, ask } = await serve(context, {});
-  for (const url of ['/open.json', '/open.txt', '/own.db', '/open.json?next=/.sealpost/']) assert.equal((await ask(url)).status, 200, url);
-  for (const file of [...FILES, '.env', 'MAIL/.SEALPOST/deployed.json']) assert.equal((await ask(`/${file}`)).status, 403, file);
-  for (const url of ['/%', '/%00', '/open.json/x', `/${'x'.repeat(5_000)}`]) assert.notEqual((await ask(url)).status, 403, url);
+  for (const url of ['/open.json', '/open.txt', '/own.db', '/open.json?next=/.sealpost/'])
+    assert.equal((await ask(url)).status, 200, url);
+  for (const file of [...FILES, '.env', 'MAIL/.SEALPOST/deployed.json'])
+    assert.equal((await ask(`/${file}`)).status, 403, file);
+  for (const url of ['/%', '/%00', '/open.json/x', `/${'x'.repeat(5_000)}`])
+    assert.notEqual((await ask(url)).status, 403, url);
   // The socket's fetchModule passes no middleware.
   for (const environment of Object.values(server.environments)) {
-    for (const file of FILES) await assert.rejects(environment.fetchModule(`file://${app.path(file)}?raw`), /holds Sealpost's secrets/, file);
+    for (const file of FILES)
+      await assert.rejects(environment.fetchModule(`file://${app.path(file)}?raw`), /holds Sealpost's secrets/, file);
   }
   app.write('style.css', `a { background: url(./${KEPT}?inline) }`);
   assert.equal((await ask('/style.css')).tells, false);
@@ -129,7 +168,10 @@ test('an app beside the project is warned of only in a workspace, until it has t
   assert.deepEqual(warnings(), []);
   app.write('../pnpm-workspace.yaml', '');
   assert.match(warnings().join(), /Install the package.*sealpost\(\{ dir: '..\/..\/shop\/mail' \}\)/s);
-  app.write('../apps/web/vite.config.ts', "import { sealpost } from 'sealpost/vite'; export default { plugins: [sealpost()] };");
+  app.write(
+    '../apps/web/vite.config.ts',
+    "import { sealpost } from 'sealpost/vite'; export default { plugins: [sealpost()] };",
+  );
   assert.deepEqual(warnings(), []);
 });
 

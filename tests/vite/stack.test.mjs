@@ -16,7 +16,13 @@ const WAIT_MS_MAX = 120_000;
 const POLL_MS = 50;
 
 const worker = (name, other, more) =>
-  JSON.stringify({ name, main: 'main.js', compatibility_date: '2026-03-01', services: [{ binding: 'OTHER', service: other }], ...more });
+  JSON.stringify({
+    name,
+    main: 'main.js',
+    compatibility_date: '2026-03-01',
+    services: [{ binding: 'OTHER', service: other }],
+    ...more,
+  });
 const app = await newApp({
   'vite.config.js': `import { cloudflare } from '@cloudflare/vite-plugin';
 export default { plugins: [cloudflare({ inspectorPort: false })] };`,
@@ -32,7 +38,8 @@ export default {
   },
 };`,
   '../stock/wrangler.json': worker('stock', 'shop'),
-  '../stock/main.js': "export default { fetch: async (_, env) => new Response('stock of ' + (await (await env.OTHER.fetch('http://localhost/')).text())) };",
+  '../stock/main.js':
+    "export default { fetch: async (_, env) => new Response('stock of ' + (await (await env.OTHER.fetch('http://localhost/')).text())) };",
 });
 const [SEALPOST, VITE] = ['.bin/sealpost', 'vite/bin/vite.js'].map((name) => app.path(`node_modules/${name}`));
 const port = await freePort();
@@ -43,7 +50,12 @@ const env = {
   SEALPOST_PROVIDER_PORT: await freePort(),
 };
 const inApp = { cwd: app.folder, env };
-await mustRun('init', pinnedNode, [SEALPOST, 'init', '--in-app', '--env', 'staging', '--provider', 'cloudflare'], inApp);
+await mustRun(
+  'init',
+  pinnedNode,
+  [SEALPOST, 'init', '--in-app', '--env', 'staging', '--provider', 'cloudflare'],
+  inApp,
+);
 
 const parts = [];
 after(() => Promise.all(parts.map((part) => part.stop())));
@@ -51,7 +63,9 @@ let vite;
 
 function start(name, words, more = {}) {
   const args = ['-c', 'cd "$0" && exec "$@"', app.folder, pinnedNode, ...words];
-  parts.push(new Part({ name, program: 'sh', args, env: { ...env, ...more }, logPath: join(app.outer, `${name}.log`) }));
+  parts.push(
+    new Part({ name, program: 'sh', args, env: { ...env, ...more }, logPath: join(app.outer, `${name}.log`) }),
+  );
   return parts.at(-1);
 }
 /** The app's own variables must not reach the stack's Worker. */
@@ -59,7 +73,8 @@ const OF_APP = { CLOUDFLARE_INCLUDE_PROCESS_ENV: 'true', DATABASE_URL: 'file:app
 const startVite = (verb) => start('vite', [VITE, verb, '--host', '127.0.0.1', '--port', port, '--strictPort'], OF_APP);
 
 async function until(isSo, part = vite) {
-  for (const deadline = Date.now() + WAIT_MS_MAX; !(await isSo()); await delay(POLL_MS)) assert.ok(Date.now() < deadline, part.tail);
+  for (const deadline = Date.now() + WAIT_MS_MAX; !(await isSo()); await delay(POLL_MS))
+    assert.ok(Date.now() < deadline, part.tail);
 }
 const says = (text, part = vite) => until(() => part.tail.includes(text) || (part.how && assert.fail(part.tail)), part);
 const page = async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).text();
@@ -96,12 +111,24 @@ test('a mistake at the start leaves the app running; after a save, a request wai
 
 test('Vite tells of an eleventh code, and the inbox resets the count in the Durable Object', async () => {
   await reachAndResetLimit(record(), () => vite.tail, { ticks: true });
-  const asApp = await fetch(`${record().workerUrl}/_/object`, { method: 'POST', headers: { authorization: `Bearer ${record().producerToken}` } });
+  const asApp = await fetch(`${record().workerUrl}/_/object`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${record().producerToken}` },
+  });
   assert.equal(asApp.status, 404);
 });
 
 test('the app and another local Worker still reach each other', async () => {
-  const stock = start('stock', [wranglerProgram, 'dev', '--config', '../stock/wrangler.json', '--port', await freePort(), '--inspector-port', '0']);
+  const stock = start('stock', [
+    wranglerProgram,
+    'dev',
+    '--config',
+    '../stock/wrangler.json',
+    '--port',
+    await freePort(),
+    '--inspector-port',
+    '0',
+  ]);
   await until(async () => (await page('stock')) === 'stock of shop', stock);
   await stock.stop();
 });
@@ -111,7 +138,8 @@ test("both bindings outlast a new setting and Vite's restart, with one stack", a
   vite.tail = '';
   app.edit('mail/wrangler.toml', '\n[vars]\n', '$&APP_WEBHOOK_URL = "https://shop.invalid/hook"\n');
   await says('the Worker has the changed wrangler.toml');
-  for (const text of [`http://localhost:${port}/hook`, `SEALPOST_WEBHOOK_SECRET=${appWebhookSecret}`]) assert.ok(vite.tail.includes(text), vite.tail);
+  for (const text of [`http://localhost:${port}/hook`, `SEALPOST_WEBHOOK_SECRET=${appWebhookSecret}`])
+    assert.ok(vite.tail.includes(text), vite.tail);
   assert.doesNotMatch(vite.tail, /reload|restart/);
   app.edit('vite.config.js', /$/, '\n');
   await says('server restarted');

@@ -22,7 +22,11 @@ export class SealpostBinding extends WorkerEntrypoint {
   async fetch(request: Request): Promise<Response> {
     const app = this.ctx.props?.app;
     const instance = await wholeInstance();
-    return keptAlive(this.ctx, request, instance.fetchBound(request, typeof app === 'string' ? app : '', this.env, this.ctx));
+    return keptAlive(
+      this.ctx,
+      request,
+      instance.fetchBound(request, typeof app === 'string' ? app : '', this.env, this.ctx),
+    );
   }
 }
 

@@ -8,7 +8,12 @@ interface Handler {
 const MISSING = /does not implement.*onEvent/;
 
 /** Resolves with true once the handler has returned, and with false if there is none. Rejects if it failed. */
-export async function callHandler(env: Record<string, Handler | undefined>, binding: string, id: string, body: string): Promise<boolean> {
+export async function callHandler(
+  env: Record<string, Handler | undefined>,
+  binding: string,
+  id: string,
+  body: string,
+): Promise<boolean> {
   const handler = env[binding];
   if (!handler?.onEvent) return false;
   const event = JSON.parse(body) as { data?: { sealpost?: object } };

@@ -43,7 +43,10 @@ declare module 'cloudflare:sockets' {
     close(): Promise<void>;
   }
 
-  export function connect(address: { hostname: string; port: number }, options: { secureTransport: string; allowHalfOpen: boolean }): Socket;
+  export function connect(
+    address: { hostname: string; port: number },
+    options: { secureTransport: string; allowHalfOpen: boolean },
+  ): Socket;
 }
 
 /** What the project's module leaves for the Worker. */
@@ -55,7 +58,13 @@ declare module 'wasm-bindings' {
   export function fetchBound(request: Request, app: string, env: unknown, context: unknown): Promise<Response>;
   export function queue(batch: unknown, env: unknown, context: unknown): Promise<void>;
   export function scheduled(event: unknown, env: unknown, context: unknown): Promise<void>;
-  export function sendOffered(object: unknown, id: string, isUrgent: boolean, env: unknown, context: unknown): Promise<void>;
+  export function sendOffered(
+    object: unknown,
+    id: string,
+    isUrgent: boolean,
+    env: unknown,
+    context: unknown,
+  ): Promise<void>;
   /** Replaces the instance. It is the public export of wasm-bindgen's option `reset_state_function`. */
   export function __wbg_reset_state(): void;
 }

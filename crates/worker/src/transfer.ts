@@ -7,9 +7,20 @@ interface Bucket {
 }
 
 /** For http.rs. */
-export async function transferFile({ FILES: bucket }: { FILES: Bucket }, key: string, { method, body }: Request): Promise<Response> {
-  const headers = { 'content-type': 'application/octet-stream', 'cache-control': 'no-store', 'x-content-type-options': 'nosniff' };
+export async function transferFile(
+  { FILES: bucket }: { FILES: Bucket },
+  key: string,
+  { method, body }: Request,
+): Promise<Response> {
+  const headers = {
+    'content-type': 'application/octet-stream',
+    'cache-control': 'no-store',
+    'x-content-type-options': 'nosniff',
+  };
   const isRead = method === 'GET' || method === 'POST';
   const object = await (method === 'PUT' ? bucket.put(key, body) : isRead ? bucket.get(key) : bucket.head(key));
-  return new Response(isRead && object ? (object as { body: ReadableStream }).body : null, { status: object ? 200 : 404, headers });
+  return new Response(isRead && object ? (object as { body: ReadableStream }).body : null, {
+    status: object ? 200 : 404,
+    headers,
+  });
 }

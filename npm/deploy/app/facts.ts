@@ -9,7 +9,10 @@ import type { Api, Deployed } from '../api.ts';
 import type { Config, Environment } from '../environment.ts';
 
 /** One environment of the app's wrangler file; `env` is '' for its top level. */
-export type AppConfig = Pick<Config, 'name' | 'services' | 'account_id' | 'route' | 'routes'> & { env: string; pages_build_output_dir?: string };
+export type AppConfig = Pick<Config, 'name' | 'services' | 'account_id' | 'route' | 'routes'> & {
+  env: string;
+  pages_build_output_dir?: string;
+};
 
 export interface LocalApp {
   /** Both as paths from here. */
@@ -34,9 +37,15 @@ export async function readAppFacts(environment: Environment, api: Api): Promise<
   const local = readLocalApp();
   const config = typeof local === 'object' && environment.usesBindings ? configFor(environment, local) : undefined;
   const workers: AppFacts['workers'] = {};
-  for (const name of new Set([...environment.handlers.map(({ service }) => service), config?.name ?? []].flat())) workers[name] = await api.deployed(name);
+  for (const name of new Set([...environment.handlers.map(({ service }) => service), config?.name ?? []].flat()))
+    workers[name] = await api.deployed(name);
   const production = environment.others().find((other) => other.isProduction);
-  return { local, workers, accountId: await api.account(), ofProduction: production?.handlers.map(({ service }) => service) ?? [] };
+  return {
+    local,
+    workers,
+    accountId: await api.account(),
+    ofProduction: production?.handlers.map(({ service }) => service) ?? [],
+  };
 }
 
 /** The app's environment that goes with ours: one that gets its events, or else sends through it, or else has its name. */
@@ -56,10 +65,19 @@ function readLocalApp(): AppFacts['local'] {
     if (!config) return 'its wrangler file was not found';
     // With a path, wrangler does not follow `.wrangler/deploy/config.json` to the app's last build.
     const names = ['', ...Object.keys(wrangler.experimental_readRawConfig({ config }).rawConfig.env ?? {})];
-    const configs = names.map((env) => ({ ...wrangler.unstable_readConfig({ config, env }, { hideWarnings: true }), env }));
+    const configs = names.map((env) => ({
+      ...wrangler.unstable_readConfig({ config, env }, { hideWarnings: true }),
+      env,
+    }));
     const manifest = join(folder, 'package.json');
     const { scripts } = JSON.parse(existsSync(manifest) ? readFileSync(manifest, 'utf8').replace(/^\ufeff/, '') : '{}');
-    return { folder: relative('', folder), file: relative('', config), configs, scripts: scripts ?? {}, hasCloudflarePlugin };
+    return {
+      folder: relative('', folder),
+      file: relative('', config),
+      configs,
+      scripts: scripts ?? {},
+      hasCloudflarePlugin,
+    };
   } catch (error) {
     return (error as Error).message;
   }

@@ -42,18 +42,23 @@ export function planApp(facts: Facts): AppPlan {
   const faults = [...handlerFaults(facts, deferred), ...(config ? appFaults(facts, app, config) : [])];
   if (faults.length > 0) throw new Failure(`${faults.join('\n')}\nNothing was uploaded.`);
   const warnings = whatEnds(facts);
-  if (typeof local === 'string' && environment.usesBindings) warnings.push(`the app around this project is neither checked nor deployed: ${local}`);
+  if (typeof local === 'string' && environment.usesBindings)
+    warnings.push(`the app around this project is neither checked nor deployed: ${local}`);
   if (config?.pages_build_output_dir && environment.usesBindings)
-    warnings.push(`the app ${config.name} is a Pages project, whose deployed binding is not checked. Build and deploy it after Sealpost`);
+    warnings.push(
+      `the app ${config.name} is a Pages project, whose deployed binding is not checked. Build and deploy it after Sealpost`,
+    );
   return { deferred, due: dueApp(facts), warnings };
 }
 
-const sendersOf = ({ services = [] }: AppConfig): Service[] => services.filter(({ entrypoint }) => entrypoint === ENTRYPOINT);
+const sendersOf = ({ services = [] }: AppConfig): Service[] =>
+  services.filter(({ entrypoint }) => entrypoint === ENTRYPOINT);
 
 function handlerFaults({ environment, bindings, app }: Facts, deferred: Service[]): string[] {
   return environment.handlers.flatMap(({ binding, service }) => {
     const names = `${binding} under [[${environment.table('services')}]] of wrangler.toml names ${service}`;
-    if (app.ofProduction.includes(service)) return `${names}, which gets the events of production. Name the app's Worker for this environment.`;
+    if (app.ofProduction.includes(service))
+      return `${names}, which gets the events of production. Name the app's Worker for this environment.`;
     const present = bindings?.find(({ name }) => name === binding)?.service;
     if (present && deferred.some((each) => each.binding === binding))
       return `${names}, which Cloudflare does not have, and the deployed binding to ${present} would be lost. Correct the name, or deploy that app first.`;
@@ -61,20 +66,31 @@ function handlerFaults({ environment, bindings, app }: Facts, deferred: Service[
   });
 }
 
-function appFaults({ environment, app: { accountId, workers } }: Facts, { file }: LocalApp, config: AppConfig): string[] {
+function appFaults(
+  { environment, app: { accountId, workers } }: Facts,
+  { file }: LocalApp,
+  config: AppConfig,
+): string[] {
   const [{ name, vars }, senders] = [environment.config, sendersOf(config)];
   const [ours, app] = [senders.filter(({ service }) => service === name), `The app ${config.name} (${file})`];
   if (!senders[0] || !(ours[0] || environment.usesBindings)) return [];
   if (!ours[0])
-    return [`${app} sends through ${senders[0].service}, and this would deploy ${name} for it. Correct \`service\` there, or the names in wrangler.toml.`];
+    return [
+      `${app} sends through ${senders[0].service}, and this would deploy ${name} for it. Correct \`service\` there, or the names in wrangler.toml.`,
+    ];
   if (config.account_id && config.account_id !== accountId)
-    return [`${app} has another account_id than ${name}, and a binding stays within one account. Put the same one at the top of wrangler.toml.`];
+    return [
+      `${app} has another account_id than ${name}, and a binding stays within one account. Put the same one at the top of wrangler.toml.`,
+    ];
   const handler = environment.handlers.find(({ service }) => service === config.name && workers[service] === null);
   if (handler && config.pages_build_output_dir)
-    return [`${app} is a Pages project, which no Worker can bind. Remove ${handler.binding} from wrangler.toml, and take events by a webhook.`];
+    return [
+      `${app} is a Pages project, which no Worker can bind. Remove ${handler.binding} from wrangler.toml, and take events by a webhook.`,
+    ];
   const { boundApps } = parseSettings(vars);
   return ours.flatMap(({ binding, props }) => {
-    if (typeof props?.app !== 'string') return `${app} needs "props": { "app": "${boundApps[0] ?? config.name}" } in its binding ${binding}.`;
+    if (typeof props?.app !== 'string')
+      return `${app} needs "props": { "app": "${boundApps[0] ?? config.name}" } in its binding ${binding}.`;
     if (boundApps.includes(props.app)) return [];
     return `${app} sends as "${props.app}", which BINDING_APPS under [${environment.table('vars')}] of wrangler.toml lacks, so its mails would be refused. Make the two agree, or remove its binding ${binding}.`;
   });
@@ -82,13 +98,23 @@ function appFaults({ environment, app: { accountId, workers } }: Facts, { file }
 
 /** Names what the deployed version has for apps, and the project does not. Fails where an app loses its handler as a side effect. */
 function whatEnds({ environment: { config }, bindings = [], running }: Facts): string[] {
-  const [former, next] = [bindings.flatMap(({ name, service }) => (service ? name : [])), config.services?.map(({ binding }) => binding) ?? []];
+  const [former, next] = [
+    bindings.flatMap(({ name, service }) => (service ? name : [])),
+    config.services?.map(({ binding }) => binding) ?? [],
+  ];
   if (!running?.vars.BINDING_APPS && !former.some(isHandler)) return [];
-  const read = (vars: object | undefined, names: string[]) => parseSettings({ ...vars, ...Object.fromEntries(names.map((name) => [name, name])) });
-  const [before, after] = [read(running?.vars, former), read({ ...(config.keep_vars && running?.vars), ...config.vars }, next)];
+  const read = (vars: object | undefined, names: string[]) =>
+    parseSettings({ ...vars, ...Object.fromEntries(names.map((name) => [name, name])) });
+  const [before, after] = [
+    read(running?.vars, former),
+    read({ ...(config.keep_vars && running?.vars), ...config.vars }, next),
+  ];
   // A waiting event belongs to the name of its endpoint.
-  const ended = before.handlers.filter(({ name }) => ![...after.handlers, ...after.endpoints].some((each) => each.name === name));
-  const isOnlyShared = (binding: string): boolean => next.includes(binding) && !after.handlers.some((each) => each.name && each.binding === binding);
+  const ended = before.handlers.filter(
+    ({ name }) => ![...after.handlers, ...after.endpoints].some((each) => each.name === name),
+  );
+  const isOnlyShared = (binding: string): boolean =>
+    next.includes(binding) && !after.handlers.some((each) => each.name && each.binding === binding);
   const lost = ended.find(({ name, binding }) => name && isOnlyShared(binding));
   if (lost) {
     const own = `APP_EVENTS_${lost.name.toUpperCase().replaceAll('-', '_')}`;
@@ -100,9 +126,12 @@ In wrangler.toml, ${cure}.`);
   }
   return [
     ...ended.map(
-      ({ name, binding }) => `${binding} no longer gets the events of ${name || 'the shared endpoint'}, and any that still wait for it stay only in the feed`,
+      ({ name, binding }) =>
+        `${binding} no longer gets the events of ${name || 'the shared endpoint'}, and any that still wait for it stay only in the feed`,
     ),
-    ...before.boundApps.flatMap((name) => (after.boundApps.includes(name) ? [] : `BINDING_APPS no longer has ${name}, so its binding is refused`)),
+    ...before.boundApps.flatMap((name) =>
+      after.boundApps.includes(name) ? [] : `BINDING_APPS no longer has ${name}, so its binding is refused`,
+    ),
   ];
 }
 
@@ -133,10 +162,14 @@ export function howToDeploy({ env }: DueApp): string {
 function whatLacks({ bindings, entrypoints }: Deployed, senders: Service[], handlers: Service[]): string | undefined {
   // Cloudflare may leave the props out.
   const has = ({ service, props }: Service): boolean =>
-    bindings.some((its) => its.service === service && its.entrypoint === ENTRYPOINT && (its.props ?? props)?.app === props?.app);
+    bindings.some(
+      (its) => its.service === service && its.entrypoint === ENTRYPOINT && (its.props ?? props)?.app === props?.app,
+    );
   const lacking = [
     ...senders.flatMap((sender) => (has(sender) ? [] : `this binding ${sender.binding}`)),
-    ...handlers.flatMap(({ entrypoint }) => (entrypoint && entrypoint !== 'default' && entrypoints?.includes(entrypoint) === false ? entrypoint : [])),
+    ...handlers.flatMap(({ entrypoint }) =>
+      entrypoint && entrypoint !== 'default' && entrypoints?.includes(entrypoint) === false ? entrypoint : [],
+    ),
   ];
   return lacking.length > 0 ? `is deployed without ${lacking.join(' and ')}` : undefined;
 }
@@ -144,7 +177,9 @@ function whatLacks({ bindings, entrypoints }: Deployed, senders: Service[], hand
 /** The commands of a script, with those of its hooks and of the scripts that it runs. */
 function commandsOf(scripts: LocalApp['scripts'], name: string): string[] {
   if (!scripts[name]) return [];
-  const commands = [`pre${name}`, name, `post${name}`].flatMap((each) => (scripts[each] ? String(scripts[each]).split('&&') : []));
+  const commands = [`pre${name}`, name, `post${name}`].flatMap((each) =>
+    scripts[each] ? String(scripts[each]).split('&&') : [],
+  );
   return commands.flatMap((command) => {
     const [, inner = ''] = /^(?:p?npm|yarn|bun) run (\S+)$/.exec(command.trim()) ?? [];
     return scripts[inner] ? commandsOf({ ...scripts, [name]: '' }, inner) : command.trim().replace(/^npx /, '');

@@ -11,23 +11,35 @@ import type { DueApp } from './plan.ts';
 const COMMAND = 'npm run deploy';
 
 /** Returns whether the script was run. */
-export async function deployApp({ environment, account, app, shell }: Deploying, { worker, env, folder, why, how }: DueApp): Promise<boolean> {
+export async function deployApp(
+  { environment, account, app, shell }: Deploying,
+  { worker, env, folder, why, how }: DueApp,
+): Promise<boolean> {
   const question = `The app ${worker} ${why}. Build and deploy it from this working copy, with \`${COMMAND}\`? That replaces whatever its addresses serve now.`;
   if (how === 'say' || (how === 'ask' && (isCi(shell) || !(await agrees(question))))) return false;
   const again = `\`${environment.command('deploy')}\` goes on from here`;
   if (how === 'run' && (await (await account.api()).deployed(worker)))
-    throw new Failure(`The Worker was uploaded, but somebody has deployed ${worker} since the plan was made, so the app was left alone. ${again}.`);
+    throw new Failure(
+      `The Worker was uploaded, but somebody has deployed ${worker} since the plan was made, so the app was left alone. ${again}.`,
+    );
   sayPart('app', `running \`${COMMAND}\``);
   // The app's own env files could name another environment or account, where it is live.
   const variables = { ...withoutSecrets(process.env), CLOUDFLARE_ENV: env, CLOUDFLARE_ACCOUNT_ID: app.accountId };
   // With `ignore-scripts`, npm would skip a build in `predeploy`. The plan has read the hooks, and they do nothing else.
   const withHooks = { ...variables, npm_config_ignore_scripts: 'false' };
   const { status } = spawnSync(COMMAND, { shell: true, cwd: resolve(folder), env: withHooks, stdio: 'inherit' });
-  if (status !== 0) throw new Failure(`The Worker was uploaded, but the app's \`${COMMAND}\` failed; the reason is above.\nNothing is lost: ${again}.`);
+  if (status !== 0)
+    throw new Failure(
+      `The Worker was uploaded, but the app's \`${COMMAND}\` failed; the reason is above.\nNothing is lost: ${again}.`,
+    );
   return true;
 }
 
 /** A build can put any variable into its bundle. */
 function withoutSecrets(variables: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
-  return Object.fromEntries(Object.entries(variables).filter(([name]) => !settingName(name).isSecret && !/^SEALPOST_\w*(TOKEN|SECRET)/.test(name)));
+  return Object.fromEntries(
+    Object.entries(variables).filter(
+      ([name]) => !settingName(name).isSecret && !/^SEALPOST_\w*(TOKEN|SECRET)/.test(name),
+    ),
+  );
 }

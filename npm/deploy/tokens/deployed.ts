@@ -11,7 +11,8 @@ import { idOf, isList, type Listing, type Place, sha256 } from './token.ts';
 async function addressOf(environment: Environment, kept: string | undefined): Promise<string | undefined> {
   const writtenIn = (each: Environment): string | undefined => each.variable('PUBLIC_URL')?.trim().replace(/\/+$/, '');
   const written = writtenIn(environment);
-  if (!written || written.includes(PLACEHOLDER) || environment.others().some((other) => writtenIn(other) === written)) return kept;
+  if (!written || written.includes(PLACEHOLDER) || environment.others().some((other) => writtenIn(other) === written))
+    return kept;
   if (!kept || kept === written) return written;
   // Without a token: anybody may be there.
   return (await ask<Health>(`${written}/health`)).body.troubles ? written : kept;
@@ -33,17 +34,20 @@ export async function deployedPlace(environment: Environment): Promise<Place> {
     async secretNames() {
       const names = await account.secretNames();
       // wrangler would make an empty Worker to hold the secret.
-      if (names.length === 0) throw new Failure(`${environment.title} is not deployed yet: run \`${environment.command('deploy')}\` first.`);
+      if (names.length === 0)
+        throw new Failure(`${environment.title} is not deployed yet: run \`${environment.command('deploy')}\` first.`);
       const answer = url ? await ask(`${url}/v1/tokens`) : undefined;
       if (answer?.status === 404 && answer.body.code) throw new Failure(tooOld);
       return names;
     },
     async list() {
-      if (!url) return `The Worker's address is not known: set PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml.`;
+      if (!url)
+        return `The Worker's address is not known: set PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml.`;
       const { status, body, error } = await askAsAdmin<Listing>(`${url}/v1/tokens`, admins);
       if (body.items) return { items: body.items, bound: body.bound ?? [], broken: body.broken ?? [] };
       if (status === 404 && body.code) return tooOld;
-      if (status !== 401 && status !== 403) return `The Worker does not list its tokens (${body.code ?? error ?? status}): see ${url}/health.`;
+      if (status !== 401 && status !== 403)
+        return `The Worker does not list its tokens (${body.code ?? error ?? status}): see ${url}/health.`;
       return `The Worker at ${url} lists its tokens only to an admin, and neither ${keptPath(environment)} nor SEALPOST_OPERATOR_TOKEN has an admin's token.
 Set that variable. Your login at Cloudflare is enough to make such a token:
   ${command('token add NAME --role admin')}`;
@@ -52,7 +56,10 @@ Set that variable. Your login at Cloudflare is enough to make such a token:
     remove(secret, others) {
       if (!isList(secret)) return account.deleteSecret(secret);
       // An empty list stays: `deploy` would fill a missing one with the token that some machine has kept.
-      return account.putSecret(secret, others.map(({ name, hash }) => (name === idOf(hash) ? hash : `${name}:${hash}`)).join(',') || ',');
+      return account.putSecret(
+        secret,
+        others.map(({ name, hash }) => (name === idOf(hash) ? hash : `${name}:${hash}`)).join(',') || ',',
+      );
     },
     forget(hash) {
       const stale = ['producerToken', 'operatorToken'].filter((name) => sha256(kept[name] ?? '') === hash);

@@ -2,7 +2,17 @@
 // this is where a misspelling is stopped.
 import { droppedRules, nearestName, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Environment } from '../environment.ts';
-import { droppedFromToken, hasOwnSecret, idOf, isReal, type Kind, type Listing, ownRulesOf, PREFIX, secretStem } from './token.ts';
+import {
+  droppedFromToken,
+  hasOwnSecret,
+  idOf,
+  isReal,
+  type Kind,
+  type Listing,
+  ownRulesOf,
+  PREFIX,
+  secretStem,
+} from './token.ts';
 
 export interface TokenFacts {
   /** Undefined on a first deployment. */
@@ -20,7 +30,12 @@ interface Findings {
 
 /** The settings that name tokens, each with what follows while a name has none. */
 const NAMING: { setting: string; kind: Kind; namesIn(parsed: Parsed): string[]; meanwhile: string }[] = [
-  { setting: 'PRODUCER_RULES', kind: 'app', namesIn: ({ apps }) => apps.map(({ name }) => name), meanwhile: 'its rules bind nobody' },
+  {
+    setting: 'PRODUCER_RULES',
+    kind: 'app',
+    namesIn: ({ apps }) => apps.map(({ name }) => name),
+    meanwhile: 'its rules bind nobody',
+  },
   {
     setting: 'APP_WEBHOOK_URL',
     kind: 'app',
@@ -47,23 +62,33 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
   const listed = [...(listing?.items ?? []), ...((after.tokens as Listing | null)?.items ?? [])];
   for (const { setting, kind, namesIn, meanwhile } of NAMING) {
     const [former, names] = [namesIn(before), namesIn(after)];
-    const holders = [...listed.flatMap((token) => (token.kind === kind ? token.name : [])), ...(kind === 'app' && !listing ? ['app'] : [])];
+    const holders = [
+      ...listed.flatMap((token) => (token.kind === kind ? token.name : [])),
+      ...(kind === 'app' && !listing ? ['app'] : []),
+    ];
     if (kind === 'app') holders.push(...after.boundApps);
-    const ofSecrets = secretNames.flatMap((secret) => new RegExp(`^${PREFIX[kind]}_TOKEN_(.+)_\\w{8}$`).exec(secret)?.[1]?.toLowerCase() ?? []);
+    const ofSecrets = secretNames.flatMap(
+      (secret) => new RegExp(`^${PREFIX[kind]}_TOKEN_(.+)_\\w{8}$`).exec(secret)?.[1]?.toLowerCase() ?? [],
+    );
     const isAlike = (a: string) => (b: string) => secretStem(kind, a) === secretStem(kind, b);
     const lost = former.filter((name) => !names.includes(name));
-    const unnamed = [...holders.filter((name) => !names.includes(name)), ...ofSecrets.filter((name) => !names.some(isAlike(name)))];
+    const unnamed = [
+      ...holders.filter((name) => !names.includes(name)),
+      ...ofSecrets.filter((name) => !names.some(isAlike(name))),
+    ];
     for (const name of names) {
       // A secret's name does not keep the case of its token's, which is mostly lower.
       const isPlain = name === name.toLowerCase();
       const hasSecret = !listing && hasOwnSecret(secretNames, kind, name);
       const isNew = !former.includes(name);
-      if (holders.includes(name) || (hasSecret && isPlain && !lost.some(isAlike(name))) || !(isNew || isCertain)) continue;
+      if (holders.includes(name) || (hasSecret && isPlain && !lost.some(isAlike(name))) || !(isNew || isCertain))
+        continue;
       const meant = nearestName(name, [...lost, ...unnamed]) ?? (hasSecret ? undefined : lost[0]);
       const lacks = `${setting} names ${name}, which has no token${isCertain ? '' : ' as far as the names of the secrets tell'}`;
       const add = `\`npx sealpost token add ${name} ${kind === 'app' ? '--app' : '--role ROLE'} --env ${title}\``;
       const cure = `Correct the name, or run ${add}${runningVars ? '' : ' after a deployment without that entry'}${isCertain ? '' : `. ${HOW_TO_LOOK}`}`;
-      if (isNew && (meant || listing)) refusals.push(`${lacks}${meant ? `, and ${meant} would have no entry there` : ''}. ${cure}`);
+      if (isNew && (meant || listing))
+        refusals.push(`${lacks}${meant ? `, and ${meant} would have no entry there` : ''}. ${cure}`);
       else warnings.push(`${lacks}. Until it has one, ${meanwhile}, and /health reports it. ${cure}`);
     }
   }
@@ -88,11 +113,18 @@ function newlyBound(before: Parsed, after: Parsed, { runningVars, secretNames, l
 function freedApps(before: Parsed, after: Parsed, { secretNames, listing }: TokenFacts): string[] {
   return [...new Set([...before.apps, ...after.apps].map(({ name }) => name))].flatMap((name) => {
     const [former, entry] = [before, after].map(({ apps }) => apps.find((app) => app.name === name)?.rules);
-    const tokens = listing?.items.filter((token) => token.kind === 'app' && token.name === name && (isReal(token) || after.boundApps.includes(name))) ?? [];
-    const own = tokens.flatMap(({ ownRules, namedIn, rules }) => ownRules ?? (namedIn.includes('PRODUCER_RULES') ? [] : rules));
+    const tokens =
+      listing?.items.filter(
+        (token) => token.kind === 'app' && token.name === name && (isReal(token) || after.boundApps.includes(name)),
+      ) ?? [];
+    const own = tokens.flatMap(
+      ({ ownRules, namedIn, rules }) => ownRules ?? (namedIn.includes('PRODUCER_RULES') ? [] : rules),
+    );
     const isUnread = own.length === 0 && hasOwnSecret(secretNames, 'app', name);
     const ofToken = entry ? [...new Set(own.flatMap((rules) => droppedRules(rules, entry)))] : [];
-    const ofEntry = droppedRules(former ?? '', entry ?? own.find(Boolean) ?? '').filter((rule) => !ofToken.includes(rule));
+    const ofEntry = droppedRules(former ?? '', entry ?? own.find(Boolean) ?? '').filter(
+      (rule) => !ofToken.includes(rule),
+    );
     const unread = `the rules of the token of ${name} could not be read, and its entry in PRODUCER_RULES replaces them: any mails=, families=, senders= or per_day= that "${entry}" lacks is dropped. \`npx sealpost token list\` with --env names each`;
     return [
       ofToken.length > 0 && droppedFromToken(name, ofToken),
@@ -117,7 +149,9 @@ function freedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts, 
     const entry = entryOf(name) ?? entryOf(name.replace(/^.*@/, '@'));
     if (entry && entry.rank > rank) {
       const why =
-        entry.name === name ? '' : `: without a rule of their own, that of ${entry.name} holds. To shut them out, change the policy of Cloudflare Access`;
+        entry.name === name
+          ? ''
+          : `: without a rule of their own, that of ${entry.name} holds. To shut them out, change the policy of Cloudflare Access`;
       warnings.push(`OPERATOR_RULES raises ${name} from ${role} to ${entry.role}${why}`);
     }
     if (entry || !isToken || role === 'admin') continue;
@@ -130,13 +164,20 @@ function freedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts, 
       continue;
     }
     const own = tokens.filter(isReal).map(ownRulesOf);
-    const roles = own.flatMap((rules) => (rules === undefined ? [] : parseSettings({ OPERATOR_RULES: `${name}: ${rules || 'role=admin'}` }).operators));
+    const roles = own.flatMap((rules) =>
+      rules === undefined ? [] : parseSettings({ OPERATOR_RULES: `${name}: ${rules || 'role=admin'}` }).operators,
+    );
     const higher = roles.find((each) => each.rank > rank);
     const loses = `the operator ${name} loses role=${role} of the deployed OPERATOR_RULES`;
     const remove = `To shut it out, run \`npx sealpost token remove ${name} --env ${title}\``;
-    if (higher) refusals.push(`${loses}, and its token would become ${higher.role}. ${remove} first. To raise it, write "${name}: role=${higher.role}"`);
+    if (higher)
+      refusals.push(
+        `${loses}, and its token would become ${higher.role}. ${remove} first. To raise it, write "${name}: role=${higher.role}"`,
+      );
     else if (!listing || own.includes(undefined))
-      warnings.push(`${loses}, and is an admin unless its token has a role or is removed. ${remove}. If the name was misspelt, correct it instead`);
+      warnings.push(
+        `${loses}, and is an admin unless its token has a role or is removed. ${remove}. If the name was misspelt, correct it instead`,
+      );
   }
   return { refusals, warnings };
 }

@@ -31,7 +31,9 @@ export function localPlace(): Place {
     async remove(secret) {
       const path = relative(process.cwd(), join(stackHome, 'secrets.json'));
       if (isList(secret))
-        throw new Failure(`The local stack needs the two tokens that it has made itself. For a new one, delete its line in ${path} and restart the stack.`);
+        throw new Failure(
+          `The local stack needs the two tokens that it has made itself. For a new one, delete its line in ${path} and restart the stack.`,
+        );
       rmSync(join(tokensFolder(stackHome), secret));
       changeDevVariables((text) => without(secret, text));
     },
@@ -42,7 +44,8 @@ const without = (secret: string, text: string): string => text.replace(new RegEx
 
 /** A plain `wrangler dev` reads this file. */
 function changeDevVariables(change: (text: string) => string): void {
-  if (existsSync(devVariablesPath)) writeWhole(realpathSync(devVariablesPath), change(readFileSync(devVariablesPath, 'utf8')));
+  if (existsSync(devVariablesPath))
+    writeWhole(realpathSync(devVariablesPath), change(readFileSync(devVariablesPath, 'utf8')));
 }
 
 /** A running stack must never read half of a file. */

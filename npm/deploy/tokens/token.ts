@@ -82,13 +82,18 @@ export const ownRulesOf = ({ kind, ownRules, secret, namedIn, rules }: Token): s
   ownRules ?? (isList(secret) ? '' : namedIn.includes(`${PREFIX[kind]}_RULES`) ? undefined : rules);
 
 /** The name of a token's own secret, without the id at its end. */
-export const secretStem = (kind: Kind, name: string): string => `${PREFIX[kind]}_TOKEN_${name.toUpperCase().replaceAll('-', '_')}_`;
+export const secretStem = (kind: Kind, name: string): string =>
+  `${PREFIX[kind]}_TOKEN_${name.toUpperCase().replaceAll('-', '_')}_`;
 
 /** Whether one of these secrets is that of a token with this name, or with one that differs only in case, - and _. */
-export const hasOwnSecret = (secrets: string[], kind: Kind, name: string): boolean => secrets.some((secret) => secret.slice(0, -8) === secretStem(kind, name));
+export const hasOwnSecret = (secrets: string[], kind: Kind, name: string): boolean =>
+  secrets.some((secret) => secret.slice(0, -8) === secretStem(kind, name));
 
 /** What a Worker with these tokens and the rules of `vars` would list. */
-export function listingFrom({ BINDING_APPS, PRODUCER_RULES, OPERATOR_RULES }: Record<string, unknown>, secrets: Record<string, unknown>): Listing | string {
+export function listingFrom(
+  { BINDING_APPS, PRODUCER_RULES, OPERATOR_RULES }: Record<string, unknown>,
+  secrets: Record<string, unknown>,
+): Listing | string {
   const { tokens, faults } = parseSettings({ BINDING_APPS, PRODUCER_RULES, OPERATOR_RULES, ...secrets });
   return faults[0] ? `wrangler.toml: ${faults[0].message}.` : (tokens as Listing);
 }

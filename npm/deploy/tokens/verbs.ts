@@ -53,20 +53,28 @@ export async function addToken({ name = '', role, rules: given, env, wait = '0' 
   const [secret, value] = [secretStem(kind, name) + idOf(hash).toUpperCase(), `${name}:${hash} ${rules}`.trimEnd()];
   await place.put(secret, value);
 
-  tell(`Added to ${place.title}: the ${kind} token "${name}" (id ${idOf(hash)}${rules && `, ${rules}`}). It is shown only now:`);
+  tell(
+    `Added to ${place.title}: the ${kind} token "${name}" (id ${idOf(hash)}${rules && `, ${rules}`}). It is shown only now:`,
+  );
   say(token);
   const alone = listingFrom(place.vars, { [secret]: value });
   const set = typeof alone === 'string' ? undefined : alone.items[0]?.rules;
-  if (set && set !== rules) tell(`${PREFIX[kind]}_RULES in wrangler.toml gives it "${set}"${env ? ', once that is deployed' : ''}.`);
+  if (set && set !== rules)
+    tell(`${PREFIX[kind]}_RULES in wrangler.toml gives it "${set}"${env ? ', once that is deployed' : ''}.`);
   if (env && rules.includes('resend=') && !secrets.includes('RESEND_ACCOUNT_KEY'))
-    tell('The rule resend= needs a key of Resend with full access: deploy with it in the environment variable RESEND_ACCOUNT_KEY.');
+    tell(
+      'The rule resend= needs a key of Resend with full access: deploy with it in the environment variable RESEND_ACCOUNT_KEY.',
+    );
   if (role === 'support') tell(whatSupportReads());
   if (!env) tell('For a deployment, add --env production.');
   // Each of the two checks the token first, and changes nothing.
   const path = role ? '/v1/tokens' : '/v1/intents';
   await untilFollowed(place, wait, async (url) => {
     const answer = await ask(url + path, token);
-    return { answer, hasFollowed: isOfWorker(answer) ? answer.status !== 401 && answer.body.code !== 'door_closed' : undefined };
+    return {
+      answer,
+      hasFollowed: isOfWorker(answer) ? answer.status !== 401 && answer.body.code !== 'door_closed' : undefined,
+    };
   });
 }
 
@@ -91,12 +99,19 @@ async function appRules(place: Place, secrets: string[], name: string, given: st
   const listing = await place.list();
   // `deploy` puts the token of `app` into the list, whose other names only the Worker knows.
   const isTaken = hasOwnSecret(secrets, 'app', name) || (name === 'app' && given !== undefined);
-  if (typeof listing === 'string' && isTaken) throw new Failure(`${name} has a token already, and a second one needs the same rules. ${listing}`);
+  if (typeof listing === 'string' && isTaken)
+    throw new Failure(`${name} has a token already, and a second one needs the same rules. ${listing}`);
   if (typeof listing === 'string' && given)
-    tell(`If PRODUCER_TOKENS has a token called ${name}, these rules bind that one too. Without an admin's token that cannot be checked.`);
-  const twin = typeof listing === 'string' ? undefined : listing.items.find((token) => token.kind === 'app' && token.name === name);
+    tell(
+      `If PRODUCER_TOKENS has a token called ${name}, these rules bind that one too. Without an admin's token that cannot be checked.`,
+    );
+  const twin =
+    typeof listing === 'string'
+      ? undefined
+      : listing.items.find((token) => token.kind === 'app' && token.name === name);
   const { apps, boundApps } = parseSettings(place.vars);
-  const present = twin?.rules ?? apps.find((app) => app.name === name)?.rules ?? (boundApps.includes(name) ? '' : undefined);
+  const present =
+    twin?.rules ?? apps.find((app) => app.name === name)?.rules ?? (boundApps.includes(name) ? '' : undefined);
   if (given !== undefined && present !== undefined && plainRules(given) !== plainRules(present))
     throw new Failure(
       `The app ${name} has ${present ? `the rules "${present}"` : 'no rules'}, and all its tokens share that. Leave out --rules. To change them, set PRODUCER_RULES in wrangler.toml.`,
@@ -110,10 +125,14 @@ export async function listTokens({ env }: Options): Promise<void> {
   const { items, bound, broken } = await listingOf(place);
   tell(`The tokens of ${place.title}:`);
   say(table(items.filter(isReal), bound));
-  for (const { name, hash, dropped = [] } of items) if (dropped.length > 0) tell(`${idOf(hash)}: ${droppedFromToken(name, dropped)}.`);
+  for (const { name, hash, dropped = [] } of items)
+    if (dropped.length > 0) tell(`${idOf(hash)}: ${droppedFromToken(name, dropped)}.`);
   for (const { name, rules } of items.filter((token) => !isReal(token)))
     tell(`${name}${REMOVED} admits nobody, and keeps the name of a removed token${rules && ` with ${rules}`}.`);
-  for (const secret of broken) tell(`The secret ${secret} cannot be read, and admits nobody: \`${place.command(`token remove ${secret}`)}\` removes it.`);
+  for (const secret of broken)
+    tell(
+      `The secret ${secret} cannot be read, and admits nobody: \`${place.command(`token remove ${secret}`)}\` removes it.`,
+    );
 }
 
 export async function removeToken({ name = '', env, wait = '0' }: Options): Promise<void> {
@@ -127,7 +146,9 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   const token = findToken(place, items, name);
   const left = items.filter(({ hash }) => hash !== token.hash);
   // The local stack leaves out the names that it has no token for.
-  const gone = items.filter(({ hash }) => hash === token.hash).map((each) => (env || isBound(each) ? each : { ...each, namedIn: [] }));
+  const gone = items
+    .filter(({ hash }) => hash === token.hash)
+    .map((each) => (env || isBound(each) ? each : { ...each, namedIn: [] }));
   for (const each of gone) checkIsSpare(place, each, left, secrets);
   const needed = gone.filter((each) => isNeeded(each, left));
   const kept = needed.filter(isReal).map(placeholderOf);
@@ -135,20 +156,37 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   for (const secret of new Set(gone.map((each) => each.secret))) {
     const others = [...left, ...kept].filter((other) => other.secret === secret);
     const [own] = isList(secret) ? [] : others;
-    await (own ? place.put(secret, `${own.name}:${own.hash} ${ownRulesOf(own) ?? ''}`.trimEnd()) : place.remove(secret, others));
+    await (own
+      ? place.put(secret, `${own.name}:${own.hash} ${ownRulesOf(own) ?? ''}`.trimEnd())
+      : place.remove(secret, others));
   }
   place.forget?.(token.hash);
   tell(`Removed from ${place.title}: the ${token.kind} token "${token.name}" (id ${idOf(token.hash)}).`);
-  if (kept.length > 0) tell(`Its name and rules stay as ${token.name}${REMOVED}, which admits nobody, so that nobody else's rights change.`);
-  if (kept.some(({ rules }) => rules.includes('mails=own'))) tell('Leave that in place: removing it too opens the mails of this app to other apps.');
-  if (isBound(token)) tell(`${token.name} can still send through its service binding, until you take it out of BINDING_APPS. Remove its bindings then, too.`);
+  if (kept.length > 0)
+    tell(
+      `Its name and rules stay as ${token.name}${REMOVED}, which admits nobody, so that nobody else's rights change.`,
+    );
+  if (kept.some(({ rules }) => rules.includes('mails=own')))
+    tell('Leave that in place: removing it too opens the mails of this app to other apps.');
+  if (isBound(token))
+    tell(
+      `${token.name} can still send through its service binding, until you take it out of BINDING_APPS. Remove its bindings then, too.`,
+    );
   // Until then the Worker lists it, and the next removal from a list would bring it back.
   await untilFollowed(place, wait, async (url) => {
     const answer = await askAsAdmin<Listing>(`${url}/v1/tokens`, place.admins);
-    return { answer, hasFollowed: isOfWorker(answer) ? !answer.body.items?.some(({ hash }) => hash === token.hash) : undefined };
+    return {
+      answer,
+      hasFollowed: isOfWorker(answer) ? !answer.body.items?.some(({ hash }) => hash === token.hash) : undefined,
+    };
   });
   // Last, when the token records no more mails.
-  const areHeld = isReal(token) && !isBound(token) && token.rules.includes('per_day=') && !twinsOf(token, left).some(isReal) && kept.length > 0;
+  const areHeld =
+    isReal(token) &&
+    !isBound(token) &&
+    token.rules.includes('per_day=') &&
+    !twinsOf(token, left).some(isReal) &&
+    kept.length > 0;
   if (token.kind === 'app') tell(await aboutWaitingMails(place, token.name, areHeld));
 }
 
@@ -163,22 +201,32 @@ function whatOpens(place: Place, token: Token, left: Token[]): string {
 }
 
 function findToken(place: Place, items: Token[], wanted: string): Token {
-  const found = items.filter((token) => [token.name, idOf(token.hash)].some((each) => each + (isReal(token) ? '' : REMOVED) === wanted));
+  const found = items.filter((token) =>
+    [token.name, idOf(token.hash)].some((each) => each + (isReal(token) ? '' : REMOVED) === wanted),
+  );
   const [first] = found;
-  if (!first) throw new Failure(`No token of ${place.title} has the name or id ${wanted}. \`${place.command('token list')}\` shows them.`);
+  if (!first)
+    throw new Failure(
+      `No token of ${place.title} has the name or id ${wanted}. \`${place.command('token list')}\` shows them.`,
+    );
   if (found.some(({ hash }) => hash !== first.hash))
-    throw new Failure(`Several tokens of ${place.title} are called ${wanted}. Nothing was removed; name one by its id:\n${table(found)}`);
+    throw new Failure(
+      `Several tokens of ${place.title} are called ${wanted}. Nothing was removed; name one by its id:\n${table(found)}`,
+    );
   return first;
 }
 
-const twinsOf = ({ kind, name }: Token, tokens: Token[]): Token[] => tokens.filter((other) => other.kind === kind && other.name === name);
+const twinsOf = ({ kind, name }: Token, tokens: Token[]): Token[] =>
+  tokens.filter((other) => other.kind === kind && other.name === name);
 
 /** Whether others depend on a token's entry: a rule without a token locks some out, and an app's rules also bind its twins and its mails. */
 function isNeeded(token: Token, left: Token[]): boolean {
   const twins = twinsOf(token, left);
   const own = token.kind === 'app' ? (ownRulesOf(token) ?? '') : '';
   const dropped = droppedRules(own, twins.map(ownRulesOf).find(Boolean) ?? '');
-  return twins.length > 0 ? dropped.length > 0 : token.namedIn.length > 0 || dropped.some((rule) => /^(mails|per_day)=/.test(rule));
+  return twins.length > 0
+    ? dropped.length > 0
+    : token.namedIn.length > 0 || dropped.some((rule) => /^(mails|per_day)=/.test(rule));
 }
 
 /** Fails unless the Worker and its admins can do with the tokens that are `left`. */
@@ -186,21 +234,34 @@ function checkIsSpare(place: Place, token: Token, left: Token[], secrets: string
   const { name, namedIn, secret } = token;
   const isAdmin = (each: Token): boolean => each.kind === 'operator' && isReal(each) && each.rules === 'role=admin';
   if (isAdmin(token) && !left.some(isAdmin))
-    throw new Failure(`${name} is the last admin token of ${place.title}. Add another first:\n  ${place.command('token add NAME --role admin')}`);
+    throw new Failure(
+      `${name} is the last admin token of ${place.title}. Add another first:\n  ${place.command('token add NAME --role admin')}`,
+    );
   if (!isReal(token) && namedIn.length > 0 && twinsOf(token, left).length === 0)
-    throw new Failure(`${name} has no token any more, and is still named in ${namedIn.join(' and ')}. Take it out of wrangler.toml and deploy first.`);
+    throw new Failure(
+      `${name} has no token any more, and is still named in ${namedIn.join(' and ')}. Take it out of wrangler.toml and deploy first.`,
+    );
   if (!secrets.includes(secret))
-    throw new Failure(`The token is in ${secret}, which is no secret of ${place.title}. If wrangler.toml has it as a variable, change it there and deploy.`);
+    throw new Failure(
+      `The token is in ${secret}, which is no secret of ${place.title}. If wrangler.toml has it as a variable, change it there and deploy.`,
+    );
 }
 
 /** Waits until the Worker has a change. `hasFollowed` is undefined where its answer does not tell. */
-async function untilFollowed(place: Place, wait: string, look: (url: string) => Promise<{ answer: Answer<object>; hasFollowed?: boolean }>): Promise<void> {
+async function untilFollowed(
+  place: Place,
+  wait: string,
+  look: (url: string) => Promise<{ answer: Answer<object>; hasFollowed?: boolean }>,
+): Promise<void> {
   if (!place.url) return;
   for (const deadline = Date.now() + Number(wait) * 1_000; ; await sleep(POLL_MS)) {
     const { answer, hasFollowed } = await look(place.url);
     if (hasFollowed) return;
     if (Date.now() < deadline && (answer.error !== 'ECONNREFUSED' || (await place.willListen?.()))) continue;
-    const why = hasFollowed === false ? `it has not after ${wait} s` : `it does not tell (${answer.body.code ?? answer.error ?? answer.status})`;
+    const why =
+      hasFollowed === false
+        ? `it has not after ${wait} s`
+        : `it does not tell (${answer.body.code ?? answer.error ?? answer.status})`;
     return tell(`The change is stored, and the Worker at ${place.url} should follow it; ${why}.`);
   }
 }

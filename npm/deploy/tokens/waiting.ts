@@ -10,7 +10,9 @@ type Purged = Record<'purged' | 'remaining' | 'passedOver', number>;
 /** Counts an app's waiting mails with the dry run of a purge. `areHeld` if `per_day` keeps them all back now. */
 export async function aboutWaitingMails(place: Place, app: string, areHeld: boolean): Promise<string> {
   const trial = { app, scope: 'all', limit: 1, dryRun: true, note: 'token removed' };
-  const answer = place.url ? await askAsAdmin<Purged>(`${place.url}/v1/queues/main/purge`, place.admins, trial) : undefined;
+  const answer = place.url
+    ? await askAsAdmin<Purged>(`${place.url}/v1/queues/main/purge`, place.admins, trial)
+    : undefined;
   const { purged, remaining = 0, passedOver = 0, code } = answer?.body ?? {};
   const advice = `${areHeld ? 'Its per_day holds them back until it has a token again' : 'Removing a token does not stop them'}. If the token has leaked, cancel them before you add another or change the app's rules, and repeat that until none remains. --recorded-from spares those from before the leak:
   ${place.command(`purge --app=${app} --scope all --note "leaked token"`)}`;

@@ -17,7 +17,14 @@ class Refusal extends Error {}
 export type UntilChanged = (signal: AbortSignal) => Promise<unknown>;
 
 /** Answers `GET` and `DELETE`, for the mails that the query names or for the one with this id. */
-export async function answerJson(store: Store, untilChanged: UntilChanged, remove: Inbox['delete'], method: string, url: URL, id?: string): Promise<Reply> {
+export async function answerJson(
+  store: Store,
+  untilChanged: UntilChanged,
+  remove: Inbox['delete'],
+  method: string,
+  url: URL,
+  id?: string,
+): Promise<Reply> {
   if (method !== 'GET' && method !== 'DELETE') return json({ error: 'use GET or DELETE' }, 405);
   if (id !== undefined) {
     const mail = store.find(id);
@@ -47,7 +54,10 @@ function whole(store: Store, { origin }: URL, mail: Mail) {
     html,
     text,
     links: linksOf(html ?? '', text ?? ''),
-    attachments: attachments.map((file, place) => ({ ...file, url: file.bytes === null ? null : origin + filesPath(mail) + place })),
+    attachments: attachments.map((file, place) => ({
+      ...file,
+      url: file.bytes === null ? null : origin + filesPath(mail) + place,
+    })),
   };
 }
 
@@ -66,6 +76,7 @@ function filterOf({ searchParams }: URL, known: string[]): Filter {
 function number({ searchParams }: URL, name: string, least: number, most: number): number | undefined {
   if (!searchParams.has(name)) return undefined;
   const value = Number(searchParams.get(name));
-  if (!Number.isInteger(value) || value < least || value > most) throw new Refusal(`${name} is a whole number from ${least} to ${most}`);
+  if (!Number.isInteger(value) || value < least || value > most)
+    throw new Refusal(`${name} is a whole number from ${least} to ${most}`);
   return value;
 }

@@ -38,7 +38,9 @@ export function fileReply(file: Attachment, content: Uint8Array, toSave: boolean
     'content-type': type ?? 'application/octet-stream',
     'content-disposition': `${type && !toSave ? 'inline' : 'attachment'}; filename*=UTF-8''${name}`,
     // No file becomes a page of this origin. A PDF is none, and browsers do not show it in a sandbox.
-    ...(type !== PDF && { 'content-security-policy': "default-src 'none'; img-src data:; style-src 'unsafe-inline'; sandbox" }),
+    ...(type !== PDF && {
+      'content-security-policy': "default-src 'none'; img-src data:; style-src 'unsafe-inline'; sandbox",
+    }),
   };
   return { status: 200, headers, body: content };
 }

@@ -38,7 +38,9 @@ export class Inbox {
       if (file) mkdirSync(dirname(file), { recursive: true });
       this.#store = new Store(file);
     } catch (error) {
-      throw new Failure(`The inbox cannot open ${file} (${(error as Error).message}): delete it to start with an empty inbox.`);
+      throw new Failure(
+        `The inbox cannot open ${file} (${(error as Error).message}): delete it to start with an empty inbox.`,
+      );
     }
   }
 
@@ -73,7 +75,14 @@ export class Inbox {
     const [, first, second, ...rest] = url.pathname.split('/');
     if (first === '_') {
       const untilChanged = (signal: AbortSignal) => once(this.#changes, 'change', { signal }).catch(() => {});
-      return answerJson(store, untilChanged, (filter) => this.delete(filter), method, url, rest.length > 0 ? rest.join('/') : undefined);
+      return answerJson(
+        store,
+        untilChanged,
+        (filter) => this.delete(filter),
+        method,
+        url,
+        rest.length > 0 ? rest.join('/') : undefined,
+      );
     }
     const below = rest.join('/');
     if (method === 'POST' && (below || second) === 'delete') {
@@ -89,7 +98,9 @@ export class Inbox {
     const place = Number(/^files\/(\d+)$/.exec(below)?.[1]);
     const file = mail?.attachments?.[place];
     const content = file && store.file(mail, place);
-    return content ? fileReply(file, content, url.searchParams.has('download')) : json({ error: 'the inbox has no such mail, or the mail no such part' }, 404);
+    return content
+      ? fileReply(file, content, url.searchParams.has('download'))
+      : json({ error: 'the inbox has no such mail, or the mail no such part' }, 404);
   }
 
   /** Why a mail may be missing, or its event. */
@@ -98,8 +109,14 @@ export class Inbox {
     const { news } = (await this.#model.get('/_/state')) as { news: { givenUp: number } };
     const active = rules.filter(({ count, hits }) => count < 0 || hits < count).length;
     return [
-      ...(active > 0 ? [`${counted(active, 'fault rule')} ${active === 1 ? 'is' : 'are'} active: some requests will fail on purpose.`] : []),
-      ...(news.givenUp > 0 ? [`The provider gave up on ${counted(news.givenUp, 'event')}: the receiver of the webhook did not answer 2xx.`] : []),
+      ...(active > 0
+        ? [
+            `${counted(active, 'fault rule')} ${active === 1 ? 'is' : 'are'} active: some requests will fail on purpose.`,
+          ]
+        : []),
+      ...(news.givenUp > 0
+        ? [`The provider gave up on ${counted(news.givenUp, 'event')}: the receiver of the webhook did not answer 2xx.`]
+        : []),
     ];
   }
 }

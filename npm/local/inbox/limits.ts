@@ -49,7 +49,11 @@ export class Limits {
       if (!stack) return;
       if (address === undefined) await this.#run(stack, 'DELETE FROM outbox_recipient_counts');
       else {
-        const { recipientHash, status } = await post(`${stack.workerUrl}/v1/suppressions/look-up`, stack.operatorToken, { address });
+        const { recipientHash, status } = await post(
+          `${stack.workerUrl}/v1/suppressions/look-up`,
+          stack.operatorToken,
+          { address },
+        );
         // What is no address has no count.
         if (status === 422) return;
         if (!recipientHash) throw new Error(`HTTP ${status}`);
@@ -57,7 +61,9 @@ export class Limits {
       }
       await this.#look();
     } catch (error) {
-      throw new Failure(`no mail was deleted, because the counts of max_per_recipient could not be reset (${(error as Error).message}); try again`);
+      throw new Failure(
+        `no mail was deleted, because the counts of max_per_recipient could not be reset (${(error as Error).message}); try again`,
+      );
     }
   }
 
@@ -79,14 +85,25 @@ export class Limits {
   #stack(): Stack | undefined {
     const record = readRecord(this.#home);
     if (record?.pids?.provider !== process.pid) return undefined;
-    return /^[^#\n]*max_per_recipient/m.test(readFileSync(join(this.#project, 'families.toml'), 'utf8')) ? record : undefined;
+    return /^[^#\n]*max_per_recipient/m.test(readFileSync(join(this.#project, 'families.toml'), 'utf8'))
+      ? record
+      : undefined;
   }
 
   /** Runs a statement in the form of transaction that both databases take. */
   async #run({ databaseUrl, workerUrl }: Stack, sql: string, ...texts: string[]): Promise<unknown[][]> {
-    const statements = [{ sql: 'BEGIN IMMEDIATE' }, { sql, args: texts.map((value) => ({ type: 'text', value })) }, { sql: 'COMMIT' }, { sql: 'ROLLBACK' }];
+    const statements = [
+      { sql: 'BEGIN IMMEDIATE' },
+      { sql, args: texts.map((value) => ({ type: 'text', value })) },
+      { sql: 'COMMIT' },
+      { sql: 'ROLLBACK' },
+    ];
     const requests = [{ type: 'batch', batch: { steps: statements.map((stmt) => ({ stmt })) } }, { type: 'close' }];
-    const { results } = await post(databaseUrl ? `${databaseUrl}/v3/pipeline` : workerUrl + OBJECT_PATH, loadSecrets(this.#home).databaseToken, { requests });
+    const { results } = await post(
+      databaseUrl ? `${databaseUrl}/v3/pipeline` : workerUrl + OBJECT_PATH,
+      loadSecrets(this.#home).databaseToken,
+      { requests },
+    );
     const rows: { value: unknown }[][] | undefined = results?.[0].response?.result.step_results[1]?.rows;
     if (!rows) throw new Error('the database refused');
     return rows.map((row) => row.map(({ value }) => value));
@@ -95,5 +112,7 @@ export class Limits {
 
 async function post(url: string, token: string, body: object) {
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
-  return JSON.parse((await exchange(url, { method: 'POST', headers, body: JSON.stringify(body), timeoutMs: ANSWER_MS })).text);
+  return JSON.parse(
+    (await exchange(url, { method: 'POST', headers, body: JSON.stringify(body), timeoutMs: ANSWER_MS })).text,
+  );
 }

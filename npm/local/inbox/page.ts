@@ -26,7 +26,9 @@ export function inboxPage(store: Store, url: URL, notes: string[], stopped: stri
   const mails = found.slice(0, PAGE_MAILS);
   const mail = id === undefined ? mails[0] : store.find(id);
   const count = store.count({ search });
-  const [doing, question] = search.trim() ? ['Delete these', 'Delete the mails that were found?'] : ['Delete all', 'Delete all mails?'];
+  const [doing, question] = search.trim()
+    ? ['Delete these', 'Delete the mails that were found?']
+    : ['Delete all', 'Delete all mails?'];
   const side = html`<form class="pad" role="search" action="/">
 <input id="search" type="search" name="search" value="${search}" aria-label="Search" placeholder="Search" title="${SEARCH_HELP}" autocomplete="off">
 </form>
@@ -39,7 +41,13 @@ ${stopped.length > 0 && html`<p class="note">To reset the count, ${search.trim()
 <p class="row pad">${before && html`<a href="${changed(url, { before: undefined }, '/')}">Newest mails</a>`}
 ${found.length > PAGE_MAILS && html`<a href="${changed(url, { before: mails.at(-1)?.id }, '/')}">Older mails</a>`}</p>
 </div>`;
-  if (id === undefined) return { title: `Inbox (${count})`, kind: 'listing', side, main: mail ? reading(store, url, mail) : nothing(url, search) };
+  if (id === undefined)
+    return {
+      title: `Inbox (${count})`,
+      kind: 'listing',
+      side,
+      main: mail ? reading(store, url, mail) : nothing(url, search),
+    };
   if (mail) return { title: mail.subject, kind: 'reading', side, main: reading(store, url, mail) };
   const gone = html`<div class="sheet"><h1>No such mail</h1><p>It was deleted, or it never was in this <a href="/">inbox</a>.</p></div>`;
   return { title: 'No such mail', kind: 'reading', side, main: gone, status: 404 };
@@ -110,7 +118,8 @@ function frame(url: URL, mail: Mail, body: string): Markup {
 }
 
 function attachment(file: Attachment, path: string): Markup {
-  if (file.bytes === null) return html`<bdi>${file.filename}</bdi> <span class="soft">not fetched: <bdi>${file.path}</bdi></span>`;
+  if (file.bytes === null)
+    return html`<bdi>${file.filename}</bdi> <span class="soft">not fetched: <bdi>${file.path}</bdi></span>`;
   const opens = shownAs(file) !== undefined;
   return html`<a dir="auto" href="${path}"${opens && html` target="_blank"`}>${file.filename}</a>
 <span class="soft">${size(file.bytes)}${file.contentId && ', inline'}</span>
@@ -119,14 +128,18 @@ ${opens && html`<a href="${path}?download" aria-label="Save ${file.filename}">Sa
 
 function details(mail: Mail, body: string | null, text: string | null): Markup {
   const at = new Date(mail.acceptedAt);
-  const kind = ({ contentType, contentId }: Attachment) => [contentType ?? 'no type', contentId && `cid:${contentId}`].filter(Boolean).join(', ');
+  const kind = ({ contentType, contentId }: Attachment) =>
+    [contentType ?? 'no type', contentId && `cid:${contentId}`].filter(Boolean).join(', ');
   return html`<div class="sheet">${facts([
     ['Accepted', `${written(at, DAY)}, ${written(at, TIME)}`],
     ['Scheduled for', mail.scheduledAt],
     ['Last event', mail.lastEvent],
     ['HTML', body && size(Buffer.byteLength(body))],
     ['Text', text && size(Buffer.byteLength(text))],
-    ...(mail.attachments ?? []).map((file): [string, Content] => ['File', html`<bdi>${file.filename}</bdi> (<bdi>${kind(file)}</bdi>)`]),
+    ...(mail.attachments ?? []).map((file): [string, Content] => [
+      'File',
+      html`<bdi>${file.filename}</bdi> (<bdi>${kind(file)}</bdi>)`,
+    ]),
     ...Object.entries(mail.headers).map(([name, value]): [string, Content] => [name, html`<bdi>${value}</bdi>`]),
     ['Tags', mail.tags.map(({ name, value }) => `${name}=${value}`).join(', ')],
     ['Message id', mail.id],
@@ -137,8 +150,14 @@ function details(mail: Mail, body: string | null, text: string | null): Markup {
 }
 
 function nothing({ origin }: URL, search: string): Markup {
-  if (search.trim()) return html`<div class="sheet first"><h1>No mail was found</h1><p>A search takes: ${SEARCH_HELP}</p></div>`;
-  const mail = { from: 'Shop <shop@mail.example.com>', to: 'ada@example.com', subject: 'Hello', html: '<p>Hello, Ada.</p>' };
+  if (search.trim())
+    return html`<div class="sheet first"><h1>No mail was found</h1><p>A search takes: ${SEARCH_HELP}</p></div>`;
+  const mail = {
+    from: 'Shop <shop@mail.example.com>',
+    to: 'ada@example.com',
+    subject: 'Hello',
+    html: '<p>Hello, Ada.</p>',
+  };
   return html`<div class="sheet first"><h1>No mail yet</h1>
 <p>Each mail that Sealpost sends shows up here by itself; nothing leaves this machine. To try this page, send one straight to the provider model:</p>
 <pre>curl ${origin}/emails \\

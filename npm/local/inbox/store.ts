@@ -25,7 +25,14 @@ CREATE TABLE IF NOT EXISTS files (seq INTEGER REFERENCES mails ON DELETE CASCADE
 CREATE INDEX IF NOT EXISTS sizes ON mails (bytes);`;
 
 /** The prefixes of a search, and their columns. */
-const FIELDS: Record<string, string> = { from: 'sender', to: 'recipients', subject: 'subject', tag: 'tags', file: 'files', is: 'last_event' };
+const FIELDS: Record<string, string> = {
+  from: 'sender',
+  to: 'recipients',
+  subject: 'subject',
+  tag: 'tags',
+  file: 'files',
+  is: 'last_event',
+};
 
 export interface Attachment {
   filename: string;
@@ -62,7 +69,10 @@ export interface Body {
 export type Mail = Head & { lastEvent: string; snippet: string };
 
 /** What `crates/provider-model/src/feed.rs` hands over. */
-export type Change = { id: string; lastEvent: string } & ({ mail?: undefined } | (Body & { mail: Head; contents: (string | null)[] }));
+export type Change = { id: string; lastEvent: string } & (
+  | { mail?: undefined }
+  | (Body & { mail: Head; contents: (string | null)[] })
+);
 
 /** Which mails are meant; all that is given must hold. */
 export interface Filter {
@@ -104,7 +114,10 @@ export class Store {
   /** Newest first. */
   list(filter: Filter, limit: number): Mail[] {
     const [where, values] = conditions(filter);
-    const rows = this.#rows<[string, string, string]>(`SELECT head, last_event, snippet FROM mails WHERE ${where} ORDER BY seq DESC LIMIT ${limit}`, values);
+    const rows = this.#rows<[string, string, string]>(
+      `SELECT head, last_event, snippet FROM mails WHERE ${where} ORDER BY seq DESC LIMIT ${limit}`,
+      values,
+    );
     return rows.map(([head, lastEvent, snippet]) => ({ ...(JSON.parse(head) as Head), lastEvent, snippet }));
   }
 
@@ -118,11 +131,16 @@ export class Store {
   }
 
   body({ id }: Mail): Body {
-    return JSON.parse(this.#rows<[string]>('SELECT body FROM bodies JOIN mails USING (seq) WHERE id = ?', [id])[0]?.[0] ?? '{}') as Body;
+    return JSON.parse(
+      this.#rows<[string]>('SELECT body FROM bodies JOIN mails USING (seq) WHERE id = ?', [id])[0]?.[0] ?? '{}',
+    ) as Body;
   }
 
   file({ id }: Mail, place: number): Buffer | undefined {
-    const [row] = this.#rows<[string]>('SELECT base64 FROM files JOIN mails USING (seq) WHERE id = ? AND place = ?', [id, place]);
+    const [row] = this.#rows<[string]>('SELECT base64 FROM files JOIN mails USING (seq) WHERE id = ? AND place = ?', [
+      id,
+      place,
+    ]);
     return row && Buffer.from(row[0], 'base64');
   }
 
@@ -142,16 +160,36 @@ export class Store {
     const tags = mail.tags.map(({ name, value }) => `${name}=${value}`);
     const files = (mail.attachments ?? []).map(({ filename }) => filename);
     const visible = visibleText(html ?? '');
-    const words = [id, mail.from, ...recipients, ...mail.replyTo, mail.subject, ...tags, ...files, ...Object.values(mail.headers), visible, text ?? ''];
-    const searched = [[mail.from], recipients, ['', ...recipients.map(addressOf), ''], [mail.subject], tags, files, words].map((texts) =>
-      texts.map(folded).join('\n'),
-    );
+    const words = [
+      id,
+      mail.from,
+      ...recipients,
+      ...mail.replyTo,
+      mail.subject,
+      ...tags,
+      ...files,
+      ...Object.values(mail.headers),
+      visible,
+      text ?? '',
+    ];
+    const searched = [
+      [mail.from],
+      recipients,
+      ['', ...recipients.map(addressOf), ''],
+      [mail.subject],
+      tags,
+      files,
+      words,
+    ].map((texts) => texts.map(folded).join('\n'));
     const bytes = contents.reduce((sum, content) => sum + (content?.length ?? 0), Buffer.byteLength(body));
     const snippet = (visible || plain(text ?? '')).slice(0, SNIPPET_CHARS).toWellFormed();
     const values = [id, Date.parse(mail.acceptedAt) || 0, bytes, lastEvent, JSON.stringify(mail), snippet, ...searched];
-    const seq = Number(this.#run(`INSERT INTO mails VALUES (NULL${', ?'.repeat(values.length)})`, values).lastInsertRowid);
+    const seq = Number(
+      this.#run(`INSERT INTO mails VALUES (NULL${', ?'.repeat(values.length)})`, values).lastInsertRowid,
+    );
     this.#run('INSERT INTO bodies VALUES (?, ?)', [seq, body]);
-    for (const [place, content] of contents.entries()) if (content) this.#run('INSERT INTO files VALUES (?, ?, ?)', [seq, place, content]);
+    for (const [place, content] of contents.entries())
+      if (content) this.#run('INSERT INTO files VALUES (?, ?, ?)', [seq, place, content]);
   }
 
   /** The newest mail stays, however large it is. */
@@ -159,7 +197,10 @@ export class Store {
     for (;;) {
       const [[mails, bytes] = [0, 0]] = this.#rows<[number, number]>('SELECT count(*), total(bytes) FROM mails', []);
       if (mails <= 1 || (mails <= this.#limits.mails && bytes <= this.#limits.bytes)) return;
-      this.#run(`DELETE FROM mails WHERE seq IN (SELECT seq FROM mails ORDER BY seq LIMIT ${Math.max(1, mails - this.#limits.mails)})`, []);
+      this.#run(
+        `DELETE FROM mails WHERE seq IN (SELECT seq FROM mails ORDER BY seq LIMIT ${Math.max(1, mails - this.#limits.mails)})`,
+        [],
+      );
     }
   }
 
@@ -179,7 +220,9 @@ function conditions({ id, to, subject, search = '', sinceMs, before }: Filter): 
   if (subject !== undefined) found.push(['instr(subject, ?)', folded(subject)]);
   if (sinceMs !== undefined) found.push(['at >= ?', sinceMs]);
   if (before !== undefined) found.push(['coalesce(seq < (SELECT seq FROM mails WHERE id = ?), 1)', before]);
-  const terms = folded(search).matchAll(new RegExp(`(-?)(?:(${Object.keys(FIELDS).join('|')}):)?(?:"([^"]*)"?|(\\S+))`, 'g'));
+  const terms = folded(search).matchAll(
+    new RegExp(`(-?)(?:(${Object.keys(FIELDS).join('|')}):)?(?:"([^"]*)"?|(\\S+))`, 'g'),
+  );
   for (const [, not, field = '', phrase, word] of [...terms].slice(0, TERMS_MAX)) {
     found.push([`${not && 'NOT '}instr(${FIELDS[field] ?? 'words'}, ?)`, phrase ?? word]);
   }

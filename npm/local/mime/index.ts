@@ -13,7 +13,8 @@ import { type ResendEvent, Topic } from './sns.ts';
 /** The tag that says which way a mail came. */
 const TAG = 'sealpost_provider';
 /** The kinds of fault with which a server refuses before it has seen a mail. */
-const OUTAGE = /^(refuse_connection|service_unavailable|internal_error|bad_gateway_html|invalid_key.*|unverified_domain|rate_limit|.*_quota)$/;
+const OUTAGE =
+  /^(refuse_connection|service_unavailable|internal_error|bad_gateway_html|invalid_key.*|unverified_domain|rate_limit|.*_quota)$/;
 
 /** What is read of a fault rule. */
 interface Rule {
@@ -39,8 +40,12 @@ export class MimeProviders {
       const event = JSON.parse(String(init?.body)) as Partial<ResendEvent>;
       const provider = event.data?.tags?.[TAG];
       if (!provider) return post(url, init);
-      const body = provider === 'ses' && this.#topic?.notification(event as ResendEvent, new Headers(init?.headers).get('svix-id') ?? '');
-      return body ? post(new URL('ses', String(url)), { ...init, headers: { 'x-amz-sns-message-type': 'Notification' }, body }) : new Response();
+      const body =
+        provider === 'ses' &&
+        this.#topic?.notification(event as ResendEvent, new Headers(init?.headers).get('svix-id') ?? '');
+      return body
+        ? post(new URL('ses', String(url)), { ...init, headers: { 'x-amz-sns-message-type': 'Notification' }, body })
+        : new Response();
     };
   }
 
@@ -54,14 +59,18 @@ export class MimeProviders {
 
   /** Answers a request below `/ses/`. */
   async answer({ method, url, headers }: IncomingMessage, body: Buffer, response: ServerResponse): Promise<unknown> {
-    if (method === 'GET' && this.#topic && url === new URL(this.#topic.certificateUrl).pathname) return response.end(this.#topic.certificate);
+    if (method === 'GET' && this.#topic && url === new URL(this.#topic.certificateUrl).pathname)
+      return response.end(this.#topic.certificate);
     if (method !== 'POST' || url !== '/ses/v2/email/outbound-emails') return response.writeHead(404).end();
     // Any site in a developer's browser could otherwise put mails into the inbox.
     if (!headers.authorization) return response.writeHead(403).end();
     this.#topic ??= new Topic(`http://${headers.host}/ses`);
     const { Content, Destination, EmailTags = [] } = JSON.parse(body.toString()) as SesCall;
     const tags = EmailTags.map(({ Name, Value }) => ({ name: Name, value: Value }));
-    return answerSes(await this.#take('ses', Buffer.from(Content.Raw.Data, 'base64'), Object.values(Destination).flat(), tags), response);
+    return answerSes(
+      await this.#take('ses', Buffer.from(Content.Raw.Data, 'base64'), Object.values(Destination).flat(), tags),
+      response,
+    );
   }
 
   /** Gives a mail of SES its `to`, `cc` and `bcc` back. */
@@ -91,12 +100,20 @@ export class MimeProviders {
   async #smtpOutage(): Promise<Outcome | undefined> {
     const { rules } = (await this.#ask('GET', '/_/faults')).json as { rules: Rule[] };
     const refusesAll = ({ kind, count, skip, skipped, accepts, match }: Rule): boolean =>
-      OUTAGE.test(kind) && count === -1 && skipped >= skip && !accepts && !match?.to && 'smtp-'.includes(match?.key ?? '');
+      OUTAGE.test(kind) &&
+      count === -1 &&
+      skipped >= skip &&
+      !accepts &&
+      !match?.to &&
+      'smtp-'.includes(match?.key ?? '');
     return rules.some(refusesAll) ? this.#take('smtp', Buffer.alloc(0), []) : undefined;
   }
 
   async #hasTaken(key: string): Promise<boolean> {
-    const requests = (await this.#ask('GET', '/_/requests')).json as { idempotencyKey: string | null; outcome: string }[];
+    const requests = (await this.#ask('GET', '/_/requests')).json as {
+      idempotencyKey: string | null;
+      outcome: string;
+    }[];
     return requests.some(({ idempotencyKey, outcome }) => idempotencyKey === key && outcome === 'accepted');
   }
 }

@@ -19,7 +19,17 @@ export interface Outcome {
 
 /** Whoever is in the `envelope` and in no header gets a blind copy. */
 export async function requestOf(mime: Buffer, envelope: string[]): Promise<Recipients & Record<string, unknown>> {
-  const { from, to = [], cc = [], replyTo = [], subject, html, text, headers, attachments } = await PostalMime.parse(mime, { forceRfc822Attachments: true });
+  const {
+    from,
+    to = [],
+    cc = [],
+    replyTo = [],
+    subject,
+    html,
+    text,
+    headers,
+    attachments,
+  } = await PostalMime.parse(mime, { forceRfc822Attachments: true });
   const named = mailboxes([...to, ...cc]).map(({ address }) => address.toLowerCase());
   const others = headers.filter(({ key }) => !OWN_HEADERS.test(key));
   return {
@@ -31,7 +41,9 @@ export async function requestOf(mime: Buffer, envelope: string[]): Promise<Recip
     subject,
     html,
     text,
-    headers: Object.fromEntries(others.map(({ originalKey, value }) => [originalKey, decodeWords(value).replaceAll('\t', ' ')])),
+    headers: Object.fromEntries(
+      others.map(({ originalKey, value }) => [originalKey, decodeWords(value).replaceAll('\t', ' ')]),
+    ),
     attachments: attachments.map(({ filename, mimeType, method, contentId, content }) => ({
       filename,
       content_type: method ? `${mimeType}; method=${method}` : mimeType,
@@ -51,5 +63,7 @@ function mailboxes(list: Address[]): Mailbox[] {
 }
 
 function written(list: Address[]): string[] {
-  return mailboxes(list).map(({ name, address }) => (name ? `${/[()<>[\]:;@\\,"]/.test(name) ? JSON.stringify(name) : name} <${address}>` : address));
+  return mailboxes(list).map(({ name, address }) =>
+    name ? `${/[()<>[\]:;@\\,"]/.test(name) ? JSON.stringify(name) : name} <${address}>` : address,
+  );
 }

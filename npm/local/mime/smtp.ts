@@ -43,7 +43,9 @@ export async function startSmtp(
     onData(stream, session, reply) {
       const answer = async (): Promise<void> => {
         // The server has decoded the domains, which the headers have in Punycode.
-        const envelope = session.envelope.rcptTo.map(({ address }) => address.replace(/[^@]+$/, (domain) => domainToASCII(domain)));
+        const envelope = session.envelope.rcptTo.map(({ address }) =>
+          address.replace(/[^@]+$/, (domain) => domainToASCII(domain)),
+        );
         const outcome = await take(Buffer.concat(await stream.toArray()), envelope);
         if (outcome.id) return reply(null, `Queued as ${outcome.id}`);
         if (!outcome.isTaken) return reply(refusal(outcome));
@@ -57,5 +59,8 @@ export async function startSmtp(
   server.on('error', () => {});
   const listener = server.listen(port, '127.0.0.1');
   await once(listener, 'listening');
-  return { url: `smtp://127.0.0.1:${(listener.address() as AddressInfo).port}`, close: () => new Promise((closed) => server.close(closed)) };
+  return {
+    url: `smtp://127.0.0.1:${(listener.address() as AddressInfo).port}`,
+    close: () => new Promise((closed) => server.close(closed)),
+  };
 }

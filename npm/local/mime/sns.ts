@@ -48,7 +48,13 @@ export class Topic {
     }[type];
     if (!event) return undefined;
     const tags = Object.fromEntries(Object.entries(data.tags ?? {}).map(([name, value]) => [name, [value]]));
-    const mail = { messageId: data.email_id, timestamp: data.created_at, source: data.from, destination: recipients, tags };
+    const mail = {
+      messageId: data.email_id,
+      timestamp: data.created_at,
+      source: data.from,
+      destination: recipients,
+      tags,
+    };
     // In the order in which SNS signs them.
     const signed = {
       Message: JSON.stringify({ ...event, mail }),
@@ -57,8 +63,17 @@ export class Topic {
       TopicArn: SES_EVENTS.SES_TOPIC_ARN,
       Type: 'Notification',
     };
-    const signature = sign('sha256', Buffer.from(`${Object.entries(signed).flat().join('\n')}\n`), this.#keys.privateKey);
-    return JSON.stringify({ ...signed, SignatureVersion: '2', Signature: signature.toString('base64'), SigningCertURL: this.certificateUrl });
+    const signature = sign(
+      'sha256',
+      Buffer.from(`${Object.entries(signed).flat().join('\n')}\n`),
+      this.#keys.privateKey,
+    );
+    return JSON.stringify({
+      ...signed,
+      SignatureVersion: '2',
+      Signature: signature.toString('base64'),
+      SigningCertURL: this.certificateUrl,
+    });
   }
 }
 
@@ -66,15 +81,33 @@ export class Topic {
 function selfSigned({ publicKey, privateKey }: Record<'publicKey' | 'privateKey', KeyObject>): string {
   const hex = (text: string) => Buffer.from(text, 'hex');
   const sequence = (...parts: Buffer[]) => der(0x30, ...parts);
-  const [version3, serial1, sha256WithRsa, commonName] = [hex('a003020102'), hex('020101'), hex('300d06092a864886f70d01010b0500'), hex('0603550403')];
+  const [version3, serial1, sha256WithRsa, commonName] = [
+    hex('a003020102'),
+    hex('020101'),
+    hex('300d06092a864886f70d01010b0500'),
+    hex('0603550403'),
+  ];
   const name = sequence(der(0x31, sequence(commonName, der(0x0c, Buffer.from('localhost')))));
   const validity = sequence(der(0x17, Buffer.from('700101000000Z')), der(0x18, Buffer.from('99991231235959Z')));
-  const signed = sequence(version3, serial1, sha256WithRsa, name, validity, name, publicKey.export({ type: 'spki', format: 'der' }));
-  return new X509Certificate(sequence(signed, sha256WithRsa, der(0x03, hex('00'), sign('sha256', signed, privateKey)))).toString();
+  const signed = sequence(
+    version3,
+    serial1,
+    sha256WithRsa,
+    name,
+    validity,
+    name,
+    publicKey.export({ type: 'spki', format: 'der' }),
+  );
+  return new X509Certificate(
+    sequence(signed, sha256WithRsa, der(0x03, hex('00'), sign('sha256', signed, privateKey))),
+  ).toString();
 }
 
 /** One value in DER. None here has 128 to 255 bytes, whose length has a form of its own. */
 function der(tag: number, ...parts: Buffer[]): Buffer {
   const body = Buffer.concat(parts);
-  return Buffer.concat([Buffer.from(body.length < 128 ? [tag, body.length] : [tag, 0x82, body.length >> 8, body.length & 0xff]), body]);
+  return Buffer.concat([
+    Buffer.from(body.length < 128 ? [tag, body.length] : [tag, 0x82, body.length >> 8, body.length & 0xff]),
+    body,
+  ]);
 }

@@ -26,7 +26,8 @@ export function live(): void {
       drawn.set(part.id, part.outerHTML);
       // Until they have loaded, the frames keep their heights, and so the reader keeps the place.
       const heights = [...old.querySelectorAll('iframe')].map((frame) => frame.style.height);
-      for (const [place, frame] of [...part.querySelectorAll('iframe')].entries()) frame.style.height = heights[place] ?? '';
+      for (const [place, frame] of [...part.querySelectorAll('iframe')].entries())
+        frame.style.height = heights[place] ?? '';
       old.replaceWith(part);
     }
     if (focused?.id && !focused.isConnected) document.getElementById(focused.id)?.focus({ preventScroll: true });

@@ -9,7 +9,11 @@ const POLICY =
 
 export const SCRIPT_PATH = '/inbox.js';
 
-export const script: Reply = { status: 200, headers: { 'content-type': 'text/javascript; charset=utf-8' }, body: `(${live})();\n` };
+export const script: Reply = {
+  status: 200,
+  headers: { 'content-type': 'text/javascript; charset=utf-8' },
+  body: `(${live})();\n`,
+};
 
 export interface Page {
   title: string;
@@ -47,7 +51,15 @@ export function page({ title, kind, side, main, status = 200 }: Page, hasPreview
 </html>
 `;
   // Under `no-referrer` a browser would not name our origin when it sends a form.
-  return { status, headers: { 'content-type': 'text/html; charset=utf-8', 'content-security-policy': POLICY, 'referrer-policy': 'same-origin' }, body: text };
+  return {
+    status,
+    headers: {
+      'content-type': 'text/html; charset=utf-8',
+      'content-security-policy': POLICY,
+      'referrer-policy': 'same-origin',
+    },
+    body: text,
+  };
 }
 
 /** One of several links, of which one leads to where the reader is. */

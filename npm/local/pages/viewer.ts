@@ -9,7 +9,8 @@ export const SANDBOX = 'allow-popups allow-popups-to-escape-sandbox';
 const CLIPPED_BYTES = 102 * 1024;
 
 /** A picture, font or style sheet that is not in the mail itself. */
-const REMOTE = /(?:\s(?:src|srcset|background)\s*=|url\(|@import\s(?!\s*url))(?!(?:[\s"']|&[#\w]+;)*(?:cid:|data:|#))|<link\b[^<>]*stylesheet/i;
+const REMOTE =
+  /(?:\s(?:src|srcset|background)\s*=|url\(|@import\s(?!\s*url))(?!(?:[\s"']|&[#\w]+;)*(?:cid:|data:|#))|<link\b[^<>]*stylesheet/i;
 
 /** Links that set a parameter to one of these values, by their labels. Without the parameter, the first one holds. */
 export function choice(url: URL, name: string, labels: [value: string, label: string][], style = 'choice'): Markup {
@@ -32,7 +33,10 @@ export function switches(url: URL, body: string, key: string): Markup {
 
 export function clipping(body: string): Markup | false {
   const bytes = Buffer.byteLength(body);
-  return bytes > CLIPPED_BYTES && html`<p class="note">This HTML has ${size(bytes)}. Gmail cuts a mail off at about ${size(CLIPPED_BYTES)}.</p>`;
+  return (
+    bytes > CLIPPED_BYTES &&
+    html`<p class="note">This HTML has ${size(bytes)}. Gmail cuts a mail off at about ${size(CLIPPED_BYTES)}.</p>`
+  );
 }
 
 export function schemeOf(url: URL): 'light' | 'dark' {
@@ -40,11 +44,16 @@ export function schemeOf(url: URL): 'light' | 'dark' {
 }
 
 /** What a frame loads: a mail's HTML, which runs no script and loads only what `sources` and the reader allow. */
-export function framed(url: URL, body: string, { key, sources = '', sandbox = SANDBOX }: { key: string; sources?: string; sandbox?: string }): Reply {
+export function framed(
+  url: URL,
+  body: string,
+  { key, sources = '', sandbox = SANDBOX }: { key: string; sources?: string; sandbox?: string },
+): Reply {
   const remote = url.searchParams.get('pictures') === key ? 'http: https:' : '';
   const loads = `img-src data: ${sources} ${remote}; font-src data: ${remote}; style-src 'unsafe-inline' ${remote}`;
   // Not every browser hands a frame's `color-scheme` on to the media queries within it.
-  const decided = (_: string, before: string, scheme: string) => before + (scheme.toLowerCase() === schemeOf(url) ? '(min-width:0)' : '(max-width:0)');
+  const decided = (_: string, before: string, scheme: string) =>
+    before + (scheme.toLowerCase() === schemeOf(url) ? '(min-width:0)' : '(max-width:0)');
   const shown = body.replace(/(@media[^{}<@]*)\(\s*prefers-color-scheme\s*:\s*(light|dark)\s*\)/gi, decided);
   return {
     status: 200,

@@ -20,12 +20,14 @@ export interface Step {
 }
 
 export function stepsOf(page: URL): Step[] {
-  return [...readFileSync(page, 'utf8').matchAll(/([^\n]*)\n\n```(\w+)\n(.*?)```/gs)].flatMap(([, before, kind, text]) => {
-    if (kind === 'sh') return (text.match(/.+/g) ?? []).map((line) => ({ kind, text: line }));
-    const file = /`([^`]+)`:$/.exec(before)?.[1];
-    assert.ok(file, `the page says where this belongs:\n${text}`);
-    return [{ kind, text, file }];
-  });
+  return [...readFileSync(page, 'utf8').matchAll(/([^\n]*)\n\n```(\w+)\n(.*?)```/gs)].flatMap(
+    ([, before, kind, text]) => {
+      if (kind === 'sh') return (text.match(/.+/g) ?? []).map((line) => ({ kind, text: line }));
+      const file = /`([^`]+)`:$/.exec(before)?.[1];
+      assert.ok(file, `the page says where this belongs:\n${text}`);
+      return [{ kind, text, file }];
+    },
+  );
 }
 
 export class Reader {
@@ -95,7 +97,13 @@ export class Reader {
     const logPath = `${this.app}-${this.#running.length}.log`;
     // What an earlier program has printed there must not count.
     rmSync(logPath, { force: true });
-    const part = new Part({ name: command, program: 'sh', args: ['-c', `cd "$0" && exec ${command}`, join(this.app, folder)], env: this.env, logPath });
+    const part = new Part({
+      name: command,
+      program: 'sh',
+      args: ['-c', `cd "$0" && exec ${command}`, join(this.app, folder)],
+      env: this.env,
+      logPath,
+    });
     this.#running.push(part);
     return async (pattern) => {
       const found = () => (existsSync(logPath) ? pattern.exec(readFileSync(logPath, 'utf8')) : null);

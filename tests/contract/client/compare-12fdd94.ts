@@ -12,4 +12,6 @@ export const released: Used<typeof Released> = today;
 
 // compare.ts passes over the types of events that 1770e08 lacked.
 declare const events: { [Type in EventType]: Used<Omit<MailEvent<Type>, 'type'>> };
-export const releasedEvents: { [Type in ReleasedClient.EventType]: Used<Omit<ReleasedClient.MailEvent<Type>, 'type'>> } = events;
+export const releasedEvents: {
+  [Type in ReleasedClient.EventType]: Used<Omit<ReleasedClient.MailEvent<Type>, 'type'>>;
+} = events;

@@ -3,7 +3,10 @@ import { createClient, verifyEvent } from './index.js';
 
 export default {
   async fetch(request, env) {
-    if (request.url.endsWith('/webhook')) return Response.json(await verifyEvent(request, env.SEALPOST_WEBHOOK_SECRET).catch(({ message }) => message));
-    return Response.json(await createClient({ fetcher: env.SEALPOST, token: env.SEALPOST_TOKEN }).recordIntents(await request.json()));
+    if (request.url.endsWith('/webhook'))
+      return Response.json(await verifyEvent(request, env.SEALPOST_WEBHOOK_SECRET).catch(({ message }) => message));
+    return Response.json(
+      await createClient({ fetcher: env.SEALPOST, token: env.SEALPOST_TOKEN }).recordIntents(await request.json()),
+    );
   },
 };

@@ -23,7 +23,10 @@ const V8_FLAGS = ['--no-opt', '--liftoff-only', '--min-semi-space-size=16'];
 /** It takes commands and gives messages as lines of JSON, and ends with this process. */
 function startRunner() {
   const env = { NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE };
-  const child = spawn(process.execPath, [...V8_FLAGS, join(import.meta.dirname, 'runner.ts')], { env, stdio: ['pipe', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, [...V8_FLAGS, join(import.meta.dirname, 'runner.ts')], {
+    env,
+    stdio: ['pipe', 'pipe', 'inherit'],
+  });
   for (const each of [child, child.stdout as Socket]) each.unref();
   return { commands: child.stdin, messages: createInterface(child.stdout) };
 }

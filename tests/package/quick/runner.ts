@@ -36,7 +36,9 @@ async function sealpost({ program }: Command): Promise<number> {
       return /\/node_modules\/sealpost\/.*\.mjs$/.test(found.url) ? { ...found, url: found.url + search } : found;
     },
   });
-  const ended = new Promise<number>((resolve) => Object.assign(process, { exit: (code = process.exitCode) => resolve(Number(code ?? 0)) }));
+  const ended = new Promise<number>((resolve) =>
+    Object.assign(process, { exit: (code = process.exitCode) => resolve(Number(code ?? 0)) }),
+  );
   await import(pathToFileURL(program).href + search);
   hooks.deregister();
   return ended;
@@ -53,7 +55,10 @@ async function wrangler({ program, words }: Command): Promise<number> {
     const path = join(program, '../../wrangler-dist/cli.js');
     // Under its own name, it would replace wrangler's entry in Node's compile cache.
     const filename = `${path}.pooled.cjs`;
-    const copy = Object.assign(new Module(filename), { filename, paths: createRequire(path).resolve.paths('wrangler') });
+    const copy = Object.assign(new Module(filename), {
+      filename,
+      paths: createRequire(path).resolve.paths('wrangler'),
+    });
     // @ts-expect-error Node's types lack it
     wranglerMain = copy._compile(`${readFileSync(path, 'utf8')}\n${RETURN_MAIN}`, filename);
     flushCompileCache();
@@ -76,7 +81,11 @@ commands.on('line', async (line) => {
   const { name, program, words, cwd, env, input } = command;
   process.chdir(cwd);
   for (const variable of Object.keys(variables)) delete variables[variable];
-  Object.assign(process, { env: Object.assign(variables, env), argv: [process.execPath, program, ...words], exitCode: undefined });
+  Object.assign(process, {
+    env: Object.assign(variables, env),
+    argv: [process.execPath, program, ...words],
+    exitCode: undefined,
+  });
   Object.defineProperty(process, 'stdin', { value: Readable.from([input], { objectMode: false }) });
   const code = await { sealpost, wrangler }[name](command);
   globalAgent.destroy();

@@ -66,7 +66,9 @@ function message({ id, idempotencyKey, bodySha256, acceptedAt, tags, headers, fr
     from: unquoted(from),
     to: to.map(unquoted),
     replyTo: replyTo.map(unquoted),
-    headers: Object.entries(headers).filter(([name, value]) => !(name === 'Message-ID' && /^<[\da-f-]{36}\./.test(value))),
+    headers: Object.entries(headers).filter(
+      ([name, value]) => !(name === 'Message-ID' && /^<[\da-f-]{36}\./.test(value)),
+    ),
     tags: byName(tags.filter(({ name }) => name !== 'sealpost_id' && name !== 'sealpost_env')),
   };
 }
@@ -101,7 +103,8 @@ export const CALLS = {
 
   async 'send and get: the provider gets the same message, and the app reads the same'({ project, direct, through }) {
     const ids = [];
-    for (const mail of MAILS) ids.push([(await ok(direct('emails.send', mail))).id, (await ok(through('emails.send', mail))).id]);
+    for (const mail of MAILS)
+      ids.push([(await ok(direct('emails.send', mail))).id, (await ok(through('emails.send', mail))).id]);
     let got;
     for (const [theirs, ours] of ids) {
       got = await assertSame(project, theirs, ours);
@@ -117,7 +120,11 @@ export const CALLS = {
 
   async 'a batch of 100 keeps its order, and is one call to the provider'({ project, direct, through }) {
     // A domain each, or they would wait for its pace.
-    const mails = Array.from({ length: 100 }, (_, index) => ({ ...PLAIN, to: `reader@d${index}.example`, cc: index % 2 ? [] : [`copy@d${index}.example`] }));
+    const mails = Array.from({ length: 100 }, (_, index) => ({
+      ...PLAIN,
+      to: `reader@d${index}.example`,
+      cc: index % 2 ? [] : [`copy@d${index}.example`],
+    }));
     const idempotencyKey = randomUUID();
     const theirs = (await ok(direct('batch.send', mails))).data;
     const ours = (await ok(through('batch.send', mails, { idempotencyKey }))).data;
@@ -139,7 +146,9 @@ export const CALLS = {
     const mails = ['ada@example.org', 'nobody', 'grace@example.net'].map((to) => ({ ...PLAIN, subject, to }));
     assert.deepEqual(await refusal(through('batch.send', mails)), await refusal(direct('batch.send', mails)));
     assert.notEqual((await ok(through('emails.list', { limit: 1 }))).data[0].subject, subject);
-    const [theirs, ours] = await Promise.all([direct, through].map((sdk) => ok(sdk('batch.send', mails, { batchValidation: 'permissive' }))));
+    const [theirs, ours] = await Promise.all(
+      [direct, through].map((sdk) => ok(sdk('batch.send', mails, { batchValidation: 'permissive' }))),
+    );
     assert.deepEqual([ours.data.length, ours.errors.map(({ index }) => index)], [2, [1]]);
     assert.match(ours.errors[0].message, /^`to/);
     for (const index of [0, 1]) await assertSame(project, theirs.data[index].id, ours.data[index].id);
@@ -154,7 +163,10 @@ export const CALLS = {
       for (const more of [[options], [options], [], []]) ids.push((await ok(sdk('emails.send', mail, ...more))).id);
       const [first, again, second, third] = ids;
       assert.equal(again, first);
-      assert.deepEqual(await refusal(sdk('emails.send', { ...mail, subject: 'Other' }, options)), [409, 'invalid_idempotent_request']);
+      assert.deepEqual(await refusal(sdk('emails.send', { ...mail, subject: 'Other' }, options)), [
+        409,
+        'invalid_idempotent_request',
+      ]);
       const page = async (query) => {
         const { object, has_more, data } = await ok(sdk('emails.list', query));
         return [object, has_more, ...data.map(({ id }) => id)];
@@ -176,10 +188,16 @@ export const CALLS = {
       return [mail.last_event, mail.scheduled_at];
     };
     assert.deepEqual(await standing(moved), ['scheduled', tomorrow]);
-    assert.deepEqual(await ok(through('emails.update', { ...moved, scheduledAt: later })), { object: 'email', ...moved });
+    assert.deepEqual(await ok(through('emails.update', { ...moved, scheduledAt: later })), {
+      object: 'email',
+      ...moved,
+    });
     assert.deepEqual(await standing(moved), ['scheduled', later]);
     assert.deepEqual(await ok(through('emails.cancel', canceled.id)), { object: 'email', ...canceled });
-    assert.deepEqual(await refusal(through('emails.update', { ...canceled, scheduledAt: inDays(-1) })), [422, 'validation_error']);
+    assert.deepEqual(await refusal(through('emails.update', { ...canceled, scheduledAt: inDays(-1) })), [
+      422,
+      'validation_error',
+    ]);
     await ok(through('emails.update', { ...moved, scheduledAt: inDays(-1) }));
 
     const variables = { name: 'Ada', company: 'Acme', startUrl: 'https://acme.test/start' };
@@ -190,7 +208,10 @@ export const CALLS = {
     await assertSame(project, (await ok(direct('emails.send', PLAIN))).id, moved.id);
     await until(async () => (await lastEvent(through, moved.id)) === 'sent', { what: 'the moved mail is sent' });
     assert.deepEqual(await refusal(through('emails.cancel', moved.id)), [422, 'validation_error']);
-    assert.deepEqual([await lastEvent(through, canceled.id), (await project.provider.accepted()).some(withId(canceled.id))], ['canceled', false]);
+    assert.deepEqual(
+      [await lastEvent(through, canceled.id), (await project.provider.accepted()).some(withId(canceled.id))],
+      ['canceled', false],
+    );
   },
 
   async "errors have Resend's status and name"({ direct, through, stranger }) {

@@ -19,7 +19,11 @@ async function signIn(url: string, token: string) {
   const cookies: string[] = [];
   async function page(path: string, form?: Record<string, string>, mayRefuse = false): Promise<string> {
     const posted = form && { method: 'POST', body: new URLSearchParams(form) };
-    const answer = await fetch(`${url}/dashboard${path}`, { redirect: 'manual', headers: { origin: url, cookie: cookies.join('; ') }, ...posted });
+    const answer = await fetch(`${url}/dashboard${path}`, {
+      redirect: 'manual',
+      headers: { origin: url, cookie: cookies.join('; ') },
+      ...posted,
+    });
     cookies.push(...answer.headers.getSetCookie().map((cookie) => cookie.replace(/;.*/, '')));
     const [text, next] = [await answer.text(), answer.headers.get('location')];
     if (next) return next + (await page(next.replace(/^\/dashboard/, ''), undefined, mayRefuse));
@@ -33,29 +37,57 @@ async function signIn(url: string, token: string) {
 }
 
 /** Each answer under its surface, its operation and its mail's id. Changes are dry runs. */
-export async function seenBy(url: string, token: string, { ids, address, hash }: { ids: string[]; address: string; hash: string }) {
+export async function seenBy(
+  url: string,
+  token: string,
+  { ids, address, hash }: { ids: string[]; address: string; hash: string },
+) {
   const [seen, asked, page] = [new Map<string, string>(), new Set<string>(), await signIn(url, token)];
   async function ask(method: string, path: string, body?: object): Promise<{ ok: boolean; text: string }> {
-    const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json', accept: 'application/json, text/event-stream' };
+    const headers = {
+      authorization: `Bearer ${token}`,
+      'content-type': 'application/json',
+      accept: 'application/json, text/event-stream',
+    };
     const answer = await fetch(`${url}${path}`, { method, headers, body: body ? JSON.stringify(body) : null });
     assert.ok(answer.status !== 401 && answer.status < 500, `${path}: ${answer.status}`);
     return { ok: answer.ok, text: await answer.text() };
   }
   for (const id of ids) {
     const day = new Date().toISOString().slice(0, 10);
-    const values = { id, ids, hash, address, day, q: address, to: 'other@example.org', position: 0, queue: 'main', note: 'a test', dryRun: true };
-    const only = (has: (name: string) => boolean) => Object.fromEntries(Object.entries(values).filter(([name]) => has(name)));
+    const values = {
+      id,
+      ids,
+      hash,
+      address,
+      day,
+      q: address,
+      to: 'other@example.org',
+      position: 0,
+      queue: 'main',
+      note: 'a test',
+      dryRun: true,
+    };
+    const only = (has: (name: string) => boolean) =>
+      Object.fromEntries(Object.entries(values).filter(([name]) => has(name)));
     for (const { path, method, operationId: name, requestBody } of CATALOGUE) {
       const inPath = only((one) => path.includes(`{${one}}`));
-      const body = requestBody && only((one) => one in (requestBody.content['application/json']?.schema.properties ?? {}));
+      const body =
+        requestBody && only((one) => one in (requestBody.content['application/json']?.schema.properties ?? {}));
       const filled = path.replace(/\{(\w+)\}/, (_, one) => String(inPath[one] ?? 'account'));
       if (asked.has(name + filled)) continue;
       asked.add(name + filled);
       const { dryRun: _, ...given } = { ...inPath, ...body };
-      const query = new URLSearchParams(Object.entries(given).map(([one, value]): [string, string] => [one, String(value)]));
+      const query = new URLSearchParams(
+        Object.entries(given).map(([one, value]): [string, string] => [one, String(value)]),
+      );
       const { ok, text } = await ask(method, filled, body);
       seen.set(`request ${name} ${id}`, text);
-      seen.set(`tool ${name} ${id}`, (await ask('POST', '/mcp', { jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: given } })).text);
+      seen.set(
+        `tool ${name} ${id}`,
+        (await ask('POST', '/mcp', { jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: given } }))
+          .text,
+      );
       // A page may refuse only what the request refuses.
       seen.set(`page ${name} ${id}`, await page(`/${name}?${query}`, undefined, !ok));
     }

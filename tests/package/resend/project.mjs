@@ -21,18 +21,33 @@ export async function startProject() {
   const cwd = mkdtempSync(join(folder, 'project-'));
   const home = join(cwd, '.sealpost');
   await mustRun('sealpost init', command, ['init'], { cwd, env });
-  appendFileSync(join(cwd, 'families.toml'), readFileSync(join(folder, 'node_modules', 'sealpost', 'examples', 'recipes', 'families.toml')));
+  appendFileSync(
+    join(cwd, 'families.toml'),
+    readFileSync(join(folder, 'node_modules', 'sealpost', 'examples', 'recipes', 'families.toml')),
+  );
   const added = await run(command, ['token', 'add', 'sam', '--role', 'support'], { cwd, env });
   assert.equal(added.code, 0, added.stderr);
-  const settings = { SEALPOST_PORT: await freePort(), SEALPOST_DB_PORT: await freePort(), SEALPOST_PROVIDER_PORT: await freePort(), SEALPOST_TICK_MS: TICK_MS };
-  const child = spawn(command, ['dev'], { cwd, env: { ...process.env, ...env, ...settings }, stdio: ['ignore', 'pipe', 'inherit'] });
+  const settings = {
+    SEALPOST_PORT: await freePort(),
+    SEALPOST_DB_PORT: await freePort(),
+    SEALPOST_PROVIDER_PORT: await freePort(),
+    SEALPOST_TICK_MS: TICK_MS,
+  };
+  const child = spawn(command, ['dev'], {
+    cwd,
+    env: { ...process.env, ...env, ...settings },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const ended = once(child, 'exit');
   process.once('exit', () => child.kill('SIGINT'));
   let said = '';
   child.stdout.on('data', (text) => {
     said += text;
   });
-  await until(() => said.includes('sealpost ready') || child.exitCode !== null, { what: 'sealpost dev is up', timeoutMs: WORKER_READY_MS });
+  await until(() => said.includes('sealpost ready') || child.exitCode !== null, {
+    what: 'sealpost dev is up',
+    timeoutMs: WORKER_READY_MS,
+  });
   assert.equal(child.exitCode, null, said);
 
   const stack = JSON.parse(readFileSync(join(home, 'dev.json'), 'utf8'));
@@ -40,7 +55,11 @@ export async function startProject() {
   const provider = providerControl(stack.providerUrl);
   // The tests call the model directly, too, and send the events that they need.
   await request(`${stack.providerUrl}/_/rate`, { method: 'POST', body: { perSecond: 0 } });
-  await connectWebhook(stack.providerUrl, { url: `${stack.workerUrl}/v1/receipts/resend`, secret: webhookSecret, auto: false });
+  await connectWebhook(stack.providerUrl, {
+    url: `${stack.workerUrl}/v1/receipts/resend`,
+    secret: webhookSecret,
+    auto: false,
+  });
 
   return {
     ...stack,
@@ -52,7 +71,9 @@ export async function startProject() {
 
     /** Waits for the first mail that the provider has accepted and that `matches`; resolves with it, and its HTML and text. */
     async arrived(matches) {
-      const mail = await until(async () => (await provider.accepted()).find(matches), { what: `a mail arrives: ${matches}` });
+      const mail = await until(async () => (await provider.accepted()).find(matches), {
+        what: `a mail arrives: ${matches}`,
+      });
       const { data } = await new Resend(providerKey, { baseUrl: stack.providerUrl }).emails.get(mail.id);
       return { ...mail, html: data.html, text: data.text };
     },
@@ -65,4 +86,5 @@ export async function startProject() {
 }
 
 /** Matches the mail that has this id, at the provider or in Sealpost. */
-export const withId = (id) => (mail) => mail.id === id || mail.tags.some(({ name, value }) => name === 'sealpost_id' && value === id);
+export const withId = (id) => (mail) =>
+  mail.id === id || mail.tags.some(({ name, value }) => name === 'sealpost_id' && value === id);

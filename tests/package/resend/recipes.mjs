@@ -22,8 +22,10 @@ const APP_URL = 'http://127.0.0.1:1';
 async function afterComplaint(project) {
   const resend = new Resend(project.producerToken, { baseUrl: project.workerUrl });
   const email = `${randomUUID()}@example.org`;
-  const news = async () => (await resend.emails.send({ from: 'news@acme.test', to: email, subject: 'News', text: 'News.' })).data.id;
-  const ends = (id, event) => until(async () => (await resend.emails.get(id)).data.last_event === event, { what: `the mail is ${event}` });
+  const news = async () =>
+    (await resend.emails.send({ from: 'news@acme.test', to: email, subject: 'News', text: 'News.' })).data.id;
+  const ends = (id, event) =>
+    until(async () => (await resend.emails.get(id)).data.last_event === event, { what: `the mail is ${event}` });
   const first = await news();
   await project.provider.deliver({ id: (await project.arrived(withId(first))).id, type: 'email.complained' });
   await ends(first, 'complained');
@@ -34,7 +36,13 @@ async function afterComplaint(project) {
 /** Lets the provider quote each mail of better-auth, and looks for their tokens and subjects as support and as an admin. */
 async function assertClosed(project, address) {
   const ask = async (token, path, body) =>
-    (await request(`${project.workerUrl}${path}`, { method: body ? 'POST' : 'GET', headers: { authorization: `Bearer ${token}` }, body })).body;
+    (
+      await request(`${project.workerUrl}${path}`, {
+        method: body ? 'POST' : 'GET',
+        headers: { authorization: `Bearer ${token}` },
+        body,
+      })
+    ).body;
   const [ids, secrets] = [[], []];
   for (const subject of ['Reset your password', 'Your sign-in link', 'Your code']) {
     const { id, text, tags } = await project.arrived((mail) => mail.to[0] === address && mail.subject === subject);
@@ -54,27 +62,43 @@ async function assertClosed(project, address) {
     const seen = await seenBy(project.workerUrl, token, { ids, address, hash });
     for (const [where, answer] of seen) assert.doesNotMatch(answer, anySecret, where);
     for (const id of ids) {
-      for (const surface of ['request', 'page']) assert.match(seen.get(`${surface} message ${id}`), /554 5\.7\.1 Looks like spam/);
+      for (const surface of ['request', 'page'])
+        assert.match(seen.get(`${surface} message ${id}`), /554 5\.7\.1 Looks like spam/);
       assert.match(seen.get(`tool timeline ${id}`), /bounced/);
       assert.match(seen.get(`request send_again ${id}`), /secret_for_other_recipient/);
     }
     for (const path of ['/v1/mails/search', '/v1/mails/find']) {
       const found = async (q) => (await ask(token, path, { q })).items.filter(({ id }) => ids.includes(id)).length;
-      assert.deepEqual(await Promise.all([address, ...secrets].map(found)), [ids.length, ...secrets.map(() => 0)], path);
+      assert.deepEqual(
+        await Promise.all([address, ...secrets].map(found)),
+        [ids.length, ...secrets.map(() => 0)],
+        path,
+      );
     }
   }
   const events = [];
   for (let page = { hasMore: true, next: '' }; page.hasMore; events.push(...page.items)) {
     page = await ask(project.producerToken, `/v1/events?limit=100${page.next && `&after=${page.next}`}`);
   }
-  assert.equal(events.filter(({ type, data }) => type === 'email.clicked' && ids.includes(data.email_id)).length, ids.length);
-  assert.doesNotMatch(JSON.stringify(events) + readFileSync(join(project.home, 'logs', 'worker.log'), 'utf8'), anySecret);
+  assert.equal(
+    events.filter(({ type, data }) => type === 'email.clicked' && ids.includes(data.email_id)).length,
+    ids.length,
+  );
+  assert.doesNotMatch(
+    JSON.stringify(events) + readFileSync(join(project.home, 'logs', 'worker.log'), 'utf8'),
+    anySecret,
+  );
 }
 
 export const RECIPES = {
   async 'React Email: `react` arrives once, as HTML and text'(project) {
     const resend = new Resend(project.producerToken, { baseUrl: project.workerUrl });
-    const react = createElement('p', null, 'Hello Zoë <3, ', createElement('a', { href: 'https://acme.test/d1?a=1&b=2' }, 'download'));
+    const react = createElement(
+      'p',
+      null,
+      'Hello Zoë <3, ',
+      createElement('a', { href: 'https://acme.test/d1?a=1&b=2' }, 'download'),
+    );
     const mail = {
       from: 'hello@acme.test',
       to: `${randomUUID()}@example.org`,
@@ -90,7 +114,9 @@ export const RECIPES = {
     assert.match(html, /^<!DOCTYPE html.*Zoë &lt;3.*href="https:\/\/acme\.test\/d1\?a=1&amp;b=2"/s);
   },
 
-  async 'better-auth: the links and the code in the inbox work, after a complaint about other mail too, and no operator finds them'(project) {
+  async 'better-auth: the links and the code in the inbox work, after a complaint about other mail too, and no operator finds them'(
+    project,
+  ) {
     const { resend, email } = await afterComplaint(project);
     const { betterAuth } = await import('better-auth');
     const { memoryAdapter } = await import('better-auth/adapters/memory');
@@ -107,8 +133,15 @@ export const RECIPES = {
       ...authMails(resend),
     });
     const post = (path, body) =>
-      auth.handler(new Request(`${APP_URL}/api/auth${path}`, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }));
-    const inInbox = async (subject) => (await project.arrived((mail) => mail.to[0] === email && mail.subject === subject)).text.split('\n')[1];
+      auth.handler(
+        new Request(`${APP_URL}/api/auth${path}`, {
+          method: 'POST',
+          headers: { 'content-type': 'application/json' },
+          body: JSON.stringify(body),
+        }),
+      );
+    const inInbox = async (subject) =>
+      (await project.arrived((mail) => mail.to[0] === email && mail.subject === subject)).text.split('\n')[1];
     const follow = async (subject) => auth.handler(new Request(await inInbox(subject)));
     const signedIn = async ({ headers }) => {
       const cookie = headers.getSetCookie().map((each) => each.split(';')[0]);
@@ -130,7 +163,9 @@ export const RECIPES = {
     assert.equal(await signIn('first password'), email);
 
     await post('/request-password-reset', { email, redirectTo: '/reset' });
-    const token = new URL((await follow('Reset your password')).headers.get('location'), APP_URL).searchParams.get('token');
+    const token = new URL((await follow('Reset your password')).headers.get('location'), APP_URL).searchParams.get(
+      'token',
+    );
     await post('/reset-password', { token, newPassword: 'second password' });
     assert.deepEqual([await signIn('first password'), await signIn('second password')], [undefined, email]);
 
@@ -154,13 +189,20 @@ export const RECIPES = {
     const arrived = async () => (await request(`${project.providerUrl}/_/mails?to=${eager}`)).body;
     await until(async () => (await arrived()).length === 10);
     const last = async (subject) => (await arrived()).find((mail) => mail.subject === subject).text.split('\n')[1];
-    assert.equal(await signedIn(await post('/sign-in/email-otp', { email: eager, otp: await last('Your code') })), eager);
+    assert.equal(
+      await signedIn(await post('/sign-in/email-otp', { email: eager, otp: await last('Your code') })),
+      eager,
+    );
     assert.equal(await signedIn(await auth.handler(new Request(await last('Your sign-in link')))), eager);
   },
 
   async 'the recipes have the right types, and the docs quote the one for a service binding'() {
     const { code, stdout } = await run(pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', FOLDER]);
     assert.equal(code, 0, stdout);
-    assert.ok(readFileSync(join(root, 'docs', 'from-resend.md'), 'utf8').includes(readFileSync(join(FOLDER, 'service-binding.ts'), 'utf8')));
+    assert.ok(
+      readFileSync(join(root, 'docs', 'from-resend.md'), 'utf8').includes(
+        readFileSync(join(FOLDER, 'service-binding.ts'), 'utf8'),
+      ),
+    );
   },
 };

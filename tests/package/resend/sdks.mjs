@@ -59,11 +59,23 @@ async function pythonPackages() {
     const { stdout } = await run('python3', ['--version']);
     const folder = join(CACHE, `${PYTHON_PACKAGE} ${stdout.trim()}`.replace(/[= ]+/g, '-'));
     if (existsSync(folder)) return folder;
-    await run('python3', ['-m', 'pip', 'install', '--only-binary=:all:', '--disable-pip-version-check', '--quiet', '--target', work, PYTHON_PACKAGE]);
+    await run('python3', [
+      '-m',
+      'pip',
+      'install',
+      '--only-binary=:all:',
+      '--disable-pip-version-check',
+      '--quiet',
+      '--target',
+      work,
+      PYTHON_PACKAGE,
+    ]);
     renameSync(work, folder);
     return folder;
   } catch (error) {
-    throw new Unavailable(`pip could not install ${PYTHON_PACKAGE}: ${(error.stderr || error.message).trim().split('\n').at(-1)}`);
+    throw new Unavailable(
+      `pip could not install ${PYTHON_PACKAGE}: ${(error.stderr || error.message).trim().split('\n').at(-1)}`,
+    );
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
@@ -73,11 +85,28 @@ async function pythonPackages() {
 export async function startApp(home) {
   const folder = join(home, 'app');
   const [main, config] = [join(folder, 'index.js'), join(folder, 'wrangler.json')];
-  await build({ entryPoints: [join(import.meta.dirname, 'app.mjs')], outfile: main, bundle: true, format: 'esm', external: ['@react-email/render'] });
-  writeFileSync(config, JSON.stringify({ name: 'app', compatibility_date: '2026-11-01', services: [{ binding: 'SEALPOST', service: 'sealpost' }] }));
+  await build({
+    entryPoints: [join(import.meta.dirname, 'app.mjs')],
+    outfile: main,
+    bundle: true,
+    format: 'esm',
+    external: ['@react-email/render'],
+  });
+  writeFileSync(
+    config,
+    JSON.stringify({
+      name: 'app',
+      compatibility_date: '2026-11-01',
+      services: [{ binding: 'SEALPOST', service: 'sealpost' }],
+    }),
+  );
   const port = await freePort();
   const { stop } = await startRuntime({ home, name: 'app', config, main, port });
   const connect = (baseUrl, key) =>
-    sdkOf(async (body) => (await request(`http://127.0.0.1:${port}/?${new URLSearchParams({ baseUrl, key })}`, { method: 'POST', body })).body);
+    sdkOf(
+      async (body) =>
+        (await request(`http://127.0.0.1:${port}/?${new URLSearchParams({ baseUrl, key })}`, { method: 'POST', body }))
+          .body,
+    );
   return { connect, stop };
 }

@@ -18,7 +18,13 @@ export interface Answer extends Report {
 
 export interface Database {
   /** Runs a request of Turso's protocol, if the schema has at least this version. RPC would count a string's characters twice. */
-  run(body: string | Uint8Array, version: number, offer?: Offer, limitBytes?: number, wasRefused?: boolean): Promise<Answer>;
+  run(
+    body: string | Uint8Array,
+    version: number,
+    offer?: Offer,
+    limitBytes?: number,
+    wasRefused?: boolean,
+  ): Promise<Answer>;
 }
 
 interface Namespace {
@@ -56,7 +62,9 @@ const stamps = new WeakMap<object, string>();
 export async function stampOf(env: object): Promise<string> {
   const known = stamps.get(env);
   if (known) return known;
-  const settings = Object.entries(env).filter(([, value]) => Array.isArray(value) || ['string', 'number', 'boolean'].includes(typeof value));
+  const settings = Object.entries(env).filter(
+    ([, value]) => Array.isArray(value) || ['string', 'number', 'boolean'].includes(typeof value),
+  );
   const text = JSON.stringify([sealpost.stamp, settings.sort(([one], [other]) => (one < other ? -1 : 1))]);
   const stamp = new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text))).toBase64();
   stamps.set(env, stamp);
@@ -95,9 +103,16 @@ export async function callObject(
   const timer = setTimeout(reject, timeoutMs);
   try {
     const pauseMs = pausedUntil - Date.now();
-    if (pauseMs > 0) await Promise.race([new Promise((resolve) => setTimeout(resolve, pauseMs + Math.random() * OVERLOAD_PAUSE_MS)), late]);
+    if (pauseMs > 0)
+      await Promise.race([
+        new Promise((resolve) => setTimeout(resolve, pauseMs + Math.random() * OVERLOAD_PAUSE_MS)),
+        late,
+      ]);
     // A stub that has failed stays broken, so each call takes a new one.
-    const answer = await Promise.race([objectOf(target).run(new TextEncoder().encode(body), version, offer, limitBytes, wasRefused), late]);
+    const answer = await Promise.race([
+      objectOf(target).run(new TextEncoder().encode(body), version, offer, limitBytes, wasRefused),
+      late,
+    ]);
     wasRefused = false;
     return answer;
   } catch (error) {

@@ -54,7 +54,10 @@ export class Compression {
     if (!text.includes(this.#mark)) return text;
     let parts: string[] = [];
     return text.replace(this.#head, '{').replace(this.#parts, (_, stream: string, place: string) => {
-      if (stream) parts = new TextDecoder('utf-8', { ignoreBOM: true }).decode(inflateSync(Uint8Array.fromBase64(stream))).split(SEPARATOR);
+      if (stream)
+        parts = new TextDecoder('utf-8', { ignoreBOM: true })
+          .decode(inflateSync(Uint8Array.fromBase64(stream)))
+          .split(SEPARATOR);
       const part = parts[Number(place)];
       if (part === undefined) throw new Error('a statement has parted the text of a letter from its HTML');
       return part;

@@ -4,7 +4,11 @@ import { isFull } from './free-space.ts';
 import { Letters } from './letters.ts';
 import { isTooLong, LongTexts } from './long-texts.ts';
 
-type WireValue = { type: 'null' } | { type: 'integer' | 'text'; value: string } | { type: 'float'; value: number } | { type: 'blob'; base64: string };
+type WireValue =
+  | { type: 'null' }
+  | { type: 'integer' | 'text'; value: string }
+  | { type: 'float'; value: number }
+  | { type: 'blob'; base64: string };
 
 interface Statement {
   sql: string;
@@ -88,7 +92,10 @@ export class Engine {
   /** Runs a request. Returns the answer, and whether it was committed. */
   run(body: string): [string, boolean] {
     const [request] = (JSON.parse(body) as { requests: [Request] }).requests;
-    const [result, isCommitted] = request.type === 'batch' ? this.#transaction(request.batch.steps.map(({ stmt }) => stmt)) : this.#script(request.sql);
+    const [result, isCommitted] =
+      request.type === 'batch'
+        ? this.#transaction(request.batch.steps.map(({ stmt }) => stmt))
+        : this.#script(request.sql);
     return [JSON.stringify({ results: [result] }), isCommitted];
   }
 
@@ -118,7 +125,9 @@ export class Engine {
   }
 
   #script(sql: string): [object, boolean] {
-    const script = sql.replace(/^BEGIN IMMEDIATE;|\s*COMMIT;\s*$/g, '').replace(ADDS_PLAIN_COLUMN, `${CHECKS_OFF}; $& ${CHECKS_ON};`);
+    const script = sql
+      .replace(/^BEGIN IMMEDIATE;|\s*COMMIT;\s*$/g, '')
+      .replace(ADDS_PLAIN_COLUMN, `${CHECKS_OFF}; $& ${CHECKS_ON};`);
     try {
       this.#storage.transactionSync(() => this.#storage.sql.exec(script).toArray());
       return [{ type: 'ok', response: { type: 'sequence' } }, true];
@@ -129,7 +138,9 @@ export class Engine {
   }
 
   #compressLetters(statements: Statement[]): void {
-    for (const { name, value } of statements.filter(({ sql }) => INSERTS_LETTERS.test(sql)).flatMap((statement) => statement.named_args ?? [])) {
+    for (const { name, value } of statements
+      .filter(({ sql }) => INSERTS_LETTERS.test(sql))
+      .flatMap((statement) => statement.named_args ?? [])) {
       if (value.type === 'text') value.value = this.#letters.compressed(name, value.value);
     }
   }
@@ -146,15 +157,23 @@ export class Engine {
   }
 
   #statement({ sql, args = [], named_args: named = [] }: Statement): object {
-    const given = new Map<string | number, WireValue>([...args.entries(), ...named.map(({ name, value }) => [name, value] as const)]);
+    const given = new Map<string | number, WireValue>([
+      ...args.entries(),
+      ...named.map(({ name, value }) => [name, value] as const),
+    ]);
     const prepared = this.#prepare(sql, given);
-    const cursor = this.#storage.sql.exec(prepared.sql, ...prepared.parameters.map((parameter) => bound(given.get(parameter))));
+    const cursor = this.#storage.sql.exec(
+      prepared.sql,
+      ...prepared.parameters.map((parameter) => bound(given.get(parameter))),
+    );
     const rows = cursor.raw().toArray();
     // The cursor's own count includes indexes and triggers.
     const affected = cursor.rowsWritten > 0 ? this.#storage.sql.exec('SELECT changes() AS rows').one().rows : 0;
     const names = cursor.columnNames;
     const whole = (value: Value, column: number): Value =>
-      typeof value === 'string' && names[column] !== START_ONLY ? this.#letters.expanded(this.#longTexts.whole(value)) : value;
+      typeof value === 'string' && names[column] !== START_ONLY
+        ? this.#letters.expanded(this.#longTexts.whole(value))
+        : value;
     return {
       cols: names.map((name) => ({ name })),
       rows: rows.map((row) => row.map((value, column) => toWire(whole(value, column)))),
@@ -173,7 +192,9 @@ export class Engine {
     const parameters: Prepared['parameters'] = [];
     const sql = text.replace(TOKEN, (token, parameter?: string) => {
       if (!parameter) return token;
-      const name = parameter.startsWith(':') ? parameter.slice(1) : Number(parameter.slice(1) || parameters.length + 1) - 1;
+      const name = parameter.startsWith(':')
+        ? parameter.slice(1)
+        : Number(parameter.slice(1) || parameters.length + 1) - 1;
       const place = `?${parameters.indexOf(name) + 1 || parameters.push(name)}`;
       return `(+CAST(${place} AS ${CASTS[given.get(name)?.type ?? 'null']}))`;
     });
@@ -206,6 +227,7 @@ function toWire(value: Value): WireValue | { type: 'integer'; value: number } {
 function described(error: unknown): { code: string; message: string } {
   const message = error instanceof Error ? error.message : '';
   // The last code is the engine's; a trigger's own text comes before it.
-  const code = message.match(/SQLITE_[A-Z]+/g)?.at(-1) ?? (/Exceeded allowed/.test(message) ? 'BLOCKED' : 'SQLITE_UNKNOWN');
+  const code =
+    message.match(/SQLITE_[A-Z]+/g)?.at(-1) ?? (/Exceeded allowed/.test(message) ? 'BLOCKED' : 'SQLITE_UNKNOWN');
   return { code: isFull(message) ? 'SQLITE_FULL' : code, message };
 }

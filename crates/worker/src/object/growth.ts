@@ -19,6 +19,9 @@ export function withSize(sizes: Size[], size: Size): Size[] {
 export function daysLeft(sizes: Size[], now: Size, fullBytes: number): number {
   // A part of a day stands for the whole only on the first.
   const shortestMs = sizes.length > 1 ? DAY_MS : HOUR_MS;
-  const bytesPerDay = Math.max(0, ...sizes.map(({ at, bytes }) => ((now.bytes - bytes) * DAY_MS) / Math.max(now.at - at, shortestMs)));
+  const bytesPerDay = Math.max(
+    0,
+    ...sizes.map(({ at, bytes }) => ((now.bytes - bytes) * DAY_MS) / Math.max(now.at - at, shortestMs)),
+  );
   return now.bytes >= fullBytes ? 0 : Math.floor((fullBytes - now.bytes) / bytesPerDay);
 }

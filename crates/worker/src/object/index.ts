@@ -17,11 +17,18 @@ export class SealpostDatabase extends DurableObject implements Database {
   readonly #room = new Room(this.ctx.storage, this.#engine);
   readonly #sending = new Set<{ since: number }>();
 
-  async run(body: string | Uint8Array, version: number, offer?: Offer, limitBytes?: number, wasRefused?: boolean): Promise<Answer> {
+  async run(
+    body: string | Uint8Array,
+    version: number,
+    offer?: Offer,
+    limitBytes?: number,
+    wasRefused?: boolean,
+  ): Promise<Answer> {
     if (limitBytes) this.#room.settingBytes = limitBytes;
     if (wasRefused) this.#room.hitPlanLimit();
     const fits = offer && offer.stamp === (await stampOf(this.env));
-    const [text, isCommitted] = (await this.transact(typeof body === 'string' ? body : new TextDecoder().decode(body), version)) ?? [];
+    const [text, isCommitted] =
+      (await this.transact(typeof body === 'string' ? body : new TextDecoder().decode(body), version)) ?? [];
     const hasTaken = Boolean(fits && isCommitted && !LIMITED.test(text ?? '') && this.#take(offer));
     return { body: text === undefined ? undefined : new TextEncoder().encode(text), ...this.#room.report(), hasTaken };
   }

@@ -34,7 +34,8 @@ export class Letters {
       const items = JSON.parse(argument) as { text: string | null }[];
       short = JSON.stringify(items.map((item) => ({ ...item, text: item.text && one(item.text) })));
     }
-    if (short.includes(this.#mark)) this.#storage.sql.exec('INSERT OR IGNORE INTO object_mark (rowid, mark) VALUES (2, 0)');
+    if (short.includes(this.#mark))
+      this.#storage.sql.exec('INSERT OR IGNORE INTO object_mark (rowid, mark) VALUES (2, 0)');
     return short;
   }
 
@@ -54,7 +55,9 @@ export class Letters {
     const rows = sql.exec(next, this.#mark).toArray() as { place: number; body: string | null }[];
     this.#hasOld = rows.length > 0;
     if (!this.#hasOld) return false;
-    const changed = rows.map((row) => ({ ...row, short: row.body && this.#compression.compressed(row.body) })).filter(({ body, short }) => short !== body);
+    const changed = rows
+      .map((row) => ({ ...row, short: row.body && this.#compression.compressed(row.body) }))
+      .filter(({ body, short }) => short !== body);
     // Setting the rowid makes SQLite delete the row before it writes the new one, and join the pages that become empty. With a
     // subquery, a full database fails only the statement; otherwise it would reset the object.
     const update = 'UPDATE letters SET rowid = rowid, body = ? WHERE rowid IN (SELECT value FROM json_each(?))';

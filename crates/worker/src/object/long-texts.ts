@@ -88,7 +88,11 @@ export class LongTexts {
         // The row shrinks first, so its trigger cannot count the part yet. With VALUES, SQLITE_FULL would reset the object.
         this.#sql.exec(`UPDATE ${table} SET body = ?3 ${row}`, ...key, short);
         this.#sql.exec('INSERT INTO object_parts (id, uses) SELECT ?, 1 FROM json_each(0)', id);
-        this.#sql.exec('INSERT INTO object_pieces (id, start, text) SELECT ?, 0, ? FROM json_each(0)', id, bytes.slice().buffer);
+        this.#sql.exec(
+          'INSERT INTO object_pieces (id, start, text) SELECT ?, 0, ? FROM json_each(0)',
+          id,
+          bytes.slice().buffer,
+        );
         packed += part.length;
         if (packed >= PACK_BYTES_MAX) return true;
       }
@@ -109,7 +113,9 @@ export class LongTexts {
       return pieces
         .raw()
         .toArray()
-        .map(([piece]) => (piece instanceof ArrayBuffer ? new TextDecoder().decode(inflateSync(new Uint8Array(piece))) : piece))
+        .map(([piece]) =>
+          piece instanceof ArrayBuffer ? new TextDecoder().decode(inflateSync(new Uint8Array(piece))) : piece,
+        )
         .join('');
     });
   }

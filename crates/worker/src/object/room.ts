@@ -91,14 +91,22 @@ export class Room {
 
   /** Takes its present size for the limit. Only the caller hears that Cloudflare has refused a commit. */
   hitPlanLimit(): void {
-    this.#notes.planLimit = { at: Date.now(), bytes: Math.max(this.#used, this.#planBytes), settingBytes: this.settingBytes };
+    this.#notes.planLimit = {
+      at: Date.now(),
+      bytes: Math.max(this.#used, this.#planBytes),
+      settingBytes: this.settingBytes,
+    };
     this.#probe(PROBE_BYTES_MAX);
   }
 
   /** Looks for a lower limit, and makes room. It comes before each request, also before a migration. */
   prepare(requestBytes: number): void {
     const { planLimit } = this.#notes;
-    if (planLimit && (Date.now() - planLimit.at > DAY_MS || (planLimit.settingBytes !== this.settingBytes && this.settingBytes > planLimit.bytes))) {
+    if (
+      planLimit &&
+      (Date.now() - planLimit.at > DAY_MS ||
+        (planLimit.settingBytes !== this.settingBytes && this.settingBytes > planLimit.bytes))
+    ) {
       this.#notes.planLimit = undefined;
       this.#probe(PROBE_BYTES_MAX);
     }
@@ -111,7 +119,8 @@ export class Room {
     const wanted = FREE_BYTES_MIN + requestBytes;
     this.#winSpace(wanted, () => this.#engine.compressOldLetters());
     this.#winSpace(wanted, () => this.#engine.packLongTexts());
-    for (const statement of LAST_RESORTS) this.#winSpace(FREE_BYTES_MIN, () => this.#storage.sql.exec(statement).rowsWritten > 0);
+    for (const statement of LAST_RESORTS)
+      this.#winSpace(FREE_BYTES_MIN, () => this.#storage.sql.exec(statement).rowsWritten > 0);
     if (!this.#isCompressing) this.#compress();
   }
 
@@ -122,8 +131,10 @@ export class Room {
     notes.sizes = withSize(notes.sizes, { at: Date.now(), bytes: before });
     this.#catchUp();
     // What a request records is frozen, too.
-    const wanted = (waiting: Waiting): number => Math.min(AHEAD_BYTES.min + 2 * (reserveBytes(waiting) + request.length), AHEAD_BYTES.max);
-    if (!notes.reach.isLimit && !this.#fits((waiting) => before + wanted(waiting) <= notes.reach.bytes)) this.#probe(2 * wanted(notes.waiting));
+    const wanted = (waiting: Waiting): number =>
+      Math.min(AHEAD_BYTES.min + 2 * (reserveBytes(waiting) + request.length), AHEAD_BYTES.max);
+    if (!notes.reach.isLimit && !this.#fits((waiting) => before + wanted(waiting) <= notes.reach.bytes))
+      this.#probe(2 * wanted(notes.waiting));
     try {
       const [text, isCommitted] = this.#storage.transactionSync(() => {
         const result = this.#engine.run(fitted(request, this.#free));
@@ -144,13 +155,23 @@ export class Room {
     const notes = this.#notes;
     const [now, limitBytes] = [{ at: Date.now(), bytes: this.#used }, this.#limit];
     const { refusal } = notes;
-    if (refusal && (now.at - refusal.at > REFUSAL_MS || this.#fits((waiting) => now.bytes + reserveBytes(waiting) + refusal.bytes <= limitBytes)))
+    if (
+      refusal &&
+      (now.at - refusal.at > REFUSAL_MS ||
+        this.#fits((waiting) => now.bytes + reserveBytes(waiting) + refusal.bytes <= limitBytes))
+    )
       notes.refusal = undefined;
     this.#save();
     const isFull = notes.refusal !== undefined || now.bytes > limitBytes * SHARES.bulk;
     // Compressing comes first, unless the next instance could not know that it is done.
     const isShort = (notes.isCompressed || this.#free < SAVE_BYTES_MIN) && now.bytes > limitBytes * PRUNE_SHARE;
-    return { bytes: now.bytes, limitBytes, isFull, isShort, daysLeft: isFull ? 0 : daysLeft(notes.sizes, now, limitBytes * SHARES.bulk) };
+    return {
+      bytes: now.bytes,
+      limitBytes,
+      isFull,
+      isShort,
+      daysLeft: isFull ? 0 : daysLeft(notes.sizes, now, limitBytes * SHARES.bulk),
+    };
   }
 
   get #used(): number {
@@ -178,7 +199,10 @@ export class Room {
     const recorded = recordedAfter(this.#storage.sql, notes.waiting.seq);
     if (!recorded) return;
     const needed = this.#used + this.#limit * (1 - SHARES[recorded.kind]);
-    if (!this.#fits((waiting) => needed + reserveBytes(sum(waiting, recorded)) <= this.#limit) && !this.#isRestoring()) {
+    if (
+      !this.#fits((waiting) => needed + reserveBytes(sum(waiting, recorded)) <= this.#limit) &&
+      !this.#isRestoring()
+    ) {
       notes.refusal = { at: Date.now(), bytes: needed - before + reserveBytes(recorded) };
       throw NO_ROOM;
     }
@@ -211,7 +235,10 @@ export class Room {
 
   /** Only a restore writes mails into a closed database, and those were accepted long ago. */
   #isRestoring(): boolean {
-    return Number(this.#storage.sql.exec('SELECT serves_from FROM schema_migrations WHERE version = 1').one().serves_from) > 1;
+    return (
+      Number(this.#storage.sql.exec('SELECT serves_from FROM schema_migrations WHERE version = 1').one().serves_from) >
+      1
+    );
   }
 
   /** SQLite has refused a transaction, which therefore needs more than is free. */
