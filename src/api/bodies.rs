@@ -17,7 +17,7 @@ use crate::ports::file_store::FileStore;
 const SMALL_BYTES_MAX: usize = 256 * 1024;
 
 /// Bytes of a body that are read at most, kept or not (16 MiB). What is too long is read on and dropped, because a client that is
-/// still sending sees the answer only after that.
+/// still sending sees the response only after that.
 const SEEN_BYTES_MAX: usize = 16 * 1024 * 1024;
 
 /// The same where the body may have files (128 MiB): 20 MiB as a list of numbers have 100 MB.

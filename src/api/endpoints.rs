@@ -104,7 +104,7 @@ pub const ROUTES: &[Route] = &[
     route(Post, "/v1/intents", Producer, 202, |_| Some(Endpoint::RecordIntents),
         "Records 1 to 100 intents, all or none."),
     route(Get, "/v1/intents", Producer, 200, |_| Some(Endpoint::Statuses),
-        "Tells where up to 100 intents or letters stand.")
+        "Tells where up to 100 intents or letterbox rows stand.")
         .with_query(&[("ids", true)]),
     route(Post, "/emails", Producer, 200, |_| Some(Endpoint::Emails(Emails::Send)),
         "Resend's API: records one mail."),
@@ -125,7 +125,7 @@ pub const ROUTES: &[Route] = &[
     route(Post, "/v1/replays", Producer, 202, |_| Some(Endpoint::RecordReplay),
         "Brings a backlog once more, or counts first what is new."),
     route(Post, "/v1/wake", Producer, 200, |_| Some(Endpoint::Wake),
-        "Adopts letters at once."),
+        "Records the waiting letterbox rows as mails at once."),
     route(Post, "/v1/resubscribe", Producer, 200, |_| Some(Endpoint::Resubscribe),
         "Subscribes somebody again who had unsubscribed."),
     route(Post, "/v1/flows/demo-requests", Form, 202, |_| Some(Endpoint::Flow(Flow::RequestDemo)),
@@ -166,7 +166,7 @@ pub const ROUTES: &[Route] = &[
     route(Get, "/dashboard", ByHandler, 200, |_| Some(Endpoint::Dashboard(Vec::new())),
         "Shows the overview, or asks for a token."),
     route(Post, "/dashboard", ByHandler, 401, |_| Some(Endpoint::Dashboard(Vec::new())),
-        "Takes no form: answers with the sign-in page, or with an error page."),
+        "Takes no form: responds with the sign-in page, or with an error page."),
     route(Get, "/dashboard/{page}", ByHandler, 200, |page| Some(Endpoint::Dashboard(page.split('/').collect())),
         "Shows a page of the dashboard.")
         .with_subpaths(),

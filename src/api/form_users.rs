@@ -47,7 +47,7 @@ pub(crate) async fn check_sender<W: World>(
         }
     };
     let passed = match passed {
-        // A token lives for five minutes, and then the widget empties its field. Repeating a recorded form after a lost answer
+        // A token lives for five minutes, and then the widget empties its field. Repeating a recorded form after a lost response
         // needs no token, because it records nothing.
         Some(false) => is_recorded(world.database(), form).await.ok(),
         Some(true) | None => passed,

@@ -1,7 +1,7 @@
-//! The public side of the forms: who may send one, in which shape, and how the answer gets back to the page.
+//! The public side of the forms: who may send one, in which shape, and how the response gets back to the page.
 //!
 //! A page with a script sends and reads JSON. A page without one submits the form and is redirected to `redirectTo`, with
-//! `submitted` or `problem` in the query. Without `redirectTo`, the answer is a plain page.
+//! `submitted` or `problem` in the query. Without `redirectTo`, the response is a plain page.
 //!
 //! An app's own server sends its producer token with the form. It checks its users itself, so origin, rate limit and Turnstile
 //! are skipped. The limit of mails to one address still applies, because its users can also name any address.
@@ -30,16 +30,16 @@ const RESPONSES: [&str; 3] = ["submitted", "problem", "fields"];
 /// How long a browser may cache the preflight, in seconds.
 const PREFLIGHT_SECONDS: &str = "600";
 
-/// A form that may be recorded, and how its sender wants the answer.
+/// A form that may be recorded, and how its sender wants the response.
 pub(crate) struct Form {
     /// Its fields.
     pub(crate) fields: Value,
     reply: Reply,
 }
 
-/// How the answer goes back.
+/// How the response goes back.
 enum Reply {
-    /// As JSON. Only an app gets the whole answer; a form user gets it without the mails.
+    /// As JSON. Only an app gets the whole response; a form user gets it without the mails.
     Data { whole: bool },
     /// To a page of the app.
     Redirect(String),
@@ -47,7 +47,7 @@ enum Reply {
     Page,
 }
 
-/// Adapts the answer to a public form, success or not: adds CORS headers for an allowed origin, and renders a page for a browser
+/// Adapts the response to a public form, success or not: adds CORS headers for an allowed origin, and renders a page for a browser
 /// that submitted the form directly.
 pub(crate) fn for_page(origins: &[String], request: &Request<'_>, response: Response) -> Response {
     if !is_public_form(request.path) {
@@ -91,7 +91,7 @@ fn origin_refused() -> Response {
 /// Parses a form and checks its sender.
 ///
 /// # Errors
-/// The answer to give.
+/// The response to give.
 pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Form, Response> {
     let trusted = auth::app(&config.producers, request).is_ok();
     if !trusted {

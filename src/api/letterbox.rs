@@ -1,7 +1,7 @@
 //! `POST /v1/wake` adopts letters from the letterbox without waiting for the relay. `GET /v1/intents` returns the states of many
 //! intents at once.
 //!
-//! The IO steps of a wake are those of an adoption (see [`crate::pipeline::letterbox`]), then one read for the answer. A crash
+//! The IO steps of a wake are those of an adoption (see [`crate::pipeline::letterbox`]), then one read for the response. A crash
 //! after that read loses nothing.
 
 use serde::Deserialize;
@@ -81,7 +81,10 @@ fn are_ids(ids: &[&str]) -> bool {
 }
 
 fn ids_invalid() -> Response {
-    Response::problem(RefusalCode::IdsInvalid, "Send 1 to 100 ids of intents or letters.")
+    Response::problem(
+        RefusalCode::IdsInvalid,
+        "Send 1 to 100 ids of intents or letterbox rows.",
+    )
 }
 
 fn shown(rows: &[KnownStatus]) -> Response {

@@ -16,7 +16,7 @@ use crate::mail::problem::FieldError;
 use crate::mail::proof::keys::recipient_hash;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// How long an answer waits for the count. A batch's other mails are recorded, and an app that gives up might send them again.
+/// How long a response waits for the count. A batch's other mails are recorded, and an app that gives up might send them again.
 const PATIENCE: Duration = Duration::from_secs(1);
 /// The most recipients of one request under which its refusal is noted.
 const NOTED_RECIPIENTS_MAX: usize = 10 * INTENTS_MAX;

@@ -58,7 +58,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     }
 }
 
-/// The answer to a dry run, or to the replay itself.
+/// The response to a dry run, or to the replay itself.
 #[derive(serde::Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(untagged)]

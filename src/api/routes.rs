@@ -39,7 +39,7 @@ pub async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>
     forms::for_page(&config.forms.origins, request, for_caller(request, response))
 }
 
-/// The answer in the form that the caller expects.
+/// The response in the form that the caller expects.
 pub(super) fn for_caller(request: &Request<'_>, response: Response) -> Response {
     let response = if emails::is_resends(request) {
         emails::in_resends_shape(request, response)
@@ -130,7 +130,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
     })
 }
 
-/// The answer of every endpoint while the configuration is invalid. Pages that sent a form can read it too.
+/// The response of every endpoint while the configuration is invalid. Pages that sent a form can read it too.
 pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Request<'_>) -> Response {
     let mut response = Response::problem(
         error.refusal(),

@@ -1,5 +1,5 @@
 //! The types that each route and operation takes and answers. `tests/docs/openapi.rs` writes their schemas into
-//! `docs/openapi.json`, and the contract tests check the Worker's answers against that.
+//! `docs/openapi.json`, and the contract tests check the Worker's responses against that.
 
 pub use schemars;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
@@ -76,11 +76,11 @@ pub type ToSchema = fn(&mut SchemaGenerator) -> Schema;
 pub struct Bodies {
     /// Its JSON request, if it takes one.
     pub request: Option<ToSchema>,
-    /// The media type of its answer.
+    /// The media type of its response.
     pub media_type: &'static str,
-    /// Its answer.
+    /// Its response.
     pub response: ToSchema,
-    /// The statuses that this answer may have beside the usual one.
+    /// The statuses that this response may have beside the usual one.
     pub other_statuses: Vec<u16>,
 }
 

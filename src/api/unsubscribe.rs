@@ -17,7 +17,7 @@ use crate::mail::message::unsubscribe::{SUBJECT_PARAMETER, verify, verify_subjec
 use crate::operate::failure::database_failed;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// Answers a recipient or their mail program. Every answer is a page without personal data.
+/// Answers a recipient or their mail program. Every response is a page without personal data.
 pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, token: &str) -> Response {
     let outbox_id = verify(&config.recipient_secret, token);
     let subject = request.parameter(SUBJECT_PARAMETER).unwrap_or_default();

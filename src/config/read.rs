@@ -88,7 +88,7 @@ impl SettingError {
         }
     }
 
-    /// The code of the answer.
+    /// The code of the response.
     pub const fn refusal(&self) -> RefusalCode {
         match self {
             Self::Missing(_) => RefusalCode::SettingMissing,

@@ -243,7 +243,7 @@ pub(super) const SOURCES: [(&str, &str); 6] = [
     ("queue", "Queue message"),
     ("dead_letter_queue", "Message of the dead-letter queue"),
     ("receipts", "Event of the provider"),
-    ("letterbox", "Letter in the letterbox"),
+    ("letterbox", "Row in the letterbox"),
     ("outbox", "Dead letter"),
 ];
 
@@ -336,7 +336,7 @@ pub(super) fn events(listed: &Listed<'_>, items: &[UndeliveredEvent]) -> Markup 
                 .button(&url("retry_events", &[("event", &event.event)]), "Retry"),
         ]
     };
-    let columns = ["Event", "Mail", "App", "Last answer", "Next try", ""];
+    let columns = ["Event", "Mail", "App", "Last response", "Next try", ""];
     html! {
         @if !items.is_empty() { (buttons(&[listed.visit.button("/dashboard/retry_events", "Retry all events")])) }
         (table(&columns, items, "No event is waiting for the app.", &cells))

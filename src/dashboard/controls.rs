@@ -150,7 +150,7 @@ pub(super) fn pauses(listed: &Listed<'_>, items: &[ShownPause]) -> Markup {
         vec![
             plain(scope(&pause.scope)),
             badge(state, tone),
-            html! { (phrase(&pause.reason)) @if let Some(id) = &pause.caused_by { small { (link(&mail_url(id), "See the answer")) } } },
+            html! { (phrase(&pause.reason)) @if let Some(id) = &pause.caused_by { small { (link(&mail_url(id), "See the response")) } } },
             html! { (by) small { (when(pause.since, now)) } },
             if holds && pause.strikes > 0 && is_rate_reason(&pause.reason) {
                 plain("When it is lifted")

@@ -265,7 +265,7 @@ impl Form<'_> {
         }
     }
 
-    /// Asks whether a person's pledges stay, if they have any. The answer leads to a new dry run.
+    /// Asks whether a person's pledges stay, if they have any. The response leads to a new dry run.
     fn pledges(&self, response: &OperationResponse) -> Markup {
         let (text, value, button) = if matches!(response, OperationResponse::Forget(done) if done.removed.pledges > 0) {
             (

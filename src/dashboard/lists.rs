@@ -70,7 +70,7 @@ const LISTS: [List; 20] = [
     list(("mails", None), "/mails", "Waiting mails",
         "These mails wait for their first try, or for another. Those whose turn comes first are at the top."),
     list(("unknown", None), "/unknown", "Mails with an unknown outcome",
-        "The provider may have accepted these mails, but its answer was lost. Sealpost does not risk sending them twice. Open each one and decide."),
+        "The provider may have accepted these mails, but its response was lost. Sealpost does not risk sending them twice. Open each one and decide."),
     list(("dead_letters", Some(("class", "recipient"))), "/dead_letters", "Declined mails",
         "The provider declined these mails until their tries were used up. None of them went out."),
     list(("dead_letters", None), "/dead_letters", "Mails that are stuck",
@@ -78,11 +78,11 @@ const LISTS: [List; 20] = [
     list(("undelivered", None), "/undelivered", "Mails without a delivery report",
         "The provider accepted these mails, and has reported neither a delivery nor a bounce. If every mail is here, check the provider's webhook."),
     list(("parking", None), "/parking", "Unreadable input",
-        "Sealpost keeps every queue message, provider event and letter that it cannot understand. Once its cause is fixed, you can have it read again. Otherwise, discard it."),
+        "Sealpost keeps every queue message, provider event and letterbox row that it cannot understand. Once its cause is fixed, you can have it read again. Otherwise, discard it."),
     list(("parked", None), "/parking", "One unreadable input",
         "This is the input as it arrived."),
     list(("undelivered_events", None), "/undelivered_events", "Events that the app has not accepted",
-        "The app's webhook endpoint refused these events, or did not answer. The mails are not affected. Each event is tried for about a day."),
+        "The app's webhook endpoint refused these events, or did not respond. The mails are not affected. Each event is tried for about a day."),
     list(("rates", None), "/rates", "Rates",
         "A mail counts on the day (UTC) on which the provider accepted it. Bounces and complaints can still arrive for the last days."),
     list(("suppressions", None), "/suppressions", "Suppressions",
@@ -169,7 +169,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
     visit.page(200, list.tab, &plain(list.title), &body)
 }
 
-/// Returns the content of a list, and the cursor of its next page. An unreadable input has no answer while it is hidden.
+/// Returns the content of a list, and the cursor of its next page. An unreadable input has no response while it is hidden.
 fn render<'a>(listed: &Listed<'_>, response: Option<&'a OperationResponse>) -> (Markup, &'a Option<String>) {
     let has_ended = matches!(listed.visit.given.get("which"), "sent" | "unreached");
     match response {

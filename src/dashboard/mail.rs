@@ -73,7 +73,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let again = again(context, id).await;
     let mut actions = Vec::new();
     for (name, fields, text) in candidates(visit, explained, story, again) {
-        // The answers above do not tell whether these would work, and a dry run does.
+        // The responses above do not tell whether these would work, and a dry run does.
         let is_doubtful = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
         if !is_doubtful || context.would_work(name, &fields).await {
             actions.push(visit.button(&fields.url(name), text));
@@ -280,7 +280,7 @@ fn goes_out(visit: &Visit<'_>, explained: &Explained) -> Markup {
         (Why::Queued, "Within seconds"),
         (Why::ToBePublished, "Within a minute"),
         (Why::WaitsForRateLimit, "When the mails before it have gone out"),
-        (Why::AppLimit, "When its app has room again"),
+        (Why::AppLimit, "When its app is below its limit again"),
         (Why::OnHold, "When its family is no longer on hold"),
     ];
     plain(

@@ -15,7 +15,7 @@ const FRAME_HEAD: &str = "<!doctype html><meta http-equiv=\"Content-Security-Pol
     content=\"default-src 'none'; style-src 'unsafe-inline'; img-src data:\"><base target=\"_blank\">\
     <style>body{font-family:system-ui,sans-serif;overflow-wrap:anywhere}</style>";
 
-/// Shows the answer of the operation `message`.
+/// Shows the response of the operation `message`.
 pub(super) fn show(message: &ShownMessage, illustrated: &Illustrated) -> Markup {
     let (page, text) = (&illustrated.html, or_empty(&message.text));
     let files = html! {
@@ -58,7 +58,7 @@ pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
             figure.report {
                 figcaption {
                     @match report.about.as_str() {
-                        "attempt" => "Answer of the provider",
+                        "attempt" => "Response of the provider",
                         "bounced" => "Bounce message",
                         _ => "Report of the provider",
                     }

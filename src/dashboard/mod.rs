@@ -136,7 +136,7 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
                 Err(_) => notice(
                     503,
                     "You are not signed out yet",
-                    "The database did not answer. Send the form once more.",
+                    "The database did not respond. Send the form once more.",
                 ),
             }
         }

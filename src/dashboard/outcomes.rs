@@ -20,7 +20,7 @@ pub(super) enum Tense {
     Past,
 }
 
-/// Whether the operation that gave this answer changes anything.
+/// Whether the operation that gave this response changes anything.
 pub(super) fn has_effect(response: &OperationResponse) -> bool {
     let is_idle = matches!(response, OperationResponse::Purge(done) if done.purged == 0)
         || matches!(response, OperationResponse::TryNow(done) if done.woken == 0)
@@ -90,7 +90,7 @@ fn retried(response: &RetriedMails) -> [i64; 3] {
     counts
 }
 
-/// Describes the answer of an operation, or of its dry run.
+/// Describes the response of an operation, or of its dry run.
 pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tense) -> Markup {
     let be = |count: i64| match (tense, count) {
         (Tense::Future, _) => "will be",

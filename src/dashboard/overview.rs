@@ -60,7 +60,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let body = html! {
         p #stale .note.bad role="alert" hidden {
-            "These figures are old: the Worker does not answer, or your session is over. " a href="/dashboard" {
+            "These figures are old: the Worker does not respond, or your session is over. " a href="/dashboard" {
                 "Load the page again"
             }
         }
@@ -127,12 +127,12 @@ fn space(space: SpaceReport) -> String {
     let outlook = match space.days_left {
         _ if space.is_full => "The rest is kept for accepted and more urgent mails".to_owned(),
         None => "It has not grown lately".to_owned(),
-        Some(0) => "At its recent growth, the room lasts less than a day".to_owned(),
+        Some(0) => "At its recent growth, the free space lasts less than a day".to_owned(),
         Some(DAYS_SHOWN_MAX..) => format!(
-            "At its recent growth, the room lasts {} or more",
+            "At its recent growth, the free space lasts {} or more",
             counted(DAYS_SHOWN_MAX, "day")
         ),
-        Some(days) => format!("At its recent growth, the room lasts {}", counted(days, "day")),
+        Some(days) => format!("At its recent growth, the free space lasts {}", counted(days, "day")),
     };
     let [used, limit] = [space.bytes, space.limit_bytes].map(|bytes| grouped(bytes.div_ceil(1_000_000)));
     format!("The database uses {used} of {limit} MB. {outlook}.")

@@ -165,7 +165,7 @@ impl Rate {
             Some(value) if value >= alarm => Tone::Warn,
             Some(_) => Tone::Good,
         };
-        // The answer's figure is rounded down, and a few mails must not show as none.
+        // The response's figure is rounded down, and a few mails must not show as none.
         let least = if mails > 0 { f64::MIN_POSITIVE } else { 0.0 };
         let figure = value.map_or_else(|| NONE.to_owned(), |value| percent(value.max(least)));
         Self {

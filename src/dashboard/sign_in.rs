@@ -55,7 +55,7 @@ pub(super) async fn session<W: World>(
         // Without the database, it is unknown whether this session was signed out.
         Err(_) => {
             let text = "What is recorded is safe, and nothing was changed. Try again in a moment.";
-            Err(notice(503, "The database does not answer", text))
+            Err(notice(503, "The database does not respond", text))
         }
     }
 }

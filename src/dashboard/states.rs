@@ -46,7 +46,7 @@ pub(super) fn step_tone(step: &str) -> Tone {
     }
 }
 
-/// Says where a mail stands, from the answer of `explain`. Its own text is replaced where it refers to members of the API.
+/// Says where a mail stands, from the response of `explain`. Its own text is replaced where it refers to members of the API.
 pub(super) fn state_text(explained: &Explained, recipients: &[RecipientState]) -> &'static str {
     match explained.why {
         _ if explained.state_of.is_some() => explained.text,
@@ -79,7 +79,7 @@ pub(super) fn state_text(explained: &Explained, recipients: &[RecipientState]) -
             "It was not sent, because its data do not fit its template. Have the app send a corrected mail with a higher revision, and cancel this one."
         }
         Why::Unknown => {
-            "Nobody knows whether it went out, and Sealpost does not send it again by itself. Find out at the provider, and record the answer here."
+            "Nobody knows whether it went out, and Sealpost does not send it again by itself. Find out at the provider, and record the result here."
         }
         Why::SentAgain => "Nobody knows whether it went out. An operator had it sent again.",
         Why::TakenWithoutReports

@@ -100,7 +100,7 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
         || codes.iter().any(|code| code.starts_with(RELAY));
     codes.retain(|code| !code.starts_with(RELAY));
     let (typos, causes): (Vec<_>, Vec<_>) = causes.into_iter().partition(|cause| is_typo(cause, visit.now));
-    // The answer lists causes with the same title next to each other.
+    // The response lists causes with the same title next to each other.
     let groups = causes.chunk_by(|one, other| one.title == other.title);
     let is = |group: &[Holdup], class| group.iter().any(|cause| cause.class == class);
     let (on_purpose, mut wrong): (Vec<_>, Vec<_>) = groups.partition(|group| is(group, Class::OnPurpose));
@@ -108,7 +108,7 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     wrong.retain(|group| !(has_stopped && is(group, Class::Queue)));
     let shown = html! {
         @if !is_read {
-            (alert("The database does not answer. What is recorded is safe, but this page cannot show all of it now."))
+            (alert("The database does not respond. What is recorded is safe, but this page cannot show all of it now."))
         }
         @if has_stopped { (relay(silence.map(whole_ms), stats.as_ref())) }
         @for group in &wrong { (cause(visit, group)) }
@@ -223,7 +223,7 @@ fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
         @if cause.last_at.is_some() { " · last " (when(cause.last_at, visit.now)) }
         @if !is_rate_reason(why) && cause.until.is_some_and(|Time(until)| until > visit.now) { " · ends " (when(cause.until, visit.now)) }
         // The session may belong to another host than that of `PUBLIC_URL`.
-        @if let Some((_, id)) = or_empty(&cause.link).rsplit_once('/') { " · " (link(&mail_url(id), "See the answer")) }
+        @if let Some((_, id)) = or_empty(&cause.link).rsplit_once('/') { " · " (link(&mail_url(id), "See the response")) }
         @if let Some(explanation) = &cause.explanation { br; strong { (explanation) } }
     }
 }
@@ -347,7 +347,7 @@ fn advice(alarm: Alarm) -> &'static str {
     match alarm.as_str() {
         "rows_late" => "Mails have been owed for more than ten minutes. Each mail's page says what it waits for.",
         "provider_fails" => {
-            "The provider gives errors or no answer, and mails wait for their next try. Look at its status page."
+            "The provider gives errors or no response, and mails wait for their next try. Look at its status page."
         }
         "sending_paused" => "The mails wait. Fix the reason of the pause, and then lift it.",
         "provider_down" => {
@@ -356,7 +356,7 @@ fn advice(alarm: Alarm) -> &'static str {
         "input_parked" => "Sealpost has set it aside. Look at it, and have it read again or discard it.",
         "dead_letters" => "Each mail's page says why, and whether to retry it or to cancel it.",
         "webhook_fails" => {
-            "Mail is not affected. See what the app's endpoint answers, and retry the events when it works again."
+            "Mail is not affected. See what the app's endpoint returns, and retry the events when it works again."
         }
         "bounces_high" => {
             "At least 3% of the recent mails have bounced, which puts the account with the provider at risk. See which family it is, and check where its addresses come from."
@@ -373,7 +373,7 @@ const fn about(alarm: Alarm) -> (&'static str, &'static str) {
     const WAITING: &str = "mails?which=waiting";
     match alarm {
         Alarm::RowsLate => ("Mails are late", WAITING),
-        Alarm::LetterboxLate => ("Letters in the letterbox are late", ""),
+        Alarm::LetterboxLate => ("Rows in the letterbox are late", ""),
         Alarm::QueueStuck => ("The queue is stuck", WAITING),
         Alarm::QueueRefuses => ("The queue refuses messages", WAITING),
         Alarm::ProviderFails => ("The provider fails", WAITING),

@@ -140,7 +140,7 @@ pub(super) fn phrase(code: &str) -> String {
         "testing_recipient" => "The provider account may not write to this recipient",
         "canceled_by_producer" => "Canceled by the app",
         "purged" => "Canceled by an operator, with other mails",
-        "provider_window_closed" => "The provider's answer was lost",
+        "provider_window_closed" => "The provider's response was lost",
         "restored" => "The database was restored from a backup",
         "claims_exhausted" => "It crashed its Worker several times",
         "outbox_id_unclaimed" => "This version does not know its family",
@@ -198,7 +198,7 @@ pub(super) fn refusal(refused: &Response) -> &str {
             "This was done before, and nothing was changed now. The operator log has the details."
         }
         Some(code) if code.as_str().starts_with("database_") && code != RefusalCode::DatabaseAmbiguous => {
-            "The database does not answer. What is recorded is safe. Try again in a moment."
+            "The database does not respond. What is recorded is safe. Try again in a moment."
         }
         _ => refused.problem.as_ref().map_or("", |problem| &problem.detail),
     }

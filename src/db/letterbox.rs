@@ -9,7 +9,7 @@ use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
-/// The most bytes of letters that one read returns, unless a single letter is longer. The answer escapes them, and a
+/// The most bytes of letters that one read returns, unless a single letter is longer. The response escapes them, and a
 /// Worker has 128 MB.
 const LETTERBOX_BYTES_MAX: i64 = 2 * 1024 * 1024;
 
@@ -20,7 +20,7 @@ pub struct LetterboxRow {
     /// The app's id.
     pub id: String,
     /// One intent as JSON. It is read as bytes, because an app may write invalid text, and one such letter would make
-    /// the whole answer unreadable.
+    /// the whole response unreadable.
     pub intent: Vec<u8>,
     /// Its place in the letterbox.
     pub seq: i64,

@@ -287,7 +287,7 @@ pub async fn migrate<T: Transport, C: Clock>(
         if !is_applied(database, migration, &sha256).await? {
             match database.run_script(&script(migration, &sha256, now)).await {
                 Ok(()) => migrated.applied.push(migration.name),
-                // Another runner may have been faster, or the answer was lost. `schema_migrations` tells.
+                // Another runner may have been faster, or the response was lost. `schema_migrations` tells.
                 Err(error) => {
                     if !is_applied(database, migration, &sha256).await? {
                         return Err(why_failed(database, migration, error).await);

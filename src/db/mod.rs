@@ -1,7 +1,7 @@
 //! Every SQL statement of the Worker, behind named functions.
 //!
 //! A function is one transaction and one round trip, unless its comment says otherwise. If statements may run twice
-//! because an answer was lost, the function's comment says why that is harmless.
+//! because a response was lost, the function's comment says why that is harmless.
 
 #[macro_use]
 mod query;

@@ -6,7 +6,7 @@ use crate::ports::database::{Database, DatabaseError};
 
 /// Takes the next slot of a bucket for `ms`, and returns its time; `None` if that would be after `latest`.
 ///
-/// Not repeatable: after a lost answer, the slot may be wasted.
+/// Not repeatable: after a lost response, the slot may be wasted.
 pub async fn take_slot(
     database: &impl Database,
     bucket: &str,

@@ -39,7 +39,7 @@ pub struct Reservation {
 pub enum InlineSend {
     /// No: it waits for its message.
     None,
-    /// No, but only because the settings leave no time or no subrequest for a call after the answer.
+    /// No, but only because the settings leave no time or no subrequest for a call after the response.
     OverLimits,
     /// If the pace has a slot for it now. Otherwise it waits, and may share a call.
     IfSlotFree,
@@ -177,7 +177,7 @@ pub struct Page {
 /// Reserves the next page of mails for publication. It also retries dead letters that this version can read, and reads
 /// what the admission of bulk mails depends on. The consumer decides whether a mail may still be sent.
 ///
-/// Not repeated after a lost answer: the reserved mails would be skipped until their reservation ends, which is the
+/// Not repeated after a lost response: the reserved mails would be skipped until their reservation ends, which is the
 /// same as losing this page; the next tick finds them.
 pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -> Result<Page, DatabaseError> {
     #[derive_with(row)]

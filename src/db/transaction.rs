@@ -33,12 +33,12 @@ impl TransactionBuilder {
         }
     }
 
-    /// A write that begins with the schema guard. It is not sent again after a lost answer.
+    /// A write that begins with the schema guard. It is not sent again after a lost response.
     pub(in crate::db) fn write() -> Self {
         Self::with_schema_guard(Mode::Write, Repeat::Never)
     }
 
-    /// A write that begins with the schema guard and is sent again after a lost answer. The caller's comment says why that is safe.
+    /// A write that begins with the schema guard and is sent again after a lost response. The caller's comment says why that is safe.
     pub(in crate::db) fn repeatable_write() -> Self {
         Self::with_schema_guard(Mode::Write, Repeat::Safe)
     }

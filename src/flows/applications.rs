@@ -4,7 +4,7 @@
 //!
 //! 1. *Read* the application. A crash leaves nothing.
 //! 2. *Decide* (one transaction): writes the decision and its mail if the application is still as it was read. It is not repeated
-//!    after a lost answer. The caller gets an error and repeats the request, which changes nothing if it was written.
+//!    after a lost response. The caller gets an error and repeats the request, which changes nothing if it was written.
 //! 3. *Answer*; then *publish*.
 
 use serde_json::{Value, json};
@@ -94,7 +94,7 @@ pub enum Outcome {
         decision: Decision,
         /// Its mail, with `duplicate` set if the same decision was made before.
         mail: OwedMail,
-        /// To be published after the answer.
+        /// To be published after the response.
         to_publish: Vec<Reservation>,
     },
     /// There is no such application.

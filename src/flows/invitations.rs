@@ -79,7 +79,7 @@ pub struct Invitation {
 pub struct Done {
     /// One for each colleague, in the order of the request.
     pub items: Vec<Item>,
-    /// To be published after the answer.
+    /// To be published after the response.
     pub to_publish: Vec<Reservation>,
 }
 
@@ -99,7 +99,7 @@ flow_request! {
         expires_on: Option<Line>,
         /// A higher one reminds those who were invited before.
         revision: Option<Reminder>,
-        /// An invalid address is refused in the answer, and holds back no other.
+        /// An invalid address is refused in the response, and holds back no other.
         colleagues: Colleagues,
     }
 }

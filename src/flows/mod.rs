@@ -3,7 +3,7 @@
 //! IO steps of every flow, and what a crash right after each leaves behind:
 //!
 //! 1. *Record* (one transaction): the business rows, and the intents with keys and letters. After a crash the page sends the same
-//!    form again, which changes nothing and gets the same answer; the relay publishes.
+//!    form again, which changes nothing and gets the same response; the relay publishes.
 //! 2. *Answer*; then *publish*, as after an intake (see [`crate::pipeline::publish`]).
 //!
 //! Only a decision about an application reads first, because the application holds its mail's recipient.
@@ -56,7 +56,7 @@ pub struct Done {
     pub duplicate: bool,
     /// The mails that it owes.
     pub mails: Vec<OwedMail>,
-    /// To be published after the answer.
+    /// To be published after the response.
     pub to_publish: Vec<Reservation>,
 }
 

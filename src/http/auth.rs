@@ -12,7 +12,7 @@ pub(crate) const STRAY_RULE: &str = "OPERATOR_RULES names a token that does not 
 /// Requires one of these bearer tokens (RFC 6750, section 2.1).
 ///
 /// # Errors
-/// The answer to give: 403 where there is no such token at all (the endpoint is closed), 401 otherwise.
+/// The response to give: 403 where there is no such token at all (the endpoint is closed), 401 otherwise.
 fn require<'a>(tokens: &'a TokenList, request: &Request<'_>) -> Result<&'a Token, Response> {
     if tokens.is_closed() {
         return Err(Response::problem(

@@ -12,7 +12,7 @@ use crate::mail::codes::RefusalCode;
 
 /// Entries of a page where the request names no number.
 const LIMIT_DEFAULT: usize = 50;
-/// Entries of a page at most: an answer stays small, and so does the work behind it.
+/// Entries of a page at most: a response stays small, and so does the work behind it.
 const LIMIT_MAX: usize = 100;
 /// Bytes of a cursor at most; ours have far fewer.
 const CURSOR_BYTES_MAX: usize = 200;
@@ -33,7 +33,7 @@ impl Page {
     /// Reads `after` and `limit`.
     ///
     /// # Errors
-    /// The answer to give: 422 where one of them is invalid.
+    /// The response to give: 422 where one of them is invalid.
     pub(crate) fn of(request: &Request<'_>) -> Result<Self, Response> {
         let limit = request.parameter("limit").map(|text| text.parse());
         Self::new(
@@ -76,7 +76,7 @@ impl Page {
         self.limit.saturating_add(1).saturating_as::<i64>()
     }
 
-    /// The answer: `{"items": [...], "next": "..." or null}`.
+    /// The response: `{"items": [...], "next": "..." or null}`.
     pub(crate) fn respond<'a, T, S>(
         &self,
         rows: &'a [T],
@@ -120,7 +120,7 @@ pub(crate) fn is_sha256(text: &str) -> bool {
 /// kept for ever and must hold no personal data.
 ///
 /// # Errors
-/// The answer to give where it is too long, or names somebody.
+/// The response to give where it is too long, or names somebody.
 pub(crate) fn note(text: Option<String>) -> Result<Option<String>, Response> {
     match text.filter(|note| !note.trim().is_empty()) {
         Some(note) if note.chars().count() > NOTE_CHARS_MAX => Err(Response::problem(

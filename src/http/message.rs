@@ -74,7 +74,7 @@ impl<'a> Request<'a> {
     /// Parses a small JSON body, such as an operation's arguments.
     ///
     /// # Errors
-    /// The answer to give: 413, 415 or 422. It repeats no value of the body.
+    /// The response to give: 413, 415 or 422. It repeats no value of the body.
     pub(crate) fn json_body<T: DeserializeOwned>(&self) -> Result<T, Response> {
         if !is_json(self.content_type) {
             return Err(Response::problem(RefusalCode::JsonExpected, "Send application/json."));
@@ -119,16 +119,16 @@ pub struct Response {
     pub(crate) problem: Option<Box<ProblemDocument>>,
     /// The body, where it is not that JSON.
     pub content: Option<Box<RawBody>>,
-    /// Rows to publish after the answer.
+    /// Rows to publish after the response.
     pub to_publish: Vec<Reservation>,
-    /// Whether the request made mails due. The relay's sweep then runs after the answer, without waiting for a tick.
+    /// Whether the request made mails due. The relay's sweep then runs after the response, without waiting for a tick.
     pub sweeps: bool,
 }
 
 /// A body that is not our own JSON.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RawBody {
-    /// A page, or an answer of Resend.
+    /// A page, or a response of Resend.
     Text(String),
     /// A download. The platform streams one that is in the file store.
     File(Attachment),
@@ -160,7 +160,7 @@ impl Response {
         Self::json(status, Value::Null).with_page(page)
     }
 
-    /// The same answer, sent as such a page.
+    /// The same response, sent as such a page.
     pub(crate) fn with_page(mut self, page: impl Into<String>) -> Self {
         let headers = PAGE_HEADERS.iter().map(|&(name, value)| (name, value.to_owned()));
         self.headers.extend(headers);
@@ -169,7 +169,7 @@ impl Response {
         self
     }
 
-    /// The same answer without its body, as for HEAD.
+    /// The same response without its body, as for HEAD.
     pub(crate) fn without_body(self) -> Self {
         Self {
             body: Value::Null,
@@ -196,7 +196,7 @@ impl Response {
         ProblemDocument::new(code, detail).into()
     }
 
-    /// The answer for an unknown path.
+    /// The response for an unknown path.
     pub(crate) fn no_such_endpoint() -> Self {
         Self::problem(
             RefusalCode::NoSuchEndpoint,
@@ -204,7 +204,7 @@ impl Response {
         )
     }
 
-    /// The answer where the rules of the caller's token forbid an endpoint.
+    /// The response where the rules of the caller's token forbid an endpoint.
     pub(crate) fn not_allowed() -> Self {
         Self::problem(
             RefusalCode::NotAllowed,
@@ -215,7 +215,7 @@ impl Response {
     /// A refused request, with the fields that are wrong.
     pub(crate) fn refused(problem: &Problem) -> Self {
         let detail = match problem.code.status() {
-            409 => "Nothing was written. The list names the intents whose key is known with another meaning.",
+            409 => "Nothing was written. The list names the intents whose key is known with another fingerprint.",
             413 => "Send a smaller body.",
             503 => "The files could not be written to R2, and nothing was recorded. Repeat the request.",
             _ => "Nothing was written. The list names every field that has to change.",
@@ -250,13 +250,13 @@ impl Response {
             .unwrap_or_default()
     }
 
-    /// The same answer, after which the mails that are due go to the queue.
+    /// The same response, after which the mails that are due go to the queue.
     pub(crate) fn then_sweep(mut self) -> Self {
         self.sweeps = true;
         self
     }
 
-    /// Whether the webhook starts after this answer: the request may have written events, and no consumer will start it.
+    /// Whether the webhook starts after this response: the request may have written events, and no consumer will start it.
     pub fn starts_webhook(&self, method: &str) -> bool {
         method == "POST" && self.status < 400 && !all_wait(&self.to_publish)
     }

@@ -1,4 +1,4 @@
-//! What the JSON answers are made of. Each answer is a type, from which `docs/openapi.json` has its schema.
+//! What the JSON answers are made of. Each response is a type, from which `docs/openapi.json` has its schema.
 
 use std::borrow::Cow;
 

@@ -11,7 +11,7 @@ pub const LATE_MAX: Duration = Duration::from_secs(600);
 /// The trouble that posting to `ALARM_URL` fails. It is no alarm itself, because it could not be posted either.
 pub const UNHEARD: &str = Trouble::AlarmsUnheard.as_str();
 /// The advice for that trouble.
-pub const UNHEARD_TEXT: &str = "An alarm has reached nobody: ALARM_URL refused it, or did not answer within five seconds. It is posted again each minute. Check that address; a Worker of the same zone needs the flag global_fetch_strictly_public.";
+pub const UNHEARD_TEXT: &str = "An alarm has reached nobody: ALARM_URL refused it, or did not respond within five seconds. It is posted again each minute. Check that address; a Worker of the same zone needs the flag global_fetch_strictly_public.";
 
 /// The dashboard's page of a mail; only its path without `PUBLIC_URL`. An alarm links to a provider's words, because they may
 /// quote a mail.
@@ -33,7 +33,7 @@ pub enum Alarm {
     QueueStuck,
     /// The queue has refused messages for too long.
     QueueRefuses,
-    /// The provider gives errors, or no answer at all.
+    /// The provider gives errors, or no response at all.
     ProviderFails,
     /// Sending is paused for a reason that concerns every mail, or every mail of a family.
     SendingPaused,
@@ -139,7 +139,7 @@ impl Alarm {
                 "Mails have been owed for more than ten minutes. Explain says of one why: the relay, the queue, its consumer or the provider."
             }
             Self::LetterboxLate => {
-                "Letters have waited in the letterbox for more than ten minutes. The log says why as letters_not_adopted."
+                "Rows have waited in the letterbox for more than ten minutes. The log says why as letters_not_adopted."
             }
             Self::QueueStuck => {
                 "The queue holds messages that no consumer takes. Look at its consumer in the Cloudflare dashboard."
@@ -148,19 +148,19 @@ impl Alarm {
                 "The queue refuses every message. Nothing is lost: the relay brings them again. Look at the queue in the Cloudflare dashboard."
             }
             Self::ProviderFails => {
-                "The provider gives errors or no answer, and these mails wait for their next try. Look at its status page; when it is well again, try-now spares them the wait."
+                "The provider gives errors or no response, and these mails wait for their next try. Look at its status page; when it is well again, try-now spares them the wait."
             }
             Self::SendingPaused => {
-                "Sending is paused, and the mails wait. Run sealpost causes to see what to mend, then lift the pause."
+                "Sending is paused, and the mails wait. Run sealpost causes to see what to fix, then lift the pause."
             }
             Self::ProviderDown => {
-                "A provider is paused. Mails that it has certainly not taken go through the fallback until it works again. Run sealpost causes to see whether there is something to mend."
+                "A provider is paused. Mails that it has certainly not taken go through the fallback until it works again. Run sealpost causes to see whether there is something to fix."
             }
             Self::OutcomesUnknown => {
                 "Nobody knows whether these mails went out. Look each up at the provider, and decide."
             }
             Self::InputQuarantined => {
-                "Input arrived that nobody understood. Look at it in the parking, and replay or discard it."
+                "Input arrived that nobody understood. Look at it in the quarantine (sealpost parked), and replay or discard it."
             }
             Self::DeadLetters => {
                 "These mails cannot be sent as they are. Explain says of each why, and whether to retry it or to cancel it."
@@ -169,10 +169,10 @@ impl Alarm {
                 "The provider took these mails within the last day, and then did not send them: a quota, a domain, a key. Its events say why."
             }
             Self::MailsExpired => {
-                "These mails expired within the last day, after a try had failed. Each mail's page has the provider's answer."
+                "These mails expired within the last day, after a try had failed. Each mail's page has the provider's response."
             }
             Self::MailsFailing => {
-                "The provider has refused most of a family's latest mails for good. Each mail's page has its answer. Mend the content or the account, and then send them again: none goes out by itself."
+                "The provider has refused most of a family's latest mails for good. Each mail's page has its response. Fix the content or the account, and then send them again: none goes out by itself."
             }
             Self::RecipientLimit => {
                 "Within the last hour, a family's max_per_recipient has kept mails from somebody. Look for a loop in the app or a bot at one of its forms. If the mails are wanted, raise the limit and send each of them again: none goes out by itself."
@@ -181,7 +181,7 @@ impl Alarm {
                 "An app has used at least 80% of its per_day. Its bulk mails wait from now on, and at the limit urgent ones do too. Raise the limit if they are wanted; otherwise look for a loop or a leaked token."
             }
             Self::AppLimit => {
-                "An app's mails wait because of its per_day, and will use up the room of the next days. If they are wanted, raise the limit; mails of a removed token need a new token and a limit. Otherwise run sealpost purge --app NAME."
+                "An app's mails wait because of its per_day, and will use up the quota of the next days. If they are wanted, raise the limit; mails of a removed token need a new token and a limit. Otherwise run sealpost purge --app NAME."
             }
             Self::RowsMissing => {
                 "Rows were removed from the outbox by somebody else than Sealpost. Compare with a backup before anything is replayed, then accept it."
@@ -196,10 +196,10 @@ impl Alarm {
                 "At least 0.06% of the recent mails were marked as spam, which puts the account with the provider at risk. Run sealpost rates to see which family it is, and pause it if its mails are unwanted."
             }
             Self::DatabaseLarge => {
-                "The database has this many megabytes. The dashboard says how long its room lasts. Lower RETENTION_MS, set DELETE_AFTER_DAYS, or move to Turso."
+                "The database has this many megabytes. The dashboard says how long its free space lasts. Lower RETENTION_MS, set DELETE_AFTER_DAYS, or move to Turso."
             }
             Self::DatabaseFull => {
-                "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails still go out, which makes room. If it lasts, set DELETE_AFTER_DAYS, or move to Turso."
+                "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails still go out, which frees space. If it lasts, set DELETE_AFTER_DAYS, or move to Turso."
             }
         }
     }

@@ -29,7 +29,7 @@ pub struct NewPause {
     pub first: Duration,
     /// No pause is longer.
     pub max: Duration,
-    /// The mail that got the answer.
+    /// The mail that got the response.
     pub mail: Option<String>,
     /// See [`Pause::mail_probes_at`](super::facts::Pause::mail_probes_at).
     pub mail_probes_at: Option<i64>,

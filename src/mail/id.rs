@@ -84,7 +84,7 @@ pub fn batch_id(random: &impl Random) -> String {
     named::<TOKEN_RANDOM_BYTES>("bat", random)
 }
 
-/// A new id for a database request, by which it finds what it wrote if its answer was lost.
+/// A new id for a database request, by which it finds what it wrote if its response was lost.
 pub fn request_id(random: &impl Random) -> String {
     named::<TOKEN_RANDOM_BYTES>("req", random)
 }

@@ -181,7 +181,7 @@ impl Problems {
 mod tests {
     use super::*;
 
-    const FAULT: Fault = Fault::new(FieldCode::Required, "Mend it.");
+    const FAULT: Fault = Fault::new(FieldCode::Required, "Fix it.");
 
     #[test]
     fn a_path_escapes_and_cuts_names_from_outside() {

@@ -23,7 +23,7 @@ use crate::ports::{Clock as _, World};
 /// The name of the argument that holds the confirmation token.
 pub(crate) const CONFIRM: &str = "confirm";
 
-/// Members of an answer that change by themselves while mail goes out. Nobody bases a decision on them.
+/// Members of a response that change by themselves while mail goes out. Nobody bases a decision on them.
 const VOLATILE: [&str; 9] = [
     "remaining",
     "scheduled",
@@ -38,9 +38,9 @@ const VOLATILE: [&str; 9] = [
 
 /// The result of one step.
 pub(crate) enum Step {
-    /// The answer of the dry run, and the confirmation token.
+    /// The response of the dry run, and the confirmation token.
     DryRun(Done<OperationResponse>, String),
-    /// The token has expired or is for another result. Holds the answer of a new dry run, and the new token.
+    /// The token has expired or is for another result. Holds the response of a new dry run, and the new token.
     Changed(Done<OperationResponse>, String),
     Done(Done<OperationResponse>),
     /// The operation or its dry run was refused.
@@ -105,13 +105,13 @@ pub(crate) async fn step<W: World>(
     }
 }
 
-/// Returns the part of a dry run's answer that a person confirms: everything but its times and volatile figures. It drops all
+/// Returns the part of a dry run's response that a person confirms: everything but its times and volatile figures. It drops all
 /// times, because the command calls it on a machine with another clock.
 pub fn confirmed_part(response: &Value) -> Value {
     stable_part(response, Millis::new(i64::MIN), Millis::new(i64::MAX))
 }
 
-/// Removes from an answer what differs between equal runs: the times from `began` to `ended`, and the volatile figures.
+/// Removes from a response what differs between equal runs: the times from `began` to `ended`, and the volatile figures.
 fn stable_part(value: &Value, began: Millis, ended: Millis) -> Value {
     match value {
         Value::Object(members) => Value::Object(

@@ -150,7 +150,7 @@ pub(crate) struct Options {
 }
 
 impl Options {
-    /// Marks the answer of a dry run, and removes the work that would follow it.
+    /// Marks the response of a dry run, and removes the work that would follow it.
     pub(crate) fn finish<T>(&self, done: Done<T>) -> Done<T> {
         if self.dry {
             Done {

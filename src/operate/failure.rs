@@ -1,4 +1,4 @@
-//! The answers to a failure of the database.
+//! The responses to a failure of the database.
 
 use super::dry_run::{OperationWorld, Options};
 use crate::http::message::Response;
@@ -6,7 +6,7 @@ use crate::mail::codes::{LogCode, RefusalCode};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Log as _, World};
 
-/// Logs a database failure and returns its answer. For every transient failure, the advice is to repeat the same request.
+/// Logs a database failure and returns its response. For every transient failure, the advice is to repeat the same request.
 pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Response {
     let line = if *error == DatabaseError::Full {
         LogCode::DatabaseFull
@@ -36,7 +36,7 @@ pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Res
         .with_header("retry-after", "60"),
         DatabaseError::Full => Response::problem(
             code,
-            "Nothing was written. The database is full, and keeps its last room for the mails that it has accepted. Repeat the request later.",
+            "Nothing was written. The database is full, and keeps its last free space for the mails that it has accepted. Repeat the request later.",
         )
         .with_header("retry-after", "60"),
         DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } | DatabaseError::Shape => Response::problem(
@@ -46,7 +46,7 @@ pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Res
     }
 }
 
-/// The answer to an operation whose id has run before.
+/// The response to an operation whose id has run before.
 pub(crate) fn operation_known() -> Response {
     Response::problem(
         RefusalCode::OperationKnown,

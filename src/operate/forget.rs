@@ -28,7 +28,7 @@ const NOT_CANCELED: &str = "Some mails to this person stay: they have other reci
 
 /// The warning where other texts name the person.
 const MENTIONS_STAY: &str =
-    "Mails to others or letters in the letterbox name this person, and are not finished. Run this again when they are.";
+    "Mails to others or rows in the letterbox name this person, and are not finished. Run this again when they are.";
 
 /// The warning where the search has ended at its bound.
 const NOT_ALL_SEARCHED: &str = "Only the newest mails to other people were searched for the address. Older ones may have it until their retention ends.";

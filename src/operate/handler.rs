@@ -34,7 +34,7 @@ impl<W> Context<'_, W> {
     }
 }
 
-/// An operation's answer with what goes with it. A handler that has nothing to add returns the answer alone.
+/// An operation's response with what goes with it. A handler that has nothing to add returns the response alone.
 pub(crate) struct Done<T> {
     pub(crate) response: T,
     pub(crate) status: u16,
@@ -75,7 +75,7 @@ impl<T> Done<T> {
 
 /// Why a request failed.
 pub(crate) enum Failure {
-    /// It is refused with this answer.
+    /// It is refused with this response.
     Refused(Response),
     /// The database failed.
     Database(DatabaseError),
@@ -86,7 +86,7 @@ impl Failure {
         Self::Refused(Response::problem(code, detail))
     }
 
-    /// The answer to a request that is no operation.
+    /// The response to a request that is no operation.
     pub(crate) fn respond<W: World>(self, world: &W) -> Response {
         match self {
             Self::Refused(response) => response,

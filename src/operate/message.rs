@@ -16,7 +16,7 @@ use crate::mail::delivery::Details;
 use crate::pipeline::view::{MailView, ShownHead, Wording, mailbox};
 use crate::ports::{Clock as _, World};
 
-/// Where the text of an answer is from.
+/// Where the text of a response is from.
 #[derive(Clone, Copy, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -168,7 +168,7 @@ responses! {
     /// What the provider or the receiving server said, in its own words. Show it as text only.
     struct Report {
         at: Time,
-        /// `attempt` for the answer to an attempt, or else the type of the provider's event, such as `bounced`.
+        /// `attempt` for the response to an attempt, or else the type of the provider's event, such as `bounced`.
         about: String,
         #[serde(skip_serializing_if = "Option::is_none")]
         provider: Option<String>,

@@ -78,7 +78,7 @@ fn text(figures: &Figures, counters: &[Counter], claims_ms: &[i64], [age_ms, bul
     text.metric(
         "sealpost_bulk_pending_age_seconds",
         "gauge",
-        "How long the bulk row that has been due the longest waits for its admission by the pace; 0 when none does.",
+        "How long the bulk row that has been due the longest waits for its admission by the rate limit; 0 when none does.",
     );
     text.sample("sealpost_bulk_pending_age_seconds", &[], &seconds(bulk_age_ms));
     text.metric(

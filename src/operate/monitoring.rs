@@ -208,7 +208,7 @@ responses! {
         told_at: Option<Time>,
         unheard: bool,
         text: String,
-        /// Of a pause: the dashboard's page with the provider's answer; only its path without `PUBLIC_URL`.
+        /// Of a pause: the dashboard's page with the provider's response; only its path without `PUBLIC_URL`.
         #[serde(skip_serializing_if = "Option::is_none")]
         link: Option<String>,
     }

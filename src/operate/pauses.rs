@@ -177,7 +177,7 @@ responses! {
         strikes: i64,
         set_by: String,
         since: Time,
-        /// The id of the mail whose answer caused it.
+        /// The id of the mail whose response caused it.
         #[serde(skip_serializing_if = "Option::is_none")]
         caused_by: Option<String>,
     }

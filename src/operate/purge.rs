@@ -4,7 +4,7 @@
 //!
 //! 1. *Choose* (one transaction that only reads). After a crash nothing has changed.
 //! 2. *Purge* (one transaction): the rows are canceled, each with a line in the operator log. Their messages that are still in
-//!    the queue find settled rows and are acknowledged. An operator who got no answer repeats the operation, which takes the next
+//!    the queue find settled rows and are acknowledged. An operator who got no response repeats the operation, which takes the next
 //!    rows.
 
 use az::SaturatingAs;

@@ -22,7 +22,7 @@ const MAIN: &str = "main";
 /// Requires the name of the main queue. The dead-letter queue has no mails of its own.
 ///
 /// # Errors
-/// The answer to give to any other name.
+/// The response to give to any other name.
 pub(crate) fn is_main(config: &Config, name: &str) -> Result<(), Response> {
     if name == MAIN || name == config.queue_name {
         return Ok(());

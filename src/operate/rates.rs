@@ -13,9 +13,9 @@ use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 use crate::provider::lowest_tolerance;
 
-/// The days of an answer where the request names no number.
+/// The days of a response where the request names no number.
 const DAYS_DEFAULT: i64 = 7;
-/// The most days of an answer.
+/// The most days of a response.
 pub(crate) const DAYS_MAX: i64 = 366;
 
 type ByDay = BTreeMap<i64, Counts>;

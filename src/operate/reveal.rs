@@ -27,9 +27,9 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Reveale
     let note = note(context.only_note()?)?;
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let mail = reveal(world.database(), id, &attribution).await?;
-    let gone = "There is no letter of such an intent, or it was removed after the retention.";
+    let gone = "There is no content of such an intent, or it was removed after the retention.";
     let mail = mail.ok_or_else(|| Failure::refused(RefusalCode::NoSuchLetterboxRow, gone))?;
-    let unreadable = "The stored letter is not what it should be.";
+    let unreadable = "The stored content is not what it should be.";
     let view =
         MailView::of(&mail, config).ok_or_else(|| Failure::refused(RefusalCode::ContentUnreadable, unreadable))?;
     let line = |mailboxes: Vec<String>| Some(mailboxes.join(", ")).filter(|text| !text.is_empty());

@@ -22,7 +22,7 @@ use crate::ports::World;
 pub(crate) type Outcome = Result<Done<OperationResponse>, Response>;
 
 impl Done<OperationResponse> {
-    /// The answer as JSON, in which it leaves the process.
+    /// The response as JSON, in which it leaves the process.
     pub(crate) fn response(&self) -> Response {
         let mut response = Response::json(self.status, &self.response);
         if let (true, Value::Object(members)) = (self.is_dry_run, &mut response.body) {

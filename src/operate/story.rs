@@ -14,7 +14,7 @@ use crate::ports::World;
 /// Checks that an outside text can be an intent's id.
 ///
 /// # Errors
-/// The answer to give where it cannot.
+/// The response to give where it cannot.
 pub(crate) fn intent_id(text: &str) -> Result<&str, Response> {
     if is_outbox_id(text) {
         Ok(text)
@@ -23,7 +23,7 @@ pub(crate) fn intent_id(text: &str) -> Result<&str, Response> {
     }
 }
 
-/// The answer where no intent has the id that was asked for.
+/// The response where no intent has the id that was asked for.
 pub(crate) fn no_such_intent() -> Response {
     Response::problem(RefusalCode::NoSuchIntent, "There is no intent with this id.")
 }
@@ -128,13 +128,13 @@ pub(super) fn second_copy(row: &inspect::IntentRow) -> Option<SecondCopy> {
         (None, _) => return None,
     };
     Some(SecondCopy {
-        text: format!("No clear answer came from {first}, so the mail {second}."),
+        text: format!("No clear response came from {first}, so the mail {second}."),
         first_provider: first,
         provider: row.second_copy_provider.clone(),
     })
 }
 
-/// A moment as every answer shows it.
+/// A moment as every response shows it.
 pub(crate) fn time(unix_ms: i64) -> Time {
     Time(Millis::new(unix_ms))
 }
@@ -155,7 +155,7 @@ responses! {
 
     /// Of a mail whose family has `at_least_once`: it was sent a second time, or is about to be.
     struct SecondCopy {
-        /// The provider that gave no clear answer to the first copy.
+        /// The provider that gave no clear response to the first copy.
         first_provider: String,
         /// The provider that has, or may have, accepted the second; null while that waits.
         provider: Option<String>,

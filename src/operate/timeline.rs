@@ -127,7 +127,7 @@ fn failed_attempt(attempt: &AttemptRow) -> Option<Timed> {
         Outcome::Refused => "The provider refused an attempt to send it.",
         Outcome::Throttled => "The provider asked to wait.",
         Outcome::Ambiguous | Outcome::InProgress | Outcome::PayloadConflict if attempt.was_offered => {
-            "An attempt to send it got no clear answer, so the provider may have accepted it."
+            "An attempt to send it got no clear response, so the provider may have accepted it."
         }
         Outcome::NotSent | Outcome::Ambiguous | Outcome::InProgress | Outcome::PayloadConflict => {
             "An attempt to send it did not reach the provider."

@@ -1,5 +1,5 @@
 //! `POST /v1/queues/{name}/try-now`: mails that wait for their next try are due at once. They go to the queue after
-//! the answer, as the pace allows.
+//! the response, as the pace allows.
 
 use serde::Deserialize;
 use serde_json::json;

@@ -179,7 +179,7 @@ async fn resolve<W: World>(
         )),
         VerdictResult::ContentGone => Err(Failure::refused(
             RefusalCode::ContentGone,
-            "The letter was removed after the retention. Nothing was written; its producer has to record it anew.",
+            "The content was removed after the retention. Nothing was written; its producer has to record it anew.",
         )),
     }
 }
@@ -192,7 +192,7 @@ enum Applied {
     Before,
 }
 
-/// The answer to a verdict.
+/// The response to a verdict.
 fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -> Done<Resolved> {
     let duplicate = applied == Applied::Before;
     let Some(resend) = resend.filter(|_| verdict.verdict == VerdictWord::SendAgain) else {
@@ -229,7 +229,7 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -
     }
 }
 
-/// Answers a verdict on a mail that is not unknown. A repeated verdict gets the same answer, and any other is refused.
+/// Answers a verdict on a mail that is not unknown. A repeated verdict gets the same response, and any other is refused.
 async fn settled_before<W: World>(world: &W, id: &str, verdict: &Verdict) -> Result<Done<Resolved>, Failure> {
     let (row, resend) = unknown::verdict_state(world.database(), id)
         .await?

@@ -36,7 +36,7 @@ const LETTERBOX_PREFIX: &str = "box-";
 /// Checks that an outside text can name an entry.
 ///
 /// # Errors
-/// The answer to give where it cannot.
+/// The response to give where it cannot.
 fn entry_hash(text: &str) -> Result<&str, Response> {
     let row = text.strip_prefix(ROW_PREFIX);
     let is_name = match row.or_else(|| text.strip_prefix(LETTERBOX_PREFIX)) {

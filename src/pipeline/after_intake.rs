@@ -1,4 +1,4 @@
-//! What the invocation that recorded mails does after its answer: it runs the publisher and the consumer side by side.
+//! What the invocation that recorded mails does after its response: it runs the publisher and the consumer side by side.
 //!
 //! All mails are published. The messages of those that are sent at once usually find them settled, and after a crash they take
 //! over, as they do after the crash of any consumer.

@@ -9,11 +9,11 @@ use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::subrequests::{CONSUMER, INTAKE, REQUEST};
 
-/// The largest mail that leaves at once, in bytes with its files (1 MiB). The work after an answer has little time.
+/// The largest mail that leaves at once, in bytes with its files (1 MiB). The work after a response has little time.
 const BYTES_MAX: usize = 1024 * 1024;
 /// The largest mail that is offered to the database's object, in bytes with its files (128 KiB). All mails share its one thread.
 const OFFERED_BYTES_MAX: usize = 128 * 1024;
-/// The longest claim: the platform ends the invocation 30 s after its answer. No call begins that could end after the claim, and a
+/// The longest claim: the platform ends the invocation 30 s after its response. No call begins that could end after the claim, and a
 /// mail whose slot is too late for that goes through the queue.
 pub(super) const CLAIM_TIME_MAX: Duration = Duration::from_secs(25);
 /// The least of that time that must be left for the database and the pace, beside one call.

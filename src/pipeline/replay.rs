@@ -59,7 +59,7 @@ pub enum Outcome {
     Changed,
 }
 
-/// The answer for one intent.
+/// The response for one intent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(
     feature = "schemas",
@@ -91,7 +91,7 @@ pub struct Item {
 pub struct Done {
     /// One for each intent, in the order of the request.
     pub items: Vec<Item>,
-    /// To be published after the answer.
+    /// To be published after the response.
     pub to_publish: Vec<Reservation>,
 }
 

@@ -103,14 +103,14 @@ impl<A: Argument> Argument for Option<A> {
     }
 }
 
-/// Whether a transaction whose answer was lost may be sent again.
+/// Whether a transaction whose response was lost may be sent again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Repeat {
     /// Running it twice leaves what running it once leaves; the caller's comment says why.
     Safe,
     /// The same, and it is also sent again to an overloaded database, because nobody else knows what it records.
     EvenIfOverloaded,
-    /// A lost answer is reported as [`DatabaseError::Ambiguous`].
+    /// A lost response is reported as [`DatabaseError::Ambiguous`].
     Never,
 }
 
@@ -130,7 +130,7 @@ pub enum Mode {
 pub struct Transaction {
     /// Which lock it takes.
     pub mode: Mode,
-    /// What a lost answer means.
+    /// What a lost response means.
     pub repeat: Repeat,
     /// In the order in which they run. Each runs only if all before it succeeded.
     pub statements: Vec<Statement>,
@@ -158,7 +158,7 @@ pub enum DatabaseError {
     /// The operator has to fix it.
     #[error("database_refused")]
     Refused {
-        /// HTTP status; 0 where the request could not be made, 200 where the answer itself says so.
+        /// HTTP status; 0 where the request could not be made, 200 where the response itself says so.
         status: u16,
     },
     /// Nothing was committed: the database is full, or keeps its last room for the mails that it has accepted.
@@ -182,10 +182,10 @@ pub enum DatabaseError {
         /// The statement's name, if it has one.
         guard: Option<Guard>,
     },
-    /// The answer was lost or unreadable: the transaction may have been committed.
+    /// The response was lost or unreadable: the transaction may have been committed.
     #[error("database_ambiguous")]
     Ambiguous,
-    /// The answer was read, but a row did not have the shape that its statement promises. The fault is on our side.
+    /// The response was read, but a row did not have the shape that its statement promises. The fault is on our side.
     #[error("database_row_shape")]
     Shape,
 }
@@ -200,7 +200,7 @@ impl DatabaseError {
         }
     }
 
-    /// The code of the answer.
+    /// The code of the response.
     pub const fn refusal(&self) -> RefusalCode {
         match self {
             Self::Busy => RefusalCode::DatabaseBusy,
@@ -248,7 +248,7 @@ pub trait DatabaseObject {
     /// Whether it has taken the mail that was offered.
     fn has_taken(&self) -> bool;
 
-    /// How full it is, as of its last answer.
+    /// How full it is, as of its last response.
     fn space(&self) -> SpaceReport;
 }
 
@@ -301,7 +301,7 @@ impl Statement {
 }
 
 impl Transaction {
-    /// A write whose lost answer is reported, never repeated.
+    /// A write whose lost response is reported, never repeated.
     pub fn write(statements: Vec<Statement>) -> Self {
         Self {
             mode: Mode::Write,

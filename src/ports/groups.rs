@@ -31,7 +31,7 @@ const HOLD_MAX: Duration = Duration::from_millis(250);
 const GATHER_PER_CALLER: Duration = Duration::from_millis(30);
 /// The same for all of them together.
 const GATHER_MAX: Duration = Duration::from_millis(120);
-/// How long a lane gathers calls on which no answer depends, once it expects [`BUSY_CALLERS`] or more. No wait is longer.
+/// How long a lane gathers calls on which no response depends, once it expects [`BUSY_CALLERS`] or more. No wait is longer.
 const GATHER_IN_BACKGROUND: Duration = Duration::from_millis(400);
 /// Fewer callers also meet by chance.
 const BUSY_CALLERS: usize = 4;

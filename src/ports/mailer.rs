@@ -22,7 +22,7 @@ pub struct MailRequest<'a> {
 /// The raw result of one call to the provider, before [`crate::provider::Provider::responses`] interprets it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CallResult {
-    /// An answer arrived. `provider::Call` says how that of a binding or a mail server is represented.
+    /// A response arrived. `provider::Call` says how that of a binding or a mail server is represented.
     Response {
         /// HTTP status, or the code of an SMTP reply; 0 where there is neither.
         status: u16,

@@ -70,7 +70,7 @@ pub struct QueueMessage {
 /// Why a batch was not taken, or may not have been.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BrokerError {
-    /// The queue refused, or did not answer. It may have taken the batch all the same.
+    /// The queue refused, or did not respond. It may have taken the batch all the same.
     #[error("broker_refused")]
     Refused,
     /// There is no such queue binding.

@@ -13,7 +13,7 @@ pub struct Passed<'a> {
     pub body: &'a [u8],
 }
 
-/// Resend's answer.
+/// Resend's response.
 #[derive(Clone, Default)]
 pub struct Returned {
     /// The status.
@@ -26,7 +26,7 @@ pub struct Returned {
 
 /// The way to Resend's account.
 pub trait Proxy {
-    /// Makes exactly one request, bounded in time and size, and follows no redirect. `None` if no whole answer came; the request may
+    /// Makes exactly one request, bounded in time and size, and follows no redirect. `None` if no whole response came; the request may
     /// have had its effect all the same.
     async fn pass(&self, request: Passed<'_>) -> Option<Returned>;
 }

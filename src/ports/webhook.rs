@@ -49,7 +49,7 @@ pub enum PostError {
 
 /// The way to the app.
 pub trait WebhookSender {
-    /// Makes exactly one request, follows no redirect, and returns the status of the answer. Dropping the future ends the request.
+    /// Makes exactly one request, follows no redirect, and returns the status of the response. Dropping the future ends the request.
     ///
     /// # Errors
     /// Why there is no status; the app may have got the event all the same.

@@ -11,7 +11,7 @@ use crate::mail::message::address;
 use crate::mail::message::tags::restore;
 use crate::mail::time::Millis;
 
-/// What an answer to a look-up says.
+/// What a response to a look-up says.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LookUpResult<T> {
     /// It was read.
@@ -22,7 +22,7 @@ pub enum LookUpResult<T> {
     Restricted,
     /// Too many requests.
     Throttled(Duration),
-    /// Nothing can be said now: no answer, a failure of the provider, something that cannot be read.
+    /// Nothing can be said now: no response, a failure of the provider, something that cannot be read.
     NotNow,
 }
 

@@ -139,7 +139,7 @@ pub trait Provider: Debug + Sync {
     /// The call that sends a frozen request now; `None` if the body is not its own.
     fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>>;
 
-    /// What the answer means for each mail of the request with this body. `batch_size` is `None` for a single mail.
+    /// What the response means for each mail of the request with this body. `batch_size` is `None` for a single mail.
     fn classify(
         &self,
         response: &CallResult,
@@ -166,7 +166,7 @@ pub trait Provider: Debug + Sync {
         details_in(body, &[("", "/message"), ("", "/Message")]).remove("")
     }
 
-    /// The recipients whom the answer to a single mail refuses for good, or without whom the mail went out.
+    /// The recipients whom the response to a single mail refuses for good, or without whom the mail went out.
     fn refused_recipients(&self, _response: &CallResult) -> Vec<RefusedRecipient> {
         Vec::new()
     }
@@ -224,12 +224,12 @@ pub trait Provider: Debug + Sync {
         None
     }
 
-    /// Reads the answer to a look at one mail.
+    /// Reads the response to a look at one mail.
     fn mail(&self, _response: &CallResult, _now: Millis) -> LookUpResult<ProviderRecord> {
         LookUpResult::NotNow
     }
 
-    /// Reads the answer to a look at a page.
+    /// Reads the response to a look at a page.
     fn page(&self, _response: &CallResult, _now: Millis) -> LookUpResult<Page> {
         LookUpResult::NotNow
     }
@@ -270,7 +270,7 @@ pub enum Call<'a> {
         /// The body.
         pieces: Box<dyn Iterator<Item = String> + 'a>,
     },
-    /// A mail for this server, to which [`smtp::Client`] speaks. It reports the dialogue's end as the body of the answer.
+    /// A mail for this server, to which [`smtp::Client`] speaks. It reports the dialogue's end as the body of the response.
     Smtp(smtp::Server, Box<mime::Mime<'a>>),
     /// `send` of a binding of this name, with the frozen bytes as an object, in which the `content` of each of the `attachments`
     /// is decoded from base64. What it gives comes back as `{"messageId"}` of a 200, what it throws as `{"code", "message"}` of a 400.

@@ -1,4 +1,4 @@
-//! What an answer of a provider means, independent of its format.
+//! What a response of a provider means, independent of its format.
 //!
 //! Three questions are kept apart: may the provider have taken the mail, is it this mail's fault, and would the same bytes do
 //! better later. A refusal for good needs proof that the provider judged this mail; only a message id is an acceptance.
@@ -37,7 +37,7 @@ impl ThrottleKind {
     }
 }
 
-/// What an answer means for the mail it answers.
+/// What a response means for the mail it answers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProviderResponse {
     /// The provider has the mail.
@@ -62,7 +62,7 @@ pub enum ProviderResponse {
         code: ProviderCode,
     },
     /// Not taken, and nothing shows whose fault that is. Every refusal without such a proof belongs here: the mail is kept, and
-    /// the answers to other mails tell.
+    /// the responses to other mails tell.
     Unexplained {
         /// The best guess.
         code: ProviderCode,

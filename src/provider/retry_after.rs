@@ -33,7 +33,7 @@ pub fn parse(header: &str, now: Millis) -> Option<Duration> {
     Some(asked.clamp(RETRY_AFTER_FLOOR, RETRY_AFTER_CAP))
 }
 
-/// The headers of an answer that has only this one, or none.
+/// The headers of a response that has only this one, or none.
 pub fn as_headers(value: Option<impl Into<String>>) -> Vec<(String, String)> {
     Vec::from_iter(value.map(|value| (HEADER.to_owned(), value.into())))
 }

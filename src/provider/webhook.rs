@@ -51,9 +51,9 @@ impl<'a> Verified<'a> {
 /// Why a webhook is refused, as its sender is told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WebhookRefusal {
-    /// The code of the answer.
+    /// The code of the response.
     pub code: RefusalCode,
-    /// The text of the answer.
+    /// The text of the response.
     pub detail: &'static str,
 }
 

@@ -1,5 +1,5 @@
 //! Writes `docs/openapi.json` from the catalogue of operations, the table of the other routes, and the types of their bodies. The
-//! contract tests compare the document with the answers of the running Worker.
+//! contract tests compare the document with the responses of the running Worker.
 
 use sealpost::api::schemas::schemars::generate::SchemaSettings;
 use sealpost::api::schemas::schemars::transform::{RecursiveTransform, Transform as _};
@@ -77,7 +77,7 @@ pub(crate) fn document() -> Value {
     })
 }
 
-/// Collects the schemas of named types. An `Option` may be left out of a request, and is null in an answer.
+/// Collects the schemas of named types. An `Option` may be left out of a request, and is null in a response.
 struct Types {
     requests: SchemaGenerator,
     responses: SchemaGenerator,

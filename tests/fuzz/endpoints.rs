@@ -165,7 +165,7 @@ pub fn said() -> impl Strategy<Value = Says> {
     ]
 }
 
-/// Everything of an answer but the paths of refused fields, which may name what the request named.
+/// Everything of a response but the paths of refused fields, which may name what the request named.
 fn said_by_us(response: &Response) -> String {
     let mut body = response.body.clone();
     for error in body

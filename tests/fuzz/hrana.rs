@@ -77,7 +77,7 @@ fn error() -> impl Strategy<Value = Value> {
     prop::sample::select(CODES).prop_map(|code| json!({ "message": format!("SQLite error: {MARK}"), "code": code }))
 }
 
-/// The answer to a transaction of `count` statements: committed, or with a failed step, or as one error.
+/// The response to a transaction of `count` statements: committed, or with a failed step, or as one error.
 fn response_of(count: usize) -> impl Strategy<Value = Value> {
     let steps = count + 3;
     let committed = prop::collection::vec(step_result(), steps - 1).prop_map(move |results| {
@@ -139,7 +139,7 @@ fn first_result(body: &[u8]) -> Option<(String, PlainResponse)> {
     Some((first.kind, first.response?))
 }
 
-/// Whether an answer proves the commit, as a plain reader sees it.
+/// Whether a response proves the commit, as a plain reader sees it.
 fn proves_commit(body: &[u8], count: usize) -> bool {
     let Some((kind, Some(batch))) = first_result(body).map(|(kind, response)| (kind, response.result)) else {
         return false;
@@ -158,7 +158,7 @@ fn once(status: u16, body: Vec<u8>) -> Script {
 
 pub fn counted() -> impl Strategy<Value = (usize, Vec<u8>)> {
     (0_usize..4).prop_flat_map(|count| {
-        // Sometimes the answer to another transaction.
+        // Sometimes the response to another transaction.
         let other = prop_oneof![6 => Just(count), 1 => 0_usize..5];
         (Just(count), other.prop_flat_map(response_of), changes(NAMES))
             .prop_map(|(count, response, changes)| (count, changed(&response, &changes)))
@@ -227,7 +227,7 @@ proptest! {
     }
 }
 
-/// The answer to one statement that ran, where COMMIT ended so; `rolled_back` is ROLLBACK's result.
+/// The response to one statement that ran, where COMMIT ended so; `rolled_back` is ROLLBACK's result.
 fn commit_ended(error: Value, rolled_back: Value) -> Vec<u8> {
     let done = json!({ "cols": [], "rows": [], "affected_row_count": 0 });
     let response = json!({ "results": [{ "type": "ok", "response": { "type": "batch", "result": {

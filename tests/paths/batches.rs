@@ -98,7 +98,7 @@ async fn contents_that_are_too_long_together_are_several_calls_and_one_mail_alon
     each_has_its_own_id(&world, &alone, 7).await;
 }
 
-/// A batch of five that was accepted, and whose answer was lost.
+/// A batch of five that was accepted, and whose response was lost.
 async fn in_doubt() -> (TestWorld, Vec<String>) {
     let world = without_quiet_hours(&[]).await;
     let ids = campaign(&world, 5).await;

@@ -61,7 +61,7 @@ pub fn requests() -> Vec<(&'static str, Json)> {
     ]
 }
 
-/// Every id in an answer.
+/// Every id in a response.
 pub fn ids(body: &Json) -> Vec<String> {
     match body {
         Json::Array(items) => items.iter().flat_map(ids).collect(),

@@ -11,7 +11,7 @@ fn window_closed() -> (String, String) {
     state("unknown", "provider_window_closed")
 }
 
-/// So many mails that were accepted and whose answers were lost.
+/// So many mails that were accepted and whose responses were lost.
 async fn in_doubt(world: &TestWorld, count: usize) -> Vec<String> {
     let ids = world.notices(count).await;
     world.mailer.fault("accept_then_drop", i64::try_from(count).unwrap());

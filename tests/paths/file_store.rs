@@ -157,7 +157,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
         .await
     };
     assert_eq!(forget(false).await.body["removed"]["attachments"], 1);
-    // The lost answer has paused sending for some seconds.
+    // The lost response has paused sending for some seconds.
     world.run_for(MINUTE, MINUTE).await;
     assert_eq!(
         text(&world.sql("SELECT status FROM outbox WHERE resend = 1", vec![]).await[0][0]),

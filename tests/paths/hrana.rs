@@ -26,12 +26,12 @@ fn batch(results: Vec<Json>, errors: Vec<Json>) -> Json {
     ]})
 }
 
-/// The answer to a transaction of one statement that was committed.
+/// The response to a transaction of one statement that was committed.
 fn committed() -> Json {
     batch(vec![done(), done(), done(), Json::Null], vec![Json::Null; 4])
 }
 
-/// The answer to a transaction of one statement in which `step` failed with `code`.
+/// The response to a transaction of one statement in which `step` failed with `code`.
 fn failed_at(step: usize, code: &str) -> Json {
     failed_with(step, code, "no")
 }
@@ -108,7 +108,7 @@ async fn a_refusal_says_nothing_about_an_earlier_try_whose_response_was_lost() {
     }
 }
 
-/// Each answer, what it means for a write that must not run twice, and after how many requests.
+/// Each response, what it means for a write that must not run twice, and after how many requests.
 #[tokio::test]
 async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
     let (busy, refused) = (DatabaseError::Busy, DatabaseError::Refused { status: 200 });
@@ -215,7 +215,7 @@ async fn a_stream_that_the_server_kept_is_closed_at_the_address_it_named() {
         let mut response = kept_by;
         response["baton"] = json!("b1");
         response["base_url"] = base_url.clone();
-        // What the closing comes to does not change the answer we have.
+        // What the closing comes to does not change the response we have.
         let script = Script::of(vec![http(200, response), http(400, "Received an invalid baton")]);
         let _ = run(&script, Transaction::write(one())).await;
         let seen = script.seen.borrow();

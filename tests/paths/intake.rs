@@ -6,7 +6,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{PRODUCER, Response, TestWorld, Wire, config_with, file, notice_with_key, report};
 
-/// Status and code of the answer, and whether it says that the first intent is a duplicate.
+/// Status and code of the response, and whether it says that the first intent is a duplicate.
 fn told(response: &Response) -> (u16, Option<&str>, Option<bool>) {
     let duplicate = response.body["intents"][0]["duplicate"].as_bool();
     (response.status, response.body["code"].as_str(), duplicate)

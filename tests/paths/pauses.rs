@@ -161,7 +161,7 @@ async fn a_mail_that_was_frozen_with_an_old_sender_goes_out_with_the_new_one() {
     assert_eq!(senders, ["\"Sealpost\" <mail@new.example>"]);
 }
 
-/// Its answer was lost, and another mail is due by then: it must not take that one, too.
+/// Its response was lost, and another mail is due by then: it must not take that one, too.
 #[tokio::test]
 async fn a_claim_that_is_repeated_finds_what_it_took() {
     let world = TestWorld::new().await;
@@ -244,7 +244,7 @@ async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_prob
     }
 }
 
-/// Each lost answer leaves an unknown mail there, so the probes slow down sooner; but not for the sake of the key's strikes.
+/// Each lost response leaves an unknown mail there, so the probes slow down sooner; but not for the sake of the key's strikes.
 #[tokio::test]
 async fn a_provider_without_keys_is_probed_again_within_seconds_too() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
@@ -368,7 +368,7 @@ pub async fn sign_in(world: &TestWorld) -> String {
     cookie.split(';').next().expect("its value").to_owned()
 }
 
-/// A page of the dashboard, or its answer to a form.
+/// A page of the dashboard, or its response to a form.
 pub async fn dashboard(world: &TestWorld, cookie: &str, path: &str, form: Option<&str>) -> String {
     String::from_utf8(send(world, path, Some(cookie), form).await.bytes()).expect("a page")
 }

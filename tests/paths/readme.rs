@@ -4,7 +4,7 @@ use serde_json::Value as Json;
 
 use sealpost_testkit::{PRODUCER, TestWorld};
 
-/// The requests in the README and on the page of the API: bodies of commands, and blocks of JSON that are no answers.
+/// The requests in the README and on the page of the API: bodies of commands, and blocks of JSON that are no responses.
 fn requests() -> Vec<Json> {
     // Not included, or each change of a page would compile all these tests again.
     let readme = ["README.md", "docs/api.md"]

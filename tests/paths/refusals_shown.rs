@@ -64,7 +64,7 @@ async fn the_alarm_of_a_pause_links_to_the_words_and_never_has_them() {
         for page in ["/dashboard", "/dashboard/pauses"] {
             let mut browser = Browser::sign_in(&world).await;
             browser.open(page).await;
-            assert!(!browser.click("See the answer").await.contains(WORDS));
+            assert!(!browser.click("See the response").await.contains(WORDS));
             assert!(browser.submit("Show the mail", &[]).await.contains(WORDS));
         }
         world.config.public_url = None;

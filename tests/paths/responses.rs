@@ -1,4 +1,4 @@
-//! What the provider's answers do to a mail: repeated with the same bytes, ended, or put off without using up a try; and
+//! What the provider's responses do to a mail: repeated with the same bytes, ended, or put off without using up a try; and
 //! never called sent without a message id.
 
 use serde_json::json;

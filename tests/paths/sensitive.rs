@@ -28,7 +28,7 @@ async fn assert_no_redirect(world: &TestWorld, id: &str) {
     assert_eq!(refusal(&refused), (409, "secret_for_other_recipient"));
 }
 
-/// The answers that are made from a mail or from parked input.
+/// The responses that are made from a mail or from parked input.
 async fn everything(world: &TestWorld, id: &str) -> Vec<String> {
     let mut all = vec![
         message(world, id).await,

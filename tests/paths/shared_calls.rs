@@ -88,7 +88,7 @@ fn refuse_second(world: &TestWorld) {
         .rule(&json!({ "kind": "refuse", "count": -1, "match": { "to": "n1@" } }));
 }
 
-/// The next call takes nothing, and gets this answer.
+/// The next call takes nothing, and gets this response.
 fn respond_next(world: &TestWorld, name: &str, message: &str) {
     world.mailer.fault("refuse", 1);
     world.mailer.responses.borrow_mut().push_back(CallResult::Response {

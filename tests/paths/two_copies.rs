@@ -11,7 +11,7 @@ use crate::refused_recipients::heard;
 
 const WAYS: [[&str; 2]; 2] = [["resend", "cloudflare"], ["cloudflare", "resend"]];
 
-/// A mail whose first copy was taken without an answer. The second has not left yet.
+/// A mail whose first copy was taken without a response. The second has not left yet.
 async fn first_copy([own, fallback]: [&str; 2]) -> (TestWorld, String) {
     let settings = [
         ("PROVIDER", own),
@@ -68,7 +68,7 @@ async fn page_timeline_and_explain_say_that_it_was_sent_twice() {
             .contains("will be sent a second time")
     );
     second_copy(&world, &id).await;
-    let text = "No clear answer came from resend, so the mail was sent a second time, through cloudflare. The recipient may have two copies.";
+    let text = "No clear response came from resend, so the mail was sent a second time, through cloudflare. The recipient may have two copies.";
     let explained = ok(look(&world, &format!("/v1/explain/{id}")).await);
     assert_eq!(explained["secondCopy"]["text"], text);
     assert_eq!([0, 1].map(|at| explained["attempts"][at]["provider"].clone()), WAYS[0]);
@@ -153,7 +153,7 @@ async fn a_late_bounce_of_the_first_copy_suppresses_and_raises_no_alarm() {
     }
 }
 
-/// Another mail with the same recipient and subject, which Cloudflare takes without an answer.
+/// Another mail with the same recipient and subject, which Cloudflare takes without a response.
 async fn unclear_and_alike(world: &mut TestWorld) -> String {
     world.config = sealpost_testkit::with_provider("cloudflare").await.config;
     world.lift("provider:cloudflare").await;

@@ -32,7 +32,7 @@ const RELEASES: [(&str, &str); 5] = [
 const HOUR: Duration = Duration::from_secs(3_600);
 
 /// What each mail is two days later, by the name of its stage. Whoever is `sent` one has it once, and so has whoever got the
-/// mails that are unknown because their answers were lost; nobody has any other.
+/// mails that are unknown because their responses were lost; nobody has any other.
 const ENDS: &[(&str, &str)] = &[
     (
         "sent",

@@ -66,14 +66,14 @@ impl Program {
         });
     }
 
-    /// The answer to a GET, with the token that the path wants.
+    /// The response to a GET, with the token that the path wants.
     pub async fn get(&self, path: &str) -> Json {
         let of_apps = path.starts_with("/v1/intents") || path.starts_with("/v1/flows");
         let token = if of_apps { PRODUCER } else { OPERATOR };
         self.world.get(path, token).await.body
     }
 
-    /// The answer to a GET of the app with this token.
+    /// The response to a GET of the app with this token.
     pub async fn get_as(&self, token: &str, path: &str) -> Json {
         self.world.get(path, format!("Bearer {token}").as_str()).await.body
     }

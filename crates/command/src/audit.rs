@@ -37,7 +37,7 @@ pub(super) async fn verify(
             return Ok(respond(client.host, operation, &response, false));
         }
         let items = response.body.get("items").and_then(Value::as_array);
-        for item in items.context("the answer has no lines of the log")? {
+        for item in items.context("the response has no lines of the log")? {
             let line =
                 read(item).context("a line of the log has another shape: is this command as new as the Worker?")?;
             if line.seq != last_seq + 1 {

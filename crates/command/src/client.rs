@@ -11,7 +11,7 @@ use sealpost::operate::catalogue::{Call, Method};
 
 /// The timeout of one request, its body included. A look-up may wait a minute and a half for the provider's pace.
 const TIMEOUT: Duration = Duration::from_secs(120);
-/// Bytes of an answer that are read: a page of a hundred entries has far fewer.
+/// Bytes of a response that are read: a page of a hundred entries has far fewer.
 pub(super) const RESPONSE_BYTES_MAX: u32 = 4 * 1024 * 1024;
 
 pub(super) struct Client<'a, H> {
@@ -43,7 +43,7 @@ impl Response {
 }
 
 impl<H: Host> Client<'_, H> {
-    /// Makes one call for an answer of this type.
+    /// Makes one call for a response of this type.
     pub(super) async fn exchange(
         &self,
         call: &Call,
@@ -66,7 +66,7 @@ impl<H: Host> Client<'_, H> {
             response_bytes_max,
         };
         let sent = self.host.exchange(request).await;
-        sent.with_context(|| format!("the Worker at {url} did not answer"))
+        sent.with_context(|| format!("the Worker at {url} did not respond"))
     }
 
     /// Makes one call for JSON.
@@ -77,7 +77,7 @@ impl<H: Host> Client<'_, H> {
         let body = serde_json::from_slice::<Value>(&reply.body)
             .ok()
             .filter(Value::is_object)
-            .with_context(|| format!("{url} answered {status}, and not as Sealpost does"))?;
+            .with_context(|| format!("{url} responded with {status}, and not as Sealpost does"))?;
         if status >= 500 {
             let code = body.get("code").and_then(Value::as_str).unwrap_or("unknown");
             let detail = super::show::printable(body.get("detail").and_then(Value::as_str).unwrap_or_default());

@@ -18,7 +18,7 @@ pub(super) const JSON: &str = "json";
 pub(super) const DRY: &str = "dry-run";
 pub(super) const YES: &str = "yes";
 const WATCH: &str = "watch";
-/// The operation whose answers can be verified, and the arguments for that.
+/// The operation whose responses can be verified, and the arguments for that.
 const AUDIT: &str = "audit";
 const VERIFY: &str = "verify";
 const SINCE: &str = "since";

@@ -34,9 +34,15 @@ pub(super) async fn give(
     if response.is_refused() || is_printable {
         return Ok(respond(host, operation, &response, json));
     }
-    let members = response.body.as_object_mut().context("the answer has another shape")?;
+    let members = response
+        .body
+        .as_object_mut()
+        .context("the response has another shape")?;
     let bytes = if let Some(Value::String(content)) = members.remove(CONTENT) {
-        STANDARD.decode(content).ok().context("the answer has another shape")?
+        STANDARD
+            .decode(content)
+            .ok()
+            .context("the response has another shape")?
     } else {
         let size = members.get("bytes").and_then(Value::as_u64).unwrap_or_default();
         let reply = client

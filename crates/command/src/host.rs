@@ -28,13 +28,13 @@ pub struct Request {
     pub body: Option<String>,
     /// The type of answer that is asked for.
     pub accept: &'static str,
-    /// The timeout of the whole exchange, the answer's body included.
+    /// The timeout of the whole exchange, the response's body included.
     pub timeout: Duration,
-    /// Bytes of an answer that are read; a longer one is an error.
+    /// Bytes of a response that are read; a longer one is an error.
     pub response_bytes_max: u32,
 }
 
-/// An answer over HTTP.
+/// A response over HTTP.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reply {
     /// Its status.
@@ -43,11 +43,11 @@ pub struct Reply {
     pub body: Vec<u8>,
 }
 
-/// Why there is no whole answer.
+/// Why there is no whole response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NoReply {
     /// The time ran out.
-    #[error("no answer in time")]
+    #[error("no response in time")]
     TimedOut,
     /// The connection failed or broke; with the system's message.
     #[error("{0}")]

@@ -1,4 +1,4 @@
-//! The command `sealpost`: parses its arguments, asks the Worker or the database, and shows the answer. It reaches the machine
+//! The command `sealpost`: parses its arguments, asks the Worker or the database, and shows the response. It reaches the machine
 //! only through [`Host`], which `crates/node` implements for Node.js.
 
 mod audit;

@@ -14,7 +14,7 @@ use sealpost::ports::database::DatabaseError;
 
 /// One request to the database, its body included. A migration may take a while.
 const TIMEOUT: Duration = Duration::from_secs(60);
-/// Bytes of an answer that are read.
+/// Bytes of a response that are read.
 const RESPONSE_BYTES_MAX: u32 = 16 * 1024 * 1024;
 
 /// Hrana over HTTP.
@@ -81,7 +81,7 @@ fn explained(error: MigrateError, usual: &'static str) -> anyhow::Error {
     let DatabaseError::Refused { status } = cause else {
         let is_silent = *cause == DatabaseError::Ambiguous;
         let silent =
-            "the database does not answer: check DATABASE_URL and the network; running the command again is safe";
+            "the database does not respond: check DATABASE_URL and the network; running the command again is safe";
         return anyhow::anyhow!("{}: {error}", if is_silent { silent } else { usual });
     };
     let advice = match status {

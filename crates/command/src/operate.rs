@@ -17,7 +17,7 @@ use sealpost::operate::confirm::confirmed_part;
 /// Runs an operation with the parsed arguments.
 ///
 /// # Errors
-/// Where the Worker cannot be reached, or the answer is not Sealpost's.
+/// Where the Worker cannot be reached, or the response is not Sealpost's.
 pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMatches) -> anyhow::Result<u8> {
     let client = Client {
         host,
@@ -71,7 +71,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
             Outcome::Done => {
                 say(
                     host,
-                    "it was carried out; the answer to it was lost. `sealpost audit` shows what it did.",
+                    "it was carried out; the response to it was lost. `sealpost audit` shows what it did.",
                 );
                 DONE
             }
@@ -88,7 +88,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
     loop {
         let response = ask(&client, operation, &arguments).await?;
         if host.columns(Stream::Output).is_some() && !json {
-            // Clears the screen, so that each answer replaces the previous one.
+            // Clears the screen, so that each response replaces the previous one.
             host.write(Stream::Output, "\x1b[H\x1b[2J");
         }
         if !print(host, operation, &response, json) || response.is_refused() {
@@ -130,7 +130,7 @@ pub(super) async fn is_confirmed(host: &impl Host, dry_run: &Value) -> bool {
     matches!(response.as_deref().map(str::trim), Some("y" | "Y" | "yes"))
 }
 
-/// Prints an operation's answer and returns the exit code, which also tells whether it had any effect.
+/// Prints an operation's response and returns the exit code, which also tells whether it had any effect.
 fn outcome(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
     let code = respond(host, operation, response, json);
     if !response.is_refused() && had_no_effect(&response.body) {
@@ -145,7 +145,7 @@ pub(super) fn respond(host: &impl Host, operation: &Operation, response: &Respon
     code(response)
 }
 
-/// Prints the Worker's answer, and returns whether the output is still open.
+/// Prints the Worker's response, and returns whether the output is still open.
 fn print(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> bool {
     if json {
         return host.write(Stream::Output, &format!("{}\n", show::json(&response.body)));

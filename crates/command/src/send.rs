@@ -9,7 +9,7 @@ use super::client::{Client, NothingWritten, Response};
 use super::host::Host;
 use sealpost::operate::catalogue::{ORDER_ID, Operation};
 
-/// Tries of an operation that gets no answer.
+/// Tries of an operation that gets no response.
 const TRIES_MAX: u32 = 3;
 /// The wait between tries, enough for a busy database or a deployment to pass.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -18,13 +18,13 @@ const ID_BYTES: usize = 12;
 
 /// The outcome of an operation.
 pub(super) enum Outcome {
-    /// The Worker's answer.
+    /// The Worker's response.
     Responded(Response),
-    /// It ran, and its answer was lost.
+    /// It ran, and its response was lost.
     Done,
 }
 
-/// Sends an operation, and repeats it while no answer comes.
+/// Sends an operation, and repeats it while no response comes.
 ///
 /// # Errors
 /// Where its outcome is still unknown after the last try.

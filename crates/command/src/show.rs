@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 use super::layout::{self, Fact, label};
 use sealpost::operate::catalogue::{names_entry, place};
 
-/// An answer's main list, which is printed without a heading.
+/// A response's main list, which is printed without a heading.
 const ITEMS: &str = "items";
 
 /// An object, split into single values and lists.
@@ -17,7 +17,7 @@ struct Object<'a> {
     lists: Vec<(String, &'a [Value])>,
 }
 
-/// Formats an answer, without a final line break. Without a width, lines may have any length.
+/// Formats a response, without a final line break. Without a width, lines may have any length.
 pub(super) fn text(body: &Value, width: Option<usize>) -> String {
     let Value::Object(members) = body else {
         return plain(body);
@@ -35,7 +35,7 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
         };
         list(&heading, items, width, &mut parts);
     }
-    // Empty lists are reported as "nothing" if the answer has only identifying members besides.
+    // Empty lists are reported as "nothing" if the response has only identifying members besides.
     let only_names = object
         .facts
         .iter()

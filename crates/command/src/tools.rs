@@ -40,7 +40,7 @@ pub(super) fn tools() -> [Command; 12] {
         Command::new("deploy")
             .about("Deploys the project to Cloudflare step by step; run it again at any point")
             .arg(environment())
-            .arg(wait("30").help("How long the new Worker may take to answer at PUBLIC_URL"))
+            .arg(wait("30").help("How long the new Worker may take to respond at PUBLIC_URL"))
             .arg(flag("leave-mails").help("Change the database although the mails of the present one stay behind"))
             .arg(
                 flag("await-backup")
@@ -284,7 +284,7 @@ fn provider() -> Command {
                 .value_name("COUNT")
                 .default_value("10")
                 .value_parser(value_parser!(u32))
-                .help("Requests a second before it answers 429; 0 for no limit"),
+                .help("Requests a second before it responds with 429; 0 for no limit"),
         )
         .arg(latency(PROVIDER_LATENCY_MS_MAX))
         .arg(

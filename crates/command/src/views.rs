@@ -4,7 +4,7 @@ use serde_json::{Map, Value, json};
 
 use sealpost::operate::catalogue::Operation;
 
-/// The answer of an operation as people are shown it.
+/// The response of an operation as people are shown it.
 pub(super) fn for_people(operation: &Operation, body: &Value) -> Value {
     match operation.name {
         "rates" => rates(body),

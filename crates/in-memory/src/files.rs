@@ -22,7 +22,7 @@ pub enum Operation<'a> {
     List,
 }
 
-/// Has the objects, and decides when a request reaches them and whether its answer comes back.
+/// Has the objects, and decides when a request reaches them and whether its response comes back.
 #[allow(async_fn_in_trait, reason = "every implementation is single-threaded")]
 pub trait Bucket {
     /// Calls `work` with the objects and the time, unless the request is lost.

@@ -84,7 +84,7 @@ impl Provider {
     }
 }
 
-/// An answer.
+/// A response.
 #[wasm_bindgen]
 #[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
 pub struct ModelResponse {
@@ -96,7 +96,7 @@ pub struct ModelResponse {
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
 impl ModelResponse {
-    /// Its status; nothing where the connection is to be closed without an answer.
+    /// Its status; nothing where the connection is to be closed without a response.
     #[wasm_bindgen(getter)]
     pub fn status(&self) -> Option<u16> {
         self.status

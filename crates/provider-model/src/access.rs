@@ -24,7 +24,7 @@ const INVALID_PREFIX: &str = "re_invalid";
 /// Lets a request in, and counts it where it got as far as the pace.
 ///
 /// # Errors
-/// The answer, with the pace headers where the pace was asked.
+/// The response, with the pace headers where the pace was asked.
 pub fn admit(rate: &mut Rate, now: Millis, call: &Call<'_>, purpose: Purpose) -> Result<Pass, (Pass, Reply)> {
     if call.user_agent.is_none_or(|agent| agent.trim().is_empty()) {
         // Given by the network in front of the provider, which knows neither its JSON nor its error names.

@@ -1,6 +1,6 @@
 //! Cloudflare Email Service in front of the same model: a binding instead of endpoints, no keys, and other words.
 //!
-//! What it is given becomes the body of `POST /emails`, and the answer to that becomes what the binding gives or throws. So its
+//! What it is given becomes the body of `POST /emails`, and the response to that becomes what the binding gives or throws. So its
 //! mails are in the same inbox, and the same faults hit them.
 
 use serde_json::{Map, Value, json};

@@ -43,10 +43,10 @@ pub struct Call<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Ticket(pub(super) u64);
 
-/// An answer and what the wire does with it.
+/// A response and what the wire does with it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
-    /// The answer.
+    /// The response.
     pub reply: Reply,
     /// Whether and how it arrives.
     pub wire: Wire,
@@ -64,7 +64,7 @@ pub struct Arrival {
 /// What comes after the wait.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Next {
-    /// The answer stands; nothing goes out.
+    /// The response stands; nothing goes out.
     Responded(Outcome),
     /// The send runs and its key is locked: call [`super::model::Model::finish`], after a release where it is held.
     Running {

@@ -1,4 +1,4 @@
-//! The switch of a connection that can be closed without an answer.
+//! The switch of a connection that can be closed without a response.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};

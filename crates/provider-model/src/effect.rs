@@ -1,10 +1,10 @@
-//! What a fault makes of an answer, and what the wire does with it.
+//! What a fault makes of a response, and what the wire does with it.
 
 use super::fault::{Fault, FaultKind, RetryAfter};
 use super::rate::rate_limit_exceeded;
 use super::response::{ErrorName, Refusal, Reply};
 
-/// What happens to the answer on its way.
+/// What happens to the response on its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wire {
     /// It arrives.
@@ -24,7 +24,7 @@ const USUAL_LIMIT: u32 = 10;
 /// The `Retry-After` of a 429 by fault when the rule names none, in seconds: Resend's window.
 const USUAL_RETRY_AFTER_S: u64 = 1;
 
-/// The answer to a request under a fault. `honest` is what the model would answer without it, for the kinds that let
+/// The response to a request under a fault. `honest` is what the model would answer without it, for the kinds that let
 /// the mail through; `to` is repeated by the kinds that repeat a recipient.
 pub fn respond(fault: &Fault, honest: Option<Reply>, to: &[String], per_second: u32) -> (Reply, Wire) {
     let recipient = to.first().map_or("", String::as_str);

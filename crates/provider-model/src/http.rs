@@ -27,7 +27,7 @@ use super::{control, platform, postman};
 
 /// Resend's limit on a mail with its attachments in base64, in bytes.
 const BODY_BYTES_MAX: usize = 40 * 1024 * 1024;
-/// The length that an answer promises which stops after its headers, in bytes.
+/// The length that a response promises which stops after its headers, in bytes.
 const PROMISED_BYTES: usize = 64;
 
 /// Runs the provider model on a listener until the future is dropped.
@@ -183,7 +183,7 @@ async fn whole_body(request: Request) -> Option<Bytes> {
     axum::body::to_bytes(request.into_body(), BODY_BYTES_MAX).await.ok()
 }
 
-/// One send from arrival to answer.
+/// One send from arrival to respond.
 async fn work(shared: Arc<Shared>, asking: Asking, body: Bytes) -> Outcome {
     let Ok(id) = fresh_id() else {
         let text = "The machine has no randomness to give.";
@@ -281,7 +281,7 @@ async fn deliver(shared: &Arc<Shared>, cut: &Cut, outcome: Outcome) -> Response 
     }
 }
 
-/// Closes the connection: the answer that the handler must give never leaves.
+/// Closes the connection: the response that the handler must give never leaves.
 fn closed(cut: &Cut) -> Response {
     cut.throw();
     StatusCode::SERVICE_UNAVAILABLE.into_response()

@@ -1,6 +1,6 @@
 //! The memory of idempotency keys.
 //!
-//! What Resend documents: a key lives 24 hours; the same key with the same payload gives the same answer and sends
+//! What Resend documents: a key lives 24 hours; the same key with the same payload gives the same response and sends
 //! nothing; another payload is refused; while the first request runs, a second one is refused for the moment.
 //! What it does not document, this model decides in the way that forgives least: the payload is the same only when it
 //! is byte-identical, and a request that was refused leaves its key free.

@@ -6,19 +6,19 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FaultKind {
-    /// Nothing goes wrong; the answer comes `ms` later.
+    /// Nothing goes wrong; the response comes `ms` later.
     Slow,
-    /// The mail is accepted, the connection closes without an answer.
+    /// The mail is accepted, the connection closes without a response.
     AcceptThenDrop,
-    /// The mail is accepted, no answer ever comes.
+    /// The mail is accepted, no response ever comes.
     AcceptThenStall,
-    /// The mail is accepted, the answer stops in the middle of its body.
+    /// The mail is accepted, the response stops in the middle of its body.
     StallBodyAccepted,
-    /// The mail is accepted, the answer is 200 with half of its JSON.
+    /// The mail is accepted, the response is 200 with half of its JSON.
     TruncatedJson,
     /// Nothing is accepted before a release; then all goes on as if nothing had been.
     Hold,
-    /// The mail is accepted at once, the answer waits for a release; until then its key counts as running.
+    /// The mail is accepted at once, the response waits for a release; until then its key counts as running.
     HoldAccepted,
     /// 200 with `{}`.
     OkWithoutId,
@@ -36,9 +36,9 @@ pub enum FaultKind {
     BadGatewayHtml,
     /// 409 with an HTML page.
     ConflictHtml,
-    /// Not accepted, no answer ever comes.
+    /// Not accepted, no response ever comes.
     Stall,
-    /// Not accepted, the answer stops after its headers.
+    /// Not accepted, the response stops after its headers.
     StallAfterHeaders,
     /// Not accepted, the connection closes at once.
     RefuseConnection,
@@ -66,7 +66,7 @@ pub enum FaultKind {
     Refuse,
 }
 
-/// Whether a kind lets the mail through before it spoils the answer.
+/// Whether a kind lets the mail through before it spoils the response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Accepts {
     /// By its meaning.

@@ -11,7 +11,7 @@
 //! - [`response`]: answers and error bodies; [`binding`]: the same as Cloudflare Email Service.
 //!
 //! The other half is the server, [`serve`]: Resend's endpoints, the endpoints under `/_/` that only a model has, the mails for
-//! the inbox ([`Feed`]), and connections that can be closed without an answer.
+//! the inbox ([`Feed`]), and connections that can be closed without a response.
 
 pub mod access;
 mod attachment;

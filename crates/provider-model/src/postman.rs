@@ -69,7 +69,7 @@ fn rest(shared: &Shared) -> Duration {
     Duration::from_millis(u64::try_from(ms.clamp(0, REST_MS_MAX)).unwrap_or_default())
 }
 
-/// One try of one event. A secret that does not sign, or no receiver, is no answer.
+/// One try of one event. A secret that does not sign, or no receiver, is no response.
 async fn run(shared: Arc<Shared>, errand: Errand) {
     let number = errand.number;
     let status = match event_of(&shared, errand) {

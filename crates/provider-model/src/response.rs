@@ -1,4 +1,4 @@
-//! What the model says: whole answers, and the error bodies of Resend's API.
+//! What the model says: whole responses, and the error bodies of Resend's API.
 
 use serde::Serialize;
 
@@ -7,7 +7,7 @@ use serde::Serialize;
 pub struct Reply {
     /// HTTP status.
     pub status: u16,
-    /// The `Content-Type` header; `None` for an answer without a body.
+    /// The `Content-Type` header; `None` for a response without a body.
     pub content_type: Option<&'static str>,
     /// Further headers, names in lower case.
     pub headers: Vec<(&'static str, String)>,
@@ -17,7 +17,7 @@ pub struct Reply {
 
 /// `Content-Type` of every regular answer.
 const JSON: &str = "application/json; charset=utf-8";
-/// `Content-Type` of the answers that something in front of the provider gives.
+/// `Content-Type` of the responses that something in front of the provider gives.
 const HTML: &str = "text/html; charset=utf-8";
 
 impl Reply {
@@ -53,7 +53,7 @@ impl Reply {
         }
     }
 
-    /// An answer that has a status and nothing else.
+    /// A response that has a status and nothing else.
     pub fn empty(status: u16) -> Self {
         Self {
             status,
@@ -63,12 +63,12 @@ impl Reply {
         }
     }
 
-    /// The answer to an accepted send, and to every replay of it: `{"id": ...}`.
+    /// The response to an accepted send, and to every replay of it: `{"id": ...}`.
     pub fn accepted(id: &str) -> Self {
         Self::json(200, serde_json::json!({ "id": id }).to_string())
     }
 
-    /// The same answer with one more header.
+    /// The same response with one more header.
     #[must_use]
     pub fn with_header(mut self, name: &'static str, value: impl Into<String>) -> Self {
         self.headers.push((name, value.into()));
@@ -189,7 +189,7 @@ impl Refusal {
         Self::new(422, ErrorName::ValidationError, message)
     }
 
-    /// The error as an answer.
+    /// The error as a response.
     pub fn reply(&self) -> Reply {
         let body = ErrorBody {
             status_code: self.status,

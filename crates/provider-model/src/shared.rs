@@ -51,7 +51,7 @@ struct Signals {
 pub(super) struct Waiting {
     /// For a release.
     pub(super) held: u64,
-    /// For nothing: they never get an answer.
+    /// For nothing: they never get a response.
     pub(super) stalled: u64,
 }
 

@@ -1,4 +1,4 @@
-//! Connections that can be closed without an answer.
+//! Connections that can be closed without a response.
 //!
 //! A handler can only answer; what a test needs is a connection that ends before the first byte. So every connection
 //! carries a switch, and once it is thrown, each further read or write fails, which makes the server close it.

@@ -20,13 +20,13 @@ use super::urgent::after_the_response;
 
 /// How often a caller repeats a request that was not answered well.
 const TRIES_MAX: u32 = 5;
-/// The longest that a caller waits for an answer, in ms.
+/// The longest that a caller waits for a response, in ms.
 const WAIT_MAX_MS: i64 = 30_000;
 /// How long before its mail is too late a caller may state a fact, in ms.
 const LAST_MOMENT_MS: u32 = 15_000;
 /// The same before quiet hours begin, in ms: a mail is under way for about as long.
 const EVENING_MS: u32 = 2_000;
-/// A busy caller looks for its answer this often, in ms.
+/// A busy caller looks for its response this often, in ms.
 const LOOK_MS: i64 = 200;
 
 /// What a request was answered with.
@@ -34,7 +34,7 @@ const LOOK_MS: i64 = 200;
 enum CallerResponse {
     /// 202 with the ids in the order of the request.
     Accepted(Vec<String>),
-    /// The answer of a replay, fact by fact.
+    /// The response of a replay, fact by fact.
     Replayed(Vec<Replayed>),
     /// 409: another meaning is known.
     OtherFingerprint,
@@ -258,7 +258,7 @@ fn shown(response: &CallerResponse) -> String {
     }
 }
 
-/// The handler: records, answers, and publishes after the answer.
+/// The handler: records, answers, and publishes after the response.
 async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCell<Option<CallerResponse>>) {
     let config = apps::config_of_caller(worker);
     let body = json!({ "intents": intents }).to_string();

@@ -43,7 +43,7 @@ pub enum Subject {
     Whole,
     /// Apps that hear of their mails, and all that the webhook and the feed meet.
     Apps,
-    /// Urgent families, shared calls, and deaths after an answer.
+    /// Urgent families, shared calls, and deaths after a response.
     Urgent,
     /// Deployments with other settings, and the requests that are repeated across them.
     Deploys,

@@ -19,9 +19,9 @@ use super::ports::Worker;
 use super::sim::{Instance, Sim};
 use super::urgent::after_the_response;
 
-/// The longest that anybody waits for an answer, in ms.
+/// The longest that anybody waits for a response, in ms.
 const WAIT_MS: i64 = 15_000;
-/// They look for the answer this often, in ms.
+/// They look for the response this often, in ms.
 const LOOK_MS: i64 = 500;
 /// Awaits of a request at which its instance may die.
 const AWAITS: u32 = 5;
@@ -44,10 +44,10 @@ pub struct Ask {
     pub signature: Option<[String; 3]>,
 }
 
-/// What came back; `None` where no answer came.
+/// What came back; `None` where no response came.
 pub type Responded = Option<(u16, Json)>;
 
-/// Makes a request to some instance, and waits for its answer.
+/// Makes a request to some instance, and waits for its response.
 pub async fn ask(sim: &Rc<Sim>, role: Role, what: &Ask) -> Responded {
     let (_, instance) = sim.any_instance();
     let dies_in = sim.mix().and_then(|mix| {
@@ -96,7 +96,7 @@ pub async fn ask_instance(
     }
 }
 
-/// The handler: answers, and publishes after the answer.
+/// The handler: answers, and publishes after the response.
 async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<Option<Responded>>) {
     let config = worker.config();
     if what.path == EVENTS_QUEUE {
@@ -108,7 +108,7 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
         apps::wake(&worker.sim);
         let status = match decisions[..] {
             [AckOrRetry::Acknowledge] => 200,
-            // A call runs whose answer may tell whose event it is.
+            // A call runs whose response may tell whose event it is.
             [AckOrRetry::Retry { delay_seconds: 60 }] => 425,
             _ => 503,
         };

@@ -9,7 +9,7 @@ use super::choices::{Choices, Subject};
 pub enum DatabaseFault {
     /// It never reaches the server.
     Refused,
-    /// The server commits and the answer is lost.
+    /// The server commits and the response is lost.
     ResponseLost,
     /// Nothing happens until the client gives up.
     Stalled,

@@ -54,7 +54,7 @@ pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
     sim.letterbox_rows.borrow_mut().insert(id.to_owned(), fact.name.clone());
     sim.note(|| format!("an app puts {} into the letterbox as {id}", fact.name));
     sim.oracle.report().event("letter: put into the letterbox");
-    // Whoever lost the answer to its commit says it again.
+    // Whoever lost the response to its commit says it again.
     if sim.choices.chance(Subject::Letters, 200) {
         sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
     }

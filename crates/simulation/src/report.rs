@@ -29,7 +29,7 @@ pub enum Invariant {
     I11,
     /// Rows that cannot move never hold back rows that can.
     I12,
-    /// Whatever was deployed since, a request that was recorded gets its first answer and no refusal.
+    /// Whatever was deployed since, a request that was recorded gets its first response and no refusal.
     D1,
     /// Whatever was deployed since, a corrected notice does not go out any more.
     D2,

@@ -36,7 +36,7 @@ const FACTS_FROM: u32 = 3_000;
 const WITHIN_MS: u32 = 40;
 /// Awaits of a request at which it may die: its way in, two waits, and a round trip.
 const AWAITS: u32 = 5;
-/// How long an answer may take when all is quiet, in ms: two dead leaders in a row, and a transaction of its own.
+/// How long a response may take when all is quiet, in ms: two dead leaders in a row, and a transaction of its own.
 const RESPONSE_MS: i64 = 3_000;
 /// When the events come, in ms after the requests: while the calls run, or after them.
 const EVENTS_AFTER_MS: [i64; 3] = [20_000, 1_200, 300];

@@ -61,7 +61,7 @@ pub fn play(sim: &Rc<Sim>) {
     if setting.urgency == Urgency::None || recovery::is_hindered(sim) {
         return;
     }
-    // These budgets of subrequests leave none for a call after the answer.
+    // These budgets of subrequests leave none for a call after the response.
     let sends_at_once = ![Profile::Short, Profile::WindowZero].contains(&setting.profile);
     // One call a second cannot be divided, and a family's own pace holds for urgent mails, too.
     let has_a_slot = ![Buckets::Provider, Buckets::Family, Buckets::Each].contains(&setting.rate_limit);

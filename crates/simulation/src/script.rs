@@ -41,7 +41,7 @@ impl Io {
 pub enum Injection {
     /// Its invocation dies, and the step never takes effect.
     DieBefore,
-    /// It takes effect, and its invocation dies before it reads the answer.
+    /// It takes effect, and its invocation dies before it reads the response.
     DieAfter,
     Database(DatabaseFault),
     /// The client gives up, and so many ms after that the server does its work.
@@ -55,7 +55,7 @@ pub enum Injection {
     QueueStoresAndRefuses,
     /// Before it takes effect the machine stands still, for so many ms.
     StandstillBefore(i64),
-    /// The same before its answer is read.
+    /// The same before its response is read.
     StandstillAfter(i64),
 }
 
@@ -102,7 +102,7 @@ pub struct Script {
     done: Cell<usize>,
     /// The invocation that the database is gone for.
     cut_off: Cell<Option<u64>>,
-    /// The way back of each answer takes no step of its own: only the order of effects is of interest.
+    /// The way back of each response takes no step of its own: only the order of effects is of interest.
     pub coarse: Cell<bool>,
 }
 
@@ -203,7 +203,7 @@ impl Scripted {
         }
     }
 
-    /// The step took effect, and nobody has read its answer.
+    /// The step took effect, and nobody has read its response.
     pub async fn after(self, sim: &Rc<Sim>) {
         match self.0 {
             Some(Injection::DieAfter) => die(sim).await,

@@ -238,7 +238,7 @@ impl Sim {
         }
     }
 
-    /// An answer travels back to its reader, who may die meanwhile.
+    /// A response travels back to its reader, who may die meanwhile.
     pub async fn way_back(&self, ms: i64) {
         if !self.script.coarse.get() {
             self.kernel.sleep(ms).await;

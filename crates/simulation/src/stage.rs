@@ -218,7 +218,7 @@ impl Stage {
         self.are(numbers, "processing");
     }
 
-    /// Claimed by a consumer whose call was accepted, and that died before it read the answer; the claim is alive.
+    /// Claimed by a consumer whose call was accepted, and that died before it read the response; the claim is alive.
     pub fn claimed_after_acceptance(&self, numbers: &[usize]) {
         self.doing(Step::NthOf(Io::Provider, 0), Injection::DieAfter);
         self.consumed(numbers);

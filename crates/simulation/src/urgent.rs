@@ -1,4 +1,4 @@
-//! Runs with urgent families and with families whose mails share calls, and the work that an intake does after its answer.
+//! Runs with urgent families and with families whose mails share calls, and the work that an intake does after its response.
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ const RUNS_PERMILLE: u32 = 250;
 /// The numbers of their urgent facts, and of those that share a call.
 const URGENT_FACTS: std::ops::Range<u32> = 600..603;
 const SHARED_FACTS: std::ops::Range<u32> = 610..614;
-/// The platform ends an invocation this long after its answer, in ms.
+/// The platform ends an invocation this long after its response, in ms.
 const AFTER_THE_RESPONSE_MS: i64 = 30_000;
 /// About how long claim, open, call and settle take together, in ms.
 const SENDING_MS: u32 = 200;

@@ -310,7 +310,7 @@ async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, told: Option<Told>) {
     sim.oracle.report().event("news: the provider gave up");
 }
 
-/// One request to the endpoint; `None` where no answer came.
+/// One request to the endpoint; `None` where no response came.
 async fn post(sim: &Rc<Sim>, event_id: &str, body: &str) -> Option<u16> {
     if body.contains(BINDINGS_EVENT) {
         let what = Ask {

@@ -15,7 +15,7 @@ pub struct AccountCall {
     pub at: Millis,
 }
 
-/// It gives every request the same answer, or none.
+/// It gives every request the same response, or none.
 pub struct TestAccount {
     clock: HandClock,
     pub response: RefCell<Option<Returned>>,

@@ -32,7 +32,7 @@ pub struct TestApp {
     clock: HandClock,
     response: RefCell<Responder>,
     posted: RefCell<Vec<Posted>>,
-    /// How long the endpoint with this address takes to answer.
+    /// How long the endpoint with this address takes to respond.
     pub takes: Cell<fn(&str) -> Duration>,
     /// Each open post has a clone.
     open: Rc<()>,

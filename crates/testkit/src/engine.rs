@@ -1,5 +1,5 @@
 //! The database of the Rust tests: the embedded engine of libSQL in memory, behind the requests that the program's own
-//! client sends (`src/db/hrana/request.rs`). It answers as a real server does, as far as the client reads the answer.
+//! client sends (`src/db/hrana/request.rs`). It answers as a real server does, as far as the client reads the response.
 //! A request of another form stops the test.
 //!
 //! JSON is read with `parse` and written as text: `from_str` and `json!` would be compiled here, unoptimised, and take a

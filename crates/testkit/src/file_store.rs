@@ -12,7 +12,7 @@ use super::clock::HandClock;
 pub struct TestFileStore {
     clock: HandClock,
     pub objects: RefCell<Objects>,
-    /// Whether every request fails. A put is then written all the same, as if its answer was lost.
+    /// Whether every request fails. A put is then written all the same, as if its response was lost.
     pub is_down: Cell<bool>,
     /// How long reading an object takes.
     pub get_takes: Cell<Duration>,

@@ -170,7 +170,7 @@ impl ModelMailer {
             Ok(outcome) => outcome,
             Err(mut working) => working.finish().expect("it is finished once"),
         };
-        // The answer is on its way; who dies here never reads it.
+        // The response is on its way; who dies here never reads it.
         tokio::task::yield_now().await;
         if held {
             while !self.let_go.get() {
@@ -188,7 +188,7 @@ impl ModelMailer {
     }
 }
 
-/// A send that the provider works on. It ends its work even when nobody waits for the answer any more.
+/// A send that the provider works on. It ends its work even when nobody waits for the response any more.
 struct Working<'a> {
     mailer: &'a ModelMailer,
     ticket: Option<Ticket>,

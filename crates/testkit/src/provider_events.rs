@@ -41,7 +41,7 @@ pub fn event(world: &TestWorld, message_id: &str, kind: &str, extra: &Json) -> S
         .expect("the model knows the mail")
 }
 
-/// Posts the provider model's event, expects that it is taken, and returns the answer's `result`.
+/// Posts the provider model's event, expects that it is taken, and returns the response's `result`.
 pub async fn post_provider_event(
     world: &TestWorld,
     event_id: &str,

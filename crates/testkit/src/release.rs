@@ -22,7 +22,7 @@ pub struct Part {
     pub consumer: usize,
     /// Rows that the engine visited for consumers and ticks.
     pub visited: u64,
-    /// The bytes of the largest request with its answer.
+    /// The bytes of the largest request with its response.
     pub largest: usize,
     /// Wall-clock time.
     pub took: Duration,

@@ -24,7 +24,7 @@ impl TestWorld {
         response
     }
 
-    /// What the Worker does after an answer: it hands new and woken mails to the queue.
+    /// What the Worker does after a response: it hands new and woken mails to the queue.
     pub async fn finish(&self, response: &Response) {
         if !response.to_publish.is_empty() {
             publish_and_send(self, &self.broker, &self.config, &response.to_publish).await;
@@ -146,7 +146,7 @@ pub async fn resolve(world: &TestWorld, id: &str, verdict: &Json) -> Response {
     order(world, &format!("/v1/unknown/{id}/resolve"), verdict).await
 }
 
-/// The body of an answer that must have the status 200.
+/// The body of a response that must have the status 200.
 #[track_caller]
 pub fn ok(response: Response) -> Json {
     assert_eq!(response.status, 200, "{}", response.body);
@@ -158,7 +158,7 @@ pub async fn items(world: &TestWorld, path: &str) -> Vec<Json> {
     ok(look(world, path).await)["items"].as_array().expect("a list").clone()
 }
 
-/// The id that an answer must have.
+/// The id that a response must have.
 #[track_caller]
 pub fn id_of(response: &Response) -> String {
     let Some(id) = response.body["id"].as_str() else {

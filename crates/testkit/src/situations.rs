@@ -36,7 +36,7 @@ pub async fn without_quiet_hours(settings: &[(&str, &str)]) -> TestWorld {
     world
 }
 
-/// So many mails that are `unknown`: accepted, their answers lost, and their keys forgotten by the provider since.
+/// So many mails that are `unknown`: accepted, their responses lost, and their keys forgotten by the provider since.
 pub async fn unknown_rows(world: &TestWorld, count: usize) -> Vec<String> {
     let ids = world.notices(count).await;
     world.mailer.fault("accept_then_drop", -1);

@@ -25,13 +25,13 @@ pub enum Wire {
     Pass,
     /// It never reaches the server.
     Refuse,
-    /// The server does its work and the answer is lost.
+    /// The server does its work and the response is lost.
     LoseResponse,
     /// The server does its work and a gateway answers 502.
     GatewayAfterCommit,
     /// The server answers with this instead, and does nothing.
     Instead(u16, String),
-    /// The answer is cut in half.
+    /// The response is cut in half.
     Truncate,
 }
 
@@ -113,7 +113,7 @@ impl EngineTransport {
         self.0.requests.replace(0)
     }
 
-    /// Requests that the server has worked off since the start, whatever became of their answers.
+    /// Requests that the server has worked off since the start, whatever became of their responses.
     pub fn executed(&self) -> usize {
         self.0.executed.get()
     }
@@ -128,7 +128,7 @@ impl EngineTransport {
         engine::respond(&self.0.database.borrow(), body);
     }
 
-    /// The bytes of the largest request with its answer so far; what follows is measured anew.
+    /// The bytes of the largest request with its response so far; what follows is measured anew.
     pub fn take_largest(&self) -> usize {
         self.0.largest.replace(0)
     }
@@ -188,7 +188,7 @@ impl Transport for EngineTransport {
             }
         };
         self.0.bodies.borrow_mut().push(body);
-        // The answer is on its way; who dies here never reads it.
+        // The response is on its way; who dies here never reads it.
         tokio::task::yield_now().await;
         reply
     }

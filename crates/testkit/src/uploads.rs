@@ -68,7 +68,7 @@ impl TestWorld {
         self
     }
 
-    /// Sends a body after `delay`. Returns the answer, and how long it took. Its mail stays `pending`.
+    /// Sends a body after `delay`. Returns the response, and how long it took. Its mail stays `pending`.
     pub async fn upload(&self, delay: Duration, sending: &Sending) -> (Response, Duration) {
         self.clock.sleep(delay).await;
         let (began, token) = (self.clock.now(), format!("Bearer {}", sending.app));

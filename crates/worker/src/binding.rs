@@ -15,7 +15,7 @@ use worker::{Delay, Env};
 use sealpost::ports::CallResult;
 use sealpost::provider::BINDING_MISSING;
 
-/// How the answer stands in [`CallResult`], as `provider::Call::Binding` says.
+/// How the response stands in [`CallResult`], as `provider::Call::Binding` says.
 const GIVEN: u16 = 200;
 const THROWN: u16 = 400;
 /// The class of a queue's binding. It has a `send`, too, which would put the mail into that queue.

@@ -11,7 +11,7 @@ use sealpost::ports::{Gate, Proof};
 const LIMITER: &str = "FORM_LIMITER";
 /// How long a form user waits for the check.
 const CHECK_TIME_MAX: Duration = Duration::from_secs(5);
-/// Bytes of its answer that are read; a real one has a few hundred.
+/// Bytes of its response that are read; a real one has a few hundred.
 const CHECK_BYTES_MAX: usize = 16 * 1024;
 
 /// The rate limiter and the Turnstile check.

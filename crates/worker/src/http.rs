@@ -1,4 +1,4 @@
-//! The fetch handler: the Worker's request as plain values, and the answer back.
+//! The fetch handler: the Worker's request as plain values, and the response back.
 
 use wasm_bindgen::{JsCast as _, JsValue};
 use worker::worker_sys::Context as JsContext;
@@ -15,7 +15,7 @@ use sealpost::mail::message::attachment::FileContent;
 use sealpost::pipeline::after_intake::publish_and_send;
 use sealpost::pipeline::relay::sweep;
 
-/// Answers, and publishes after the answer.
+/// Answers, and publishes after the response.
 pub(super) async fn handle(
     request: worker::Request,
     bound_app: Option<&str>,
@@ -122,7 +122,7 @@ fn to_platform(response: &Response) -> worker::Result<HttpResponse> {
             headers.set(name, value)?
         }
     }
-    // The platform refuses a body with these statuses, which an answer of Resend may have.
+    // The platform refuses a body with these statuses, which a response of Resend may have.
     let converted = match response.status {
         204 | 205 | 304 => HttpResponse::empty()?,
         _ => HttpResponse::from_bytes(response.bytes())?,

@@ -22,11 +22,11 @@ use sealpost::provider::{self, Access, Call, smtp};
 
 /// Bytes of a provider answer that are read; a real one has a few hundred.
 const PROVIDER_RESPONSE_BYTES_MAX: usize = 64 * 1024;
-/// Bytes of an answer to a look-up that are read: a page of a hundred mails, or one mail with all its text.
+/// Bytes of a response to a look-up that are read: a page of a hundred mails, or one mail with all its text.
 const LOOK_UP_RESPONSE_BYTES_MAX: usize = 6 * 1024 * 1024;
 /// Bytes of a database answer that are read; a claim brings 4 MiB of letters, escaped at worst twice that and more.
 const DATABASE_RESPONSE_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Bytes of an answer that is passed on to an app: a list of some ten thousand contacts, or a received mail.
+/// Bytes of a response that is passed on to an app: a list of some ten thousand contacts, or a received mail.
 const PASSED_RESPONSE_BYTES_MAX: usize = 8 * 1024 * 1024;
 /// Named in every request to others: the provider and many firewalls refuse requests without one.
 const USER_AGENT: &str = concat!("sealpost/", env!("CARGO_PKG_VERSION"));
@@ -108,7 +108,7 @@ impl ProviderMailer {
         provider::named(request.provider)?.sending(self.access.get(request.provider)?, request, EdgeClock.now())
     }
 
-    /// Makes a call, exactly once. One that cannot be made has no answer.
+    /// Makes a call, exactly once. One that cannot be made has no response.
     async fn make(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> CallResult {
         let (method, url, further, own_body) = match call {
             Some(Call::Http { method, url, headers }) => (method, url, headers, None),
@@ -197,7 +197,7 @@ fn failure(signal: &AbortSignal) -> TransportError {
     }
 }
 
-/// Posts a body. One that is passed by value is freed before the answer is awaited, since it may have megabytes.
+/// Posts a body. One that is passed by value is freed before the response is awaited, since it may have megabytes.
 pub(super) async fn post(
     url: &str,
     headers: Headers,

@@ -18,7 +18,7 @@ use sealpost::ports::{Field, Level, Log as _};
 use sealpost::provider::cloudflare::Cloudflare;
 
 /// Main and dead-letter queue, and that of the provider's events. Resolves whatever happens to the messages: each gets exactly one of ack and retry. Only a
-/// batch that has no readable list of messages is rejected, since an answer without decisions would acknowledge them all.
+/// batch that has no readable list of messages is rejected, since a response without decisions would acknowledge them all.
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "an export to JavaScript has to be public")]
 pub async fn queue(batch: MessageBatch, env: Env, context: Context) -> Result<JsValue, JsValue> {

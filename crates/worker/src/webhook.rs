@@ -23,7 +23,7 @@ const RUN_URL: &str = "https://sealpost.internal/deliver-events/";
 /// Posts with the Worker's `fetch`, or through a service binding.
 pub(super) struct EdgeWebhookSender(pub(super) Env);
 
-/// Ends a request that is dropped before its answer, which would otherwise keep its connection.
+/// Ends a request that is dropped before its response, which would otherwise keep its connection.
 struct OpenRequest(Option<AbortController>);
 
 impl Drop for OpenRequest {

@@ -115,7 +115,7 @@ impl<W: World> Step<'_, W> {
         if self.arguments.deployment == self.config.deployment {
             return Ok(());
         }
-        let detail = "Another version of the Worker has answered. Run the command again.";
+        let detail = "Another version of the Worker has responded. Run the command again.";
         Err(Failure::refused(RefusalCode::BackupReplaced, detail))
     }
 
@@ -281,7 +281,7 @@ async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     }))
 }
 
-/// Turns the refusal of a guard into its answer.
+/// Turns the refusal of a guard into its response.
 fn explained(failure: Failure) -> Failure {
     let Failure::Database(error) = &failure else {
         return failure;

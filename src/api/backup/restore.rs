@@ -59,7 +59,7 @@ pub(super) async fn finish<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
     let (state, given, database) = (step.unmoved_state().await?, &step.arguments, step.world.database());
     let id = &given.backup;
     if state.loading.is_none() && !state.is_closed && state.restored.last() == Some(id) {
-        // The answer to the last step was lost.
+        // The response to the last step was lost.
         return Ok(json!({ "isOpen": true, "isPaused": state.is_paused }));
     }
     if state.loading.as_ref() != Some(id) {

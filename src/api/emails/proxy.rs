@@ -1,7 +1,7 @@
 //! Passes an app's requests for contacts, domains and the like on to Resend, and answers as Resend does. Nothing of them is stored.
 //!
 //! The IO steps are *take a slot* among these requests, *take one* of the pace that mails share, and *call*. A death before the call
-//! wastes the slots. After it, the app has no answer, as when its own connection to Resend breaks.
+//! wastes the slots. After it, the app has no response, as when its own connection to Resend breaks.
 
 use core::time::Duration;
 
@@ -23,7 +23,7 @@ use crate::provider::{Access, Provider as _};
 const METHODS: [&str; 5] = ["GET", "POST", "PUT", "PATCH", "DELETE"];
 /// The headers of a request that are passed on. No other can make Resend read it as another request.
 const REQUEST_HEADERS: [&str; 2] = ["content-type", "idempotency-key"];
-/// The headers of an answer that are passed back.
+/// The headers of a response that are passed back.
 const RESPONSE_HEADERS: [&str; 7] = [
     "retry-after",
     "ratelimit-limit",
@@ -124,7 +124,7 @@ async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, accou
         headers: &headers,
         body,
     };
-    let detail = "Resend did not answer. It may have carried out the request.";
+    let detail = "Resend did not respond. It may have carried out the request.";
     let returned = world.proxy().pass(passed).await;
     returned.map_or_else(
         || Response::problem(RefusalCode::ResendUnreachable, detail),

@@ -1,4 +1,4 @@
-//! A key of Resend's API: how the mails of its request are recorded under it, and how a repetition gets the first answer.
+//! A key of Resend's API: how the mails of its request are recorded under it, and how a repetition gets the first response.
 //!
 //! The mails that are recorded are numbered from 0, so another request with the same key always conflicts at the first one. A
 //! repetition records nothing, not even a mail of a permissive batch that was refused then and would be accepted now.

@@ -1,7 +1,7 @@
 //! Gets, lists, moves and cancels the mails that an app sent through Resend's API.
 //!
-//! Unlike all other answers to a producer, these hold addresses and texts. So they show no mail of another app, and none that was
-//! recorded as an intent, whose codes and links no answer may show.
+//! Unlike all other responses to a producer, these hold addresses and texts. So they show no mail of another app, and none that was
+//! recorded as an intent, whose codes and links no response may show.
 
 use super::errors::agent;
 use super::translate::new_time_of;

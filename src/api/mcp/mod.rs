@@ -30,7 +30,7 @@ const LIST_GOOD_FOR_MS: u32 = 300_000;
 
 const SERVER_KEY: &str = "io.modelcontextprotocol/serverInfo";
 
-const INSTRUCTIONS: &str = "Sealpost is a mail outbox. Begin with stats, unknown and dead_letters; explain says of one mail why it stands where it stands. A tool that changes something first only tries, and answers with a proof: show a person what the dry run says, and call it again with confirm only when they agree. Nothing here names a recipient.";
+const INSTRUCTIONS: &str = "Sealpost is a mail outbox. Begin with stats, unknown and dead_letters; explain says of one mail why it stands where it stands. A tool that changes something first only tries, and responds with a proof: show a person what the dry run says, and call it again with confirm only when they agree. Nothing here names a recipient.";
 
 /// Answers one message.
 pub(crate) async fn respond<W: World>(
@@ -236,7 +236,7 @@ async fn call<W: World>(
     )
 }
 
-/// Wraps an operation's answer as a tool's result, and keeps the work that follows the answer.
+/// Wraps an operation's response as a tool's result, and keeps the work that follows the response.
 fn tool_result(response: Response, proof: Option<String>) -> Response {
     let mut body = response.body;
     if let (Some(proof), Value::Object(members)) = (proof, &mut body) {

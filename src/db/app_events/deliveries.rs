@@ -89,7 +89,7 @@ struct Taken {
 
 /// Turns new events into deliveries, and leases those that are due.
 ///
-/// Not repeatable: after a lost answer the lease runs out.
+/// Not repeatable: after a lost response the lease runs out.
 pub async fn lease(database: &impl Database, request: &LeaseRequest<'_>) -> Result<Leased, DatabaseError> {
     let LeaseRequest { token, now, until, .. } = *request;
     let mut transaction = TransactionBuilder::write();

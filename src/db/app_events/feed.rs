@@ -8,7 +8,7 @@ use crate::mail::message::content::CONTENT_BYTES_MAX;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// A page ends once its letters have this many bytes (2 MiB), so that the database's answer stays small.
+/// A page ends once its letters have this many bytes (2 MiB), so that the database's response stays small.
 const PAGE_BYTES_MAX: usize = 2 * 1024 * 1024;
 
 /// What a caller asks of the feed.

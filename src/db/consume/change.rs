@@ -64,7 +64,7 @@ pub struct Change {
     /// The recipients whom the provider has refused one by one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub bounces: Vec<Bounce>,
-    /// Whether the answer proves that no earlier attempt of the request was accepted.
+    /// Whether the response proves that no earlier attempt of the request was accepted.
     #[serde(skip)]
     pub rules_out: bool,
 }

@@ -85,7 +85,7 @@ pub struct FrozenRequest {
     pub first_call_at: Option<i64>,
     /// True if one of its mails is sent or unknown, so that the provider may have accepted it.
     pub may_be_accepted: bool,
-    /// True if an answer or an event suggests that the provider has accepted it.
+    /// True if a response or an event suggests that the provider has accepted it.
     pub shows_acceptance: bool,
     /// True if one of its mails has ended without being sent. The request must not go out then.
     pub has_ended_mails: bool,

@@ -84,7 +84,7 @@ pub struct OpenRequest<'a> {
     pub token: &'a str,
     /// Now.
     pub now: Millis,
-    /// When the answer to a probe is overdue, and another claim may make one.
+    /// When the response to a probe is overdue, and another claim may make one.
     pub probe_ends: Millis,
     /// The account at the providers, which is stored with new requests.
     pub provider_scope: &'a str,

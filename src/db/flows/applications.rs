@@ -125,7 +125,7 @@ pub enum Decided {
 /// Stores a decision together with its mail. `seen` is the application as it was read. The mail of an earlier decision
 /// is canceled if it still waits. If it is being sent, it is canceled should that attempt fail.
 ///
-/// Not repeated after a lost answer: the caller is told, and repeats it. It is repeated if the lock could not be had,
+/// Not repeated after a lost response: the caller is told, and repeats it. It is repeated if the lock could not be had,
 /// since nothing ran.
 pub async fn decide(
     database: &impl Database,

@@ -13,10 +13,10 @@ use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Rows, Statem
 const BUSY_TRIES_MAX: u32 = 4;
 /// The pause before the first of those; it doubles. Long enough for another batch write to finish.
 const BUSY_PAUSE_MS: u64 = 50;
-/// How often a repeatable transaction is sent again after a lost answer. A gateway often fails once, and rarely twice.
+/// How often a repeatable transaction is sent again after a lost response. A gateway often fails once, and rarely twice.
 const LOST_TRIES_MAX: u32 = 2;
 
-/// Why no whole answer arrived. In each case the server may have committed.
+/// Why no whole response arrived. In each case the server may have committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TransportError {
     /// The time limit, which covers the body too, ran out.
@@ -49,7 +49,7 @@ pub trait Transport {
     /// body included.
     ///
     /// # Errors
-    /// [`TransportError`] where no whole answer arrived.
+    /// [`TransportError`] where no whole response arrived.
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError>;
 }
 

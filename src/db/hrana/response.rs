@@ -1,4 +1,4 @@
-//! Reads the answer to a pipeline request: rows, or an error that says what became of the transaction. No IO.
+//! Reads the response to a pipeline request: rows, or an error that says what became of the transaction. No IO.
 
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use base64::{Engine as _, alphabet};
@@ -17,7 +17,7 @@ pub(super) const BASE64: GeneralPurpose = GeneralPurpose::new(
         .with_decode_allow_trailing_bits(true),
 );
 
-/// What went wrong with an answer, before anybody decides about repeating.
+/// What went wrong with a response, before anybody decides about repeating.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WireError {
     /// BEGIN could not get its lock, and nothing ran.
@@ -34,7 +34,7 @@ pub enum WireError {
     Database(DatabaseError),
 }
 
-/// An answer that was read, and what it says about the stream.
+/// A response that was read, and what it says about the stream.
 #[derive(Debug)]
 pub struct TransactionResult {
     /// One entry per statement, or the failure.
@@ -173,7 +173,7 @@ impl StepError {
     }
 }
 
-/// Reads the answer to a transaction of `count` statements.
+/// Reads the response to a transaction of `count` statements.
 ///
 /// The transaction counts as committed only if COMMIT has a result (ROLLBACK, for a dry run), and as a success only if
 /// every statement has one.
@@ -202,7 +202,7 @@ pub fn read_response(body: &[u8], count: usize) -> TransactionResult {
     TransactionResult { outcome, leaked }
 }
 
-/// Reads the answer to [`sequence_request`]: whether it ran, and a stream that the server kept open. The answer does
+/// Reads the response to [`sequence_request`]: whether it ran, and a stream that the server kept open. The response does
 /// not say which statement failed.
 pub(super) fn read_sequence(body: &[u8]) -> (Result<(), WireError>, Option<LeakedStream>) {
     let Ok(pipeline) = serde_json::from_slice::<PipelineResponse>(body) else {
@@ -267,7 +267,7 @@ fn first_failure(batch: &BatchResult, count: usize) -> WireError {
         .enumerate()
         .find_map(|(step, error)| error.as_ref().map(|error| (step, error)))
     else {
-        // No result and no error: a statement ended the transaction by itself, or the answer is not whole.
+        // No result and no error: a statement ended the transaction by itself, or the response is not whole.
         return ambiguous();
     };
     match step.checked_sub(1) {
@@ -289,7 +289,7 @@ fn commit_failure(batch: &BatchResult, count: usize, error: &StepError) -> WireE
     let failed = |step: usize| matches!(batch.step_errors.get(step), Some(Some(_)));
     let rolled_back = matches!(batch.step_results.get(count.saturating_add(2)), Some(Some(_)));
     if !failed(count.saturating_add(1)) {
-        // ROLLBACK alone has an error: the answer does not say what became of COMMIT.
+        // ROLLBACK alone has an error: the response does not say what became of COMMIT.
         ambiguous()
     } else if error.starts_with("SQLITE_CONSTRAINT") {
         WireError::Database(DatabaseError::Constraint { guard: None })

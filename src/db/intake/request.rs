@@ -65,7 +65,7 @@ impl Item for NewIntent {
 /// Records the intents. The number of statements does not depend on the number of intents, except for one more for
 /// about every two megabytes of letters or of attachments.
 ///
-/// Repeatable: the ids are chosen beforehand, mails and keys are inserted only if no key is known, and the answer is
+/// Repeatable: the ids are chosen beforehand, mails and keys are inserted only if no key is known, and the response is
 /// read back by key. A second run so finds the mails of the first under the same ids.
 pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Result<Recorded, DatabaseError> {
     let Intake { intents, revisions, .. } = intake;

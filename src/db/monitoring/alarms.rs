@@ -43,7 +43,7 @@ pub struct Raised {
     pub unheard: i64,
     /// Of `sending_paused` and `provider_down`: the reason of the oldest pause; a code of ours.
     pub reason: Option<String>,
-    /// The mail whose answer caused that pause.
+    /// The mail whose response caused that pause.
     pub outbox_id: Option<String>,
     /// Of `sending_paused`: the families that `pause_on_bounces` has paused, each with its reason. `reason` leaves them out.
     pub paused_families: Option<String>,
@@ -51,7 +51,7 @@ pub struct Raised {
     pub apps: Option<String>,
 }
 
-/// In the column `unheard`: its post was refused, or had no answer.
+/// In the column `unheard`: its post was refused, or had no response.
 const NOT_TAKEN: i64 = 1;
 /// In the column `unheard`: it was not posted yet. Without `ALARM_URL` it stays so, and is posted once that is set.
 const NOT_POSTED: i64 = 2;
@@ -67,7 +67,7 @@ impl Raised {
         self.unheard == NOT_TAKEN
     }
 
-    /// The page with the provider's answer.
+    /// The page with the provider's response.
     pub fn link(&self, public_url: Option<&str>) -> Option<String> {
         Some(mail_page(public_url, self.outbox_id.as_ref()?))
     }
@@ -82,8 +82,8 @@ impl Raised {
         let reason = self.reason.as_ref().map(|reason| format!(" The reason is {reason}."));
         let apps = self.apps.as_ref().map(|apps| format!(" This concerns: {apps}."));
         let response = self.outbox_id.as_ref().map(|id| match public_url {
-            Some(_) => format!(" For the provider's answer, see {}", mail_page(public_url, id)),
-            None => format!(" For the provider's answer, run sealpost message {id}"),
+            Some(_) => format!(" For the provider's response, see {}", mail_page(public_url, id)),
+            None => format!(" For the provider's response, run sealpost message {id}"),
         });
         [
             self.code.text(),
@@ -102,7 +102,7 @@ impl Raised {
 pub struct AlarmSettings {
     /// `PARKED_ALARM_AT`; 0 for never.
     pub quarantined_alarm_at: u32,
-    /// Whether mails go out through several providers: an answer of one says nothing of the others.
+    /// Whether mails go out through several providers: a response of one says nothing of the others.
     pub several_providers: bool,
     /// Messages that the queue holds, where the oldest of them is late; 0 otherwise.
     pub stuck: i64,
@@ -131,7 +131,7 @@ impl AlarmCheck {
     ///
     /// A queue that refuses and a pause for a transient fault are reported only once they have lasted long. A missing queue binding
     /// and any other pause by the system are reported at once. A provider counts as failing if the third try of a mail has failed and
-    /// no mail has had an answer for a minute. With several providers the second condition is dropped, because the last answer may
+    /// no mail has had a response for a minute. With several providers the second condition is dropped, because the last response may
     /// be another provider's. An alarm is reported again a day later, or when its figure has doubled. The latter does not apply to
     /// lateness, which grows by itself.
     pub(in crate::db) fn add(
@@ -212,7 +212,7 @@ fn all(now: Option<Millis>) -> Statement {
 pub enum Posted {
     /// `ALARM_URL` has accepted it.
     Taken,
-    /// It was refused, or got no answer.
+    /// It was refused, or got no response.
     Failed,
 }
 

@@ -31,7 +31,7 @@ pub struct Kept {
     pub until: Option<i64>,
     /// Whether that time has passed.
     pub has_run_out: bool,
-    /// The mail whose answer caused the pause.
+    /// The mail whose response caused the pause.
     pub caused_by: Option<String>,
     /// How many; at most [`CAUSE_ROWS_MAX`].
     pub mails: i64,

@@ -52,7 +52,7 @@ pub struct Refusal {
     pub hashes: Vec<String>,
 }
 
-/// Counts refusals. Not repeatable: after a lost answer they may be missing.
+/// Counts refusals. Not repeatable: after a lost response they may be missing.
 pub async fn count(database: &impl Database, app: &str, refused: &[Refusal], now: Millis) -> Result<(), DatabaseError> {
     let refusals = json(&refused);
     let mut transaction = TransactionBuilder::write();

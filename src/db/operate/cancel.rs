@@ -40,7 +40,7 @@ pub struct Canceled {
 /// Cancels a mail and its resends. Returns them all, or none if there is no such mail. The last is one that is still open,
 /// or else one that was canceled this way, or else the newest.
 ///
-/// An operator's cancellation (`by`) is logged, and not repeated after a lost answer. A producer's is repeatable: a
+/// An operator's cancellation (`by`) is logged, and not repeated after a lost response. A producer's is repeatable: a
 /// second run finds the mails as the first one left them.
 ///
 /// # Errors

@@ -65,7 +65,7 @@ pub struct Discarded {
     pub more: bool,
 }
 
-/// Discards the oldest open entries of this kind, and logs each one. If the operation is repeated after a lost answer,
+/// Discards the oldest open entries of this kind, and logs each one. If the operation is repeated after a lost response,
 /// it discards the next ones.
 pub async fn discard_many(
     database: &impl Database,

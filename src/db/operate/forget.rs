@@ -135,7 +135,7 @@ pub struct Forgotten {
 /// Removes the content of finished mails, unreadable input, and the rows of the flows. The mails stay as ids, states
 /// and times. The suppressions stay by hash, so that they still apply.
 ///
-/// The operation can be repeated after a lost answer. It then removes what has arrived since.
+/// The operation can be repeated after a lost response. It then removes what has arrived since.
 pub async fn forget(
     database: &impl Database,
     person: Person<'_>,

@@ -38,7 +38,7 @@ pub struct Pause {
     pub scope: String,
     /// Why; a code of ours.
     pub reason: String,
-    /// When it runs out, or when its probe's answer is overdue (Unix ms).
+    /// When it runs out, or when its probe's response is overdue (Unix ms).
     pub until: i64,
     /// How often in a row it was renewed; 0 where it was lifted, and no call has failed since.
     pub strikes: i64,
@@ -48,7 +48,7 @@ pub struct Pause {
     pub probing: bool,
     /// When it began (Unix ms).
     pub created_at: i64,
-    /// The mail whose answer caused it.
+    /// The mail whose response caused it.
     pub caused_by: Option<String>,
     /// True if a longer pause of the same scope is in force. This one takes over when that one is lifted.
     pub behind: bool,

@@ -71,7 +71,7 @@ pub struct Purged {
     pub passed_over: i64,
 }
 
-/// Cancels the first mails that match, and logs each one. If the operation is repeated after a lost answer, it cancels
+/// Cancels the first mails that match, and logs each one. If the operation is repeated after a lost response, it cancels
 /// the next ones.
 ///
 /// It takes two round trips. A read finds the mails without blocking writers, and a write cancels those that still

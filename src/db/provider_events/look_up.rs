@@ -161,7 +161,7 @@ pub struct LookUpPlan {
 
 /// Reads the mails to look up and takes slots of the pace, which look-ups share with sending.
 ///
-/// Not repeated after a lost answer: nothing is called then, and the rows are due again at `look_up_at`.
+/// Not repeated after a lost response: nothing is called then, and the rows are due again at `look_up_at`.
 pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Result<LookUpPlan, DatabaseError> {
     let (ids, due_only, now) = (json(&request.ids), request.due_only, request.now);
     let mut transaction = TransactionBuilder::write();
@@ -240,7 +240,7 @@ pub struct LookedUp {
 /// Writes the findings: a mail that was found becomes `sent`, and the others get the time of their next look-up.
 /// `by` is the operator who asked and the result, for the operator log.
 ///
-/// Not repeated after a lost answer: the look-up itself is repeated, by whoever asked for it.
+/// Not repeated after a lost response: the look-up itself is repeated, by whoever asked for it.
 pub async fn finish(
     database: &impl Database,
     now: Millis,

@@ -1,7 +1,7 @@
 //! Mails with an unknown outcome, and operators' verdicts about them.
 //!
 //! Each verdict is one transaction that checks that the mail is still unknown and unresolved, and writes the operator
-//! log. It is not repeated after a lost answer: the operator repeats the operation, which finds what the first one did.
+//! log. It is not repeated after a lost response: the operator repeats the operation, which finds what the first one did.
 
 use super::events::{delivery, joined_by};
 use crate::db::operate::operator_log::{Attribution, line};

@@ -3,7 +3,7 @@
 use super::{Cause, codes};
 
 codes! {
-    /// What an answer of the provider was about. The list is closed, so that no text from outside gets into a row, a log or a
+    /// What a response of the provider was about. The list is closed, so that no text from outside gets into a row, a log or a
     /// metric label. The text of each row says what happens to the mail.
     pub enum ProviderCode {
         /// Something is wrong with the provider account or the [set-up](providers.md#mistakes-in-the-set-up). Sending is paused, and no retry is used up. `sealpost causes` says what to do.

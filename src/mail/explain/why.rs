@@ -191,7 +191,7 @@ impl Why {
             Self::OtherAccount => {
                 "Its request was frozen for another account of the provider. It goes out when PROVIDER_SCOPE names that account again."
             }
-            Self::WaitsForRateLimit => "It is due, and waits until the pace of bulk mail admits it.",
+            Self::WaitsForRateLimit => "It is due, and waits until the rate limit of bulk mail admits it.",
             Self::ToBePublished => {
                 "It is due. The next tick of the relay hands it to the queue, if the intake has not done so yet."
             }
@@ -207,10 +207,10 @@ impl Why {
                 "It was delivered, and the recipient called it unwanted: they are suppressed, unless somebody lifted that."
             }
             Self::NotDelivered => {
-                "The provider took it, and it did not reach its recipient: delivery says why. Once that is mended, its producer sends it again with a higher revision."
+                "The provider took it, and it did not reach its recipient: delivery says why. Once that is fixed, its producer sends it again with a higher revision."
             }
             Self::Refused => {
-                "Nothing went out: cause says who refused it. Once that is mended, either an operator sends it again, or its producer does with a higher revision."
+                "Nothing went out: cause says who refused it. Once that is fixed, either an operator sends it again, or its producer does with a higher revision."
             }
             Self::Suppressed => {
                 "Nothing went out: its recipient must not be written to. If that is over, lift the suppression, or add the recipient to ALLOWED_RECIPIENTS if the cause is recipient_not_allowed; then its producer sends it again with a higher revision."
@@ -228,7 +228,7 @@ impl Why {
             Self::Replaced => "It was a dead letter, and an operator sent it again. The new mail takes its place.",
             Self::NotOurs => "Nothing goes out from here: another system sends it, or its family is only counted.",
             Self::Dead => {
-                "It cannot go on by itself, and nothing went out. Mend what cause says, and retry it; or cancel it."
+                "It cannot go on by itself, and nothing went out. Fix what cause says, and retry it; or cancel it."
             }
             Self::Incomplete => {
                 "It cannot be written, and nothing went out: its data do not fit its template, for the reason in cause. Its producer sends it again with a higher revision; then cancel this one."

@@ -39,7 +39,7 @@ const CONTENT_UNEXPECTED: Fault = Fault::new(
     FieldCode::ContentUnexpected,
     "This family has a template, so send data. To send content instead, remove `template` from the family in families.toml.",
 );
-const CONTENT_TOO_LARGE: Fault = Fault::new(FieldCode::ContentTooLarge, "Send a letter of at most 256 KiB.");
+const CONTENT_TOO_LARGE: Fault = Fault::new(FieldCode::ContentTooLarge, "Send content of at most 256 KiB.");
 const STORED_TOO_LARGE: Fault = Fault::new(
     FieldCode::ContentTooLarge,
     "Send less: html, text and the files in the database may have 4.5 MB together, as JSON. The R2 binding FILES takes files over 64 KiB out of that.",

@@ -49,11 +49,11 @@ pub struct Operation {
     pub for_producers: bool,
 }
 
-/// The answer of one operation that changes nothing, by whose type a caller can ask for it.
+/// The response of one operation that changes nothing, by whose type a caller can ask for it.
 pub(crate) trait Shown: Sized {
     const OPERATION: &str;
 
-    /// `None` for the answer of another operation.
+    /// `None` for the response of another operation.
     fn of(response: OperationResponse) -> Option<Self>;
 }
 

@@ -5,7 +5,7 @@ use super::{Argument, ArgumentType, Effect, Method, Need, Operation};
 use crate::config::Role;
 use crate::mail::status::STATES;
 
-/// Generates the table of operations, the type of their answers and the dispatch to their handlers from one list. Handlers are
+/// Generates the table of operations, the type of their responses and the dispatch to their handlers from one list. Handlers are
 /// generic over the world, so the table cannot hold them.
 macro_rules! operations {
     ($(
@@ -31,7 +31,7 @@ macro_rules! operations {
             }
         }
 
-        /// The schema of an operation's answer.
+        /// The schema of an operation's response.
         #[cfg(feature = "schemas")]
         pub(crate) fn response_schema(operation: &Operation) -> Option<fn(&mut schemars::SchemaGenerator) -> schemars::Schema> {
             match operation.name {
@@ -42,7 +42,7 @@ macro_rules! operations {
     };
 }
 
-/// Ties the answer of an operation that changes nothing to that operation.
+/// Ties the response of an operation that changes nothing to that operation.
 macro_rules! shown {
     (changes, $($rest:tt)*) => {};
     (shows, $name:literal, $variant:ident, $response:ty) => {
@@ -176,7 +176,7 @@ pub(super) const APP: Argument = optional("app", ArgumentType::Text, "Of the app
 pub(super) const DEAD_CLASS: Argument = optional(
     "class",
     ArgumentType::Word(&["pipeline", "recipient"]),
-    "Ours to mend, or declined by the provider",
+    "Ours to fix, or declined by the provider",
 );
 pub(super) const ADDRESS: Argument = optional("address", ArgumentType::Text, "The recipient, or else recipientHash");
 pub(super) const RECIPIENT: Argument = optional(

@@ -12,7 +12,7 @@ use crate::provider;
 pub(super) const EVERYTHING: &str = "*";
 
 /// The advice where the family's provider has none for the cause, as after a change of `PROVIDER`.
-const FIX_THE_SET_UP: &str = "Mend that at the provider, and then lift the pause.";
+const FIX_THE_SET_UP: &str = "Fix that at the provider, and then lift the pause.";
 
 /// What a cause means for a person.
 pub(super) struct Explanation {
@@ -34,7 +34,7 @@ pub(super) const fn means(class: Class, title: &'static str, text: &'static str,
 
 pub(super) fn explanation(kept: &Kept, providers: &Providers) -> Explanation {
     let cause = kept.cause.as_str();
-    // With two providers, the last answer may be the other one's.
+    // With two providers, the last response may be the other one's.
     let last_response_tells = !providers.are_several();
     let family = kept.family.as_deref().or(kept.scope.as_deref()).unwrap_or_default();
     let paused_alone = family.strip_prefix(PAUSE_PREFIX);
@@ -45,14 +45,14 @@ pub(super) fn explanation(kept: &Kept, providers: &Providers) -> Explanation {
     match kept.category.as_str() {
         "failing" if last_response_tells && kept.responds_again == Some(true) => means(
             Class::Recovering,
-            "The provider answers again",
-            "It has answered to another mail since these failed. They go out with their next try, which may be an hour away: to spare them the wait, try them now.",
+            "The provider responds again",
+            "It has responded to another mail since these failed. They go out with their next try, which may be an hour away: to spare them the wait, try them now.",
             &[May::TryNow],
         ),
         "failing" => means(
             Class::Provider,
             "The provider fails",
-            "It gives errors, or no answer. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
+            "It gives errors, or no response. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
             &[May::TryNow],
         ),
         // A fault that needs a person keeps its advice: the pause runs out before each health check.
@@ -98,7 +98,7 @@ pub(super) fn explanation(kept: &Kept, providers: &Providers) -> Explanation {
         "recipient" => means(
             Class::Ours,
             "The provider declined these mails",
-            "It did so until their tries were used up, and nothing went out. Look at one: its page has the provider's answer. Then retry or cancel them.",
+            "It did so until their tries were used up, and nothing went out. Look at one: its page has the provider's response. Then retry or cancel them.",
             &[May::RetryDead],
         ),
         _ if cause == "testing_recipient" => means(
@@ -154,7 +154,7 @@ fn paused(kept: &Kept, remedy: Option<&'static str>) -> Explanation {
         ),
         reason if ends_by_itself(reason) => (
             "Sending is paused: the provider fails",
-            "Its last answer was an error, or was lost. One mail at a time tries whether it works again, and the others wait.",
+            "Its last response was an error, or was lost. One mail at a time tries whether it works again, and the others wait.",
         ),
         reason if is_a_response(reason) || reason == "provider_refuses" => (
             "Bulk mails and retries are paused: the provider refuses our mails",
@@ -179,7 +179,7 @@ fn is_refusal(cause: &str) -> bool {
     cause.ends_with("_quota") || ACCOUNT_CODES.contains(&cause)
 }
 
-/// Whether the code stands for a provider's answer.
+/// Whether the code stands for a provider's response.
 fn is_a_response(code: &str) -> bool {
     ProviderCode::ALL.iter().any(|known| known.as_str() == code)
 }
@@ -201,7 +201,7 @@ fn late(cause: &str) -> Explanation {
         ),
         "paced" | "provider_rate_limited" | "provider_braked" | "invocation_full" | "lease_too_short" => means(
             Class::Queue,
-            "More mails are due than the pace lets out",
+            "More mails are due than the rate limit lets out",
             "They go out in their turn. If they do not become fewer, raise PACE_PER_SECOND, as far as the provider's limit allows.",
             &[],
         ),
@@ -209,7 +209,7 @@ fn late(cause: &str) -> Explanation {
             means(
                 Class::Provider,
                 "The provider does not take these mails",
-                "It has answered, and has neither taken them nor refused them for good. They are tried again by themselves. Look at one to see its answers.",
+                "It has responded, and has neither taken them nor refused them for good. They are tried again by themselves. Look at one to see its responses.",
                 &[May::TryNow],
             )
         }
@@ -240,13 +240,13 @@ fn late(cause: &str) -> Explanation {
         "domain_not_verified" | "sending_not_ready" => means(
             Class::Ours,
             "The provider refuses the sender of these mails",
-            "Look at one to see its sender and the answer. Verify that domain at the provider and try them now, or cancel them.",
+            "Look at one to see its sender and the response. Verify that domain at the provider and try them now, or cancel them.",
             &[May::TryNow],
         ),
         cause if is_refusal(cause) => means(
             Class::Ours,
             "A former provider refuses our requests",
-            "It may have taken these mails, so that no other may send them. Mend its key, account or quota; otherwise they become unknown.",
+            "It may have taken these mails, so that no other may send them. Fix its key, account or quota; otherwise they become unknown.",
             &[],
         ),
         "provider_refuses" => means(
@@ -291,11 +291,11 @@ fn unsendable(cause: &str) -> Explanation {
             &[May::RetryDead],
         ),
         cause if INVALID_DATA_CAUSES.contains(&cause) => (
-            "Their data do not fit their template, and no try mends that. Let the producer send them again with a higher revision, and cancel these.",
+            "Their data do not fit their template, and no retry fixes that. Let the producer send them again with a higher revision, and cancel these.",
             &[],
         ),
         _ => (
-            "What is stored of them cannot be read, or lacks something. Look at one, mend what its cause says, and retry them.",
+            "What is stored of them cannot be read, or lacks something. Look at one, fix what its cause says, and retry them.",
             &[May::RetryDead],
         ),
     };

@@ -20,12 +20,12 @@ use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::sorting::StableSort;
 use crate::ports::{Clock as _, World};
 
-/// Where a cause lies. The answer is sorted in this order, with the classes that hold back the most mails first.
+/// Where a cause lies. The response is sorted in this order, with the classes that hold back the most mails first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "CauseClass"))]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Class {
-    /// The provider gives errors, or no answer.
+    /// The provider gives errors, or no response.
     Provider,
     /// Sending is paused.
     Paused,
@@ -121,12 +121,12 @@ fn of_refusals(refused: Refused) -> Holdup {
     let is_about_mails = !refused.code.starts_with(PASSED_ON);
     let (title, text) = match refused.code.as_str() {
         code if code == RefusalCode::ResendRateLimitFull.as_str() => (
-            "An app asks more of Resend than the pace allows",
+            "An app asks more of Resend than the rate limit allows",
             "These requests for contacts, domains or the like were refused, and the app may not have repeated them. Let it make fewer at once, or raise PACE_PER_SECOND, as far as Resend's limit allows.",
         ),
         _ if !is_about_mails => (
             "Requests of an app were not passed on to Resend",
-            "The app asked for contacts, domains or the like, and may have taken the refusal for an answer. Give it the rule resend= in PRODUCER_RULES and set RESEND_ACCOUNT_KEY, or let it use Resend's own key for what is never passed on.",
+            "The app asked for contacts, domains or the like, and may have taken the refusal for a response. Give it the rule resend= in PRODUCER_RULES and set RESEND_ACCOUNT_KEY, or let it use Resend's own key for what is never passed on.",
         ),
         code if code == RefusalCode::KeyKnownWithOtherFingerprint.as_str() => (
             "An app has used one idempotency key for different mails",
@@ -164,7 +164,7 @@ responses! {
         paused_for: Option<String>,
         pause_reason: Option<String>,
         until: Option<Time>,
-        /// Of a pause: the dashboard's page with the provider's answer; only its path without `PUBLIC_URL`.
+        /// Of a pause: the dashboard's page with the provider's response; only its path without `PUBLIC_URL`.
         #[serde(skip_serializing_if = "Option::is_none")]
         link: Option<String>,
         /// Of refusals: the app that got them.

@@ -1,4 +1,4 @@
-//! Runs the consumer right after the answer to a request, for mails that must not wait for the queue.
+//! Runs the consumer right after the response to a request, for mails that must not wait for the queue.
 
 use core::time::Duration;
 

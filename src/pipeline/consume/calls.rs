@@ -29,7 +29,7 @@ use crate::provider;
 /// The consumer waits out a rate limit that is at most this long. After a longer one it releases the remaining mails.
 const COOLDOWN_WAIT_MAX: Duration = Duration::from_secs(2);
 
-/// The state that the calls of one round share. An answer that says "stop" prevents the calls that have not begun.
+/// The state that the calls of one round share. A response that says "stop" prevents the calls that have not begun.
 struct CallRound<'a, 'claim, W> {
     world: &'a W,
     config: &'a Config,
@@ -65,7 +65,7 @@ pub(super) async fn call_all<W: World>(
         while running.len() >= config.timing.connections() {
             changes.extend(running.next().await.unwrap_or_default());
         }
-        // An answer that arrives during the wait may delay this call further.
+        // A response that arrives during the wait may delay this call further.
         while let Some(wait) = shared.wait_for_turn(request, lane, planned_at) {
             let turn = pin!(world.clock().sleep(wait));
             if running.is_empty() {
@@ -102,7 +102,7 @@ impl<W: World> CallRound<'_, '_, W> {
         Some(turn.max(next.unwrap_or(turn)).since(now)).filter(|wait| !wait.is_zero())
     }
 
-    /// Whether the answer to another call keeps this one back.
+    /// Whether the response to another call keeps this one back.
     fn stop(&self, request: &ProviderRequest, now: Millis) -> Option<NotCalled> {
         let breaker = self.breaker.borrow();
         let cooldown = breaker.cooldowns.get(request.provider).filter(|until| now < **until);

@@ -40,7 +40,7 @@ pub(super) struct Dialogue<'a, W> {
     pub(super) claim: &'a Claim,
     pub(super) shared: &'a Handovers,
     pub(super) claimed: &'a ClaimedMail,
-    /// Whether we have ended it before its last step, so that its answer says nothing.
+    /// Whether we have ended it before its last step, so that its response says nothing.
     pub(super) is_called_off: Cell<bool>,
 }
 

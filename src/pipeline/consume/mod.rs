@@ -17,7 +17,7 @@
 //!
 //! Between 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`, `daily_limit.rs`), chooses their providers (`mail/route/`), renders them,
 //! merges them into batch requests, reads their stored files (`files.rs`) and plans their slots.
-//! `decide/` says what an answer means for its mail and for the circuit breaker (`breaker/`).
+//! `decide/` says what a response means for its mail and for the circuit breaker (`breaker/`).
 //!
 //! If little of the provider's window is left, steps 2 and 3 run in several rounds (`rounds.rs`). The transaction that
 //! opens a round also writes the results of the one before.

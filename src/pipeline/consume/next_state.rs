@@ -1,4 +1,4 @@
-//! Makes the changes that the database writes: from the provider's answer, or from the reason why no call was made. It does no IO.
+//! Makes the changes that the database writes: from the provider's response, or from the reason why no call was made. It does no IO.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -36,7 +36,7 @@ pub(super) enum NotCalled {
     Ends(Status, Cause),
     /// It waits for this cause until this time.
     Waits(Wait, Millis),
-    /// The same, because the answer to another call of this claim has begun a pause.
+    /// The same, because the response to another call of this claim has begun a pause.
     Stopped(Wait, Millis),
     /// Its frozen request no longer fits and is given up. The next claim freezes a new one.
     RequestOutdated,
@@ -46,9 +46,9 @@ pub(super) enum NotCalled {
     BatchStopped,
     /// The pace has no room for it before this time.
     RateLimited(Millis),
-    /// The answer to another call was a rate limit until this time.
+    /// The response to another call was a rate limit until this time.
     CoolingDown(Millis),
-    /// The claim could end before the answer comes.
+    /// The claim could end before the response comes.
     LeaseTooShort,
     /// The invocation has no subrequests left for it.
     InvocationFull,
@@ -112,7 +112,7 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
     }
 }
 
-/// The next states of a request's mails after its call, and what the answer says about the provider.
+/// The next states of a request's mails after its call, and what the response says about the provider.
 pub(super) fn after_response(
     (request, history): (&ProviderRequest, History),
     (provider, raw): (&dyn Provider, &CallResult),
@@ -127,7 +127,7 @@ pub(super) fn after_response(
     } else {
         provider.summarize(request.body())
     };
-    // The answer to a batch may quote another person's mail.
+    // The response to a batch may quote another person's mail.
     let reply = provider.reply(raw).filter(|_| !history.is_a_batch);
     let refused = provider.refused_recipients(raw);
     let (mut changes, mut signals) = (Vec::new(), Vec::new());

@@ -217,7 +217,7 @@ impl ProviderRequest {
         pauses.into_iter().flatten().map(|pause| pause.scope.clone()).collect()
     }
 
-    /// Whether an answer to its claim has paused one of its scopes.
+    /// Whether a response to its claim has paused one of its scopes.
     pub(super) fn stopped_by(&self, breaker: &Breaker<'_>) -> Option<NotCalled> {
         let (wait, until) = breaker.stops(&self.mails.first()?.mail, self.provider)?;
         Some(NotCalled::Stopped(wait, until))

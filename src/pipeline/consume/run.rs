@@ -16,7 +16,7 @@ use crate::ports::subrequests::{CONSUMER, POISON_MESSAGE, REPEATED, REQUEST, Sub
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 use crate::provider::{self, Provider};
 
-/// The most bytes of letters, attachments and frozen requests that one claim reads: the answer must fit into a Worker's
+/// The most bytes of letters, attachments and frozen requests that one claim reads: the response must fit into a Worker's
 /// memory several times. A larger mail is claimed alone. Its files in the store may have as much again, or be one mail's.
 const CLAIM_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The most poison messages that one invocation runs. Each costs three round trips and a call.

@@ -130,7 +130,7 @@ const SUBJECT_INVALID: Fault = Fault::new(
     FieldCode::SubjectInvalid,
     "Send one line of text: it stands in the subject.",
 );
-const CONTENT_TOO_LARGE: Fault = Fault::new(FieldCode::ContentTooLarge, "Send a letter of at most 256 KiB.");
+const CONTENT_TOO_LARGE: Fault = Fault::new(FieldCode::ContentTooLarge, "Send content of at most 256 KiB.");
 
 /// The fault that the caller is told. `None` if the caller cannot mend it; the mail then waits for another version of
 /// the program.

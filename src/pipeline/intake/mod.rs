@@ -8,7 +8,7 @@
 //!    After a crash the producer repeats the request and gets the same ids, and the relay publishes when the
 //!    reservation runs out.
 //! 2. *Answer* 202. It never depends on the queue.
-//! 3. *Publish*, after the answer (see [`crate::pipeline::publish`]).
+//! 3. *Publish*, after the response (see [`crate::pipeline::publish`]).
 
 mod duplicates;
 mod families;
@@ -74,12 +74,12 @@ pub struct AcceptedIntent {
     pub secret: Option<&'static str>,
 }
 
-/// The result of an intake: what to answer, and what to publish.
+/// The result of an intake: what to respond, and what to publish.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Accepted {
     /// One for each intent, in the order of the request.
     pub provider_events: Vec<AcceptedIntent>,
-    /// To be published after the answer.
+    /// To be published after the response.
     pub to_publish: Vec<Reservation>,
 }
 
@@ -238,7 +238,7 @@ fn other_fingerprint(position: usize) -> FieldError {
     }
 }
 
-/// Builds the answer for each intent of `new` from the rows that were recorded for `unique`. `first_of` is from
+/// Builds the response for each intent of `new` from the rows that were recorded for `unique`. `first_of` is from
 /// [`first_positions`]. `None` if a row is missing.
 pub(crate) fn build_response(
     new: &[NewIntent],
@@ -285,7 +285,7 @@ pub(crate) fn build_response(
     })
 }
 
-/// Where the mail's secret is from, as one of the two words that an answer may carry.
+/// Where the mail's secret is from, as one of the two words that a response may carry.
 fn secret_origin(row: &RecordedIntent) -> Option<&'static str> {
     match row.secret.as_deref() {
         Some("stored") => Some("stored"),

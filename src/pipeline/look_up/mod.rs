@@ -7,7 +7,7 @@
 //!    postpone the mails. After a crash the slots are wasted, and the mails are due again ten minutes later.
 //! 2. *Call* the provider, one read after the other, at the slots. After a crash it is as after 1.
 //! 3. *Finish* (one transaction): a mail that was found becomes `sent`, the others get the time of their next look-up,
-//!    and unused slots are given back. After a crash before this it is as after 1. If its answer is lost, the mail's
+//!    and unused slots are given back. After a crash before this it is as after 1. If its response is lost, the mail's
 //!    row shows the result.
 
 mod search;
@@ -63,7 +63,7 @@ pub enum LookUpResult {
     RestrictedKey,
     /// This provider cannot be asked about a mail.
     NotOffered,
-    /// The provider did not answer, or the pace had no slot.
+    /// The provider did not respond, or the pace had no slot.
     NotNow,
 }
 

@@ -30,7 +30,7 @@ pub(super) enum SearchStop {
     NotOffered,
     /// Too many requests.
     Throttled(Duration),
-    /// The provider did not answer, or not in a way that can be read.
+    /// The provider did not respond, or not in a way that can be read.
     NoResponse,
     /// The pace had no slot in time.
     NoSlot,

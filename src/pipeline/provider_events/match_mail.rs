@@ -1,4 +1,4 @@
-//! Finds the mail of an event that has only the provider's message id, when the answer that carried this id was lost.
+//! Finds the mail of an event that has only the provider's message id, when the response that carried this id was lost.
 //!
 //! The event is matched by recipient and subject, if exactly one ambiguous mail has both and no running call may be
 //! about to bring the id. The only possible mismatch is a mail that another program sends from the same domain, with
@@ -18,7 +18,7 @@ const LATE_MAX: Duration = Duration::from_secs(7 * 86_400);
 pub(super) enum MailMatch {
     /// The mail with this id.
     Found(String),
-    /// A call for a matching mail is running, and its answer will tell.
+    /// A call for a matching mail is running, and its response will tell.
     CallRunning,
     /// No mail matches for certain.
     Undecidable,

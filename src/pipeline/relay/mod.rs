@@ -57,7 +57,7 @@ use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, Worl
 const PAGES_MAX: usize = 100;
 /// A tick stops opening pages after this long, so that it ends before the next but one begins.
 const TICK_TIME_MAX: Duration = Duration::from_secs(57);
-/// The same for a sweep: the platform ends work 30 s after its answer.
+/// The same for a sweep: the platform ends work 30 s after its response.
 const SWEEP_TIME_MAX: Duration = Duration::from_secs(20);
 /// How long a tick waits when admission is at its limit. At the highest known pace, a thousand mails a second, a fifth
 /// of the admitted mails is sent meanwhile.
@@ -105,7 +105,7 @@ pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) ->
     tick
 }
 
-/// Publishes what is due, without the rest of a tick. It runs after the answer to an operation that has made mails due.
+/// Publishes what is due, without the rest of a tick. It runs after the response to an operation that has made mails due.
 /// Bulk mails are admitted as the pace allows, and the next tick does whatever is left.
 pub async fn sweep<W: World>(world: &W, broker: &impl Broker, config: &Config) {
     let subrequests = &mut subrequests_for_pages(config);

@@ -1,4 +1,4 @@
-//! What the binding is given, what its answers mean, and what its events say.
+//! What the binding is given, what its responses mean, and what its events say.
 
 use serde_json::{Value as Json, json};
 

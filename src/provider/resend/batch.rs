@@ -25,7 +25,7 @@ impl Batching for JsonArray {
     }
 }
 
-/// What the answer to a batch request means for each of its mails, in their order.
+/// What the response to a batch request means for each of its mails, in their order.
 ///
 /// An error applies to the whole batch, because the provider takes all or nothing. A success lists one id for each
 /// mail, in order. If that list has another length, no id is trusted. A mail is also ambiguous if its position has no

@@ -71,7 +71,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
             Some("Transient") => BounceKind::Transient,
             _ => BounceKind::Undetermined,
         }),
-        // An out-of-office reply has the subtype `General`, and no answer of a mail server.
+        // An out-of-office reply has the subtype `General`, and no response of a mail server.
         is_refusal: is_bounce && (subtype != "General" || listed.iter().any(|one| one.get("diagnosticCode").is_some())),
         at,
         message_id: message_id.to_owned(),

@@ -1,4 +1,4 @@
-//! What an answer of SES means. Only an error that AWS has named proves that the mail was not taken.
+//! What a response of SES means. Only an error that AWS has named proves that the mail was not taken.
 
 use core::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What SES's answers and events mean. `tests/providers/` holds the signatures against AWS's signer and a certificate.
+//! What SES's responses and events mean. `tests/providers/` holds the signatures against AWS's signer and a certificate.
 
 use serde_json::{Value as Json, json};
 

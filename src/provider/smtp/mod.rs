@@ -77,7 +77,7 @@ impl Provider for Smtp {
                 "Set SMTP_URL with a user and a password that the mail server takes by AUTH PLAIN or LOGIN, and then lift the pause. Write special characters in them with percent signs, such as %40 for @."
             }
             "tls_failed" => {
-                "The mail server needs a publicly trusted certificate for the host in SMTP_URL. Port 465 usually takes smtps://, and port 587 smtp:// with STARTTLS. Mend that, and then lift the pause."
+                "The mail server needs a publicly trusted certificate for the host in SMTP_URL. Port 465 usually takes smtps://, and port 587 smtp:// with STARTTLS. Fix that, and then lift the pause."
             }
             "domain_not_verified" => {
                 "Let the user in SMTP_URL send as MAIL_FROM at the mail server, or change MAIL_FROM. Then lift the pause."

@@ -8,7 +8,7 @@ use crate::mail::codes::provider::ProviderCode as Code;
 use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
 use crate::provider::words::{LIMIT, Words};
 
-/// The answer for a mail that has found the server busy with our other mails.
+/// The response for a mail that has found the server busy with our other mails.
 pub(super) const BUSY: ProviderResponse = ProviderResponse::Throttled {
     kind: ThrottleKind::Rate,
     wait: Duration::from_secs(1),

@@ -29,7 +29,7 @@ pub(super) enum Step {
     End,
 }
 
-/// Where and how a dialogue has ended. It is the body of the answer.
+/// Where and how a dialogue has ended. It is the body of the response.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct Report {
     /// The mail's id.

@@ -81,7 +81,7 @@ async fn a_decision_is_made_once_whoever_decides_at_once_or_again() {
     assert_eq!(world.mailer.accepted(), 1);
 }
 
-/// The answer to a decision is lost; somebody else decides otherwise; then the first one is repeated.
+/// The response to a decision is lost; somebody else decides otherwise; then the first one is repeated.
 #[tokio::test]
 async fn a_decision_that_is_repeated_late_takes_back_none_that_it_never_saw() {
     let world = applied().await;

@@ -1,4 +1,4 @@
-//! Forms, invitations and renewal notices: sent twice, or with a lost answer, they are one; and notices have their time.
+//! Forms, invitations and renewal notices: sent twice, or with a lost response, they are one; and notices have their time.
 
 use serde_json::json;
 

@@ -86,7 +86,7 @@ impl Mailer for Host {
         }
     }
 
-    /// No answer is ever lost, so no mail is looked up.
+    /// No response is ever lost, so no mail is looked up.
     async fn look_up(&self, _provider: &'static str, _query: LookUp<'_>) -> CallResult {
         CallResult::Disconnected
     }

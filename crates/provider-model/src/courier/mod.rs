@@ -1,6 +1,6 @@
 //! Delivery news that go out by themselves: which events follow an accepted mail, and when each is sent again.
 //!
-//! As pure as the rest of the model: the caller brings the time, the ids and the receiver's answers. The first tries of
+//! As pure as the rest of the model: the caller brings the time, the ids and the receiver's responses. The first tries of
 //! one mail's events go out in their order, one at a time; an event that waits for its next try holds no other back, so
 //! they may well arrive in another order, as the real ones may.
 
@@ -16,7 +16,7 @@ use super::model::Model;
 use sealpost::mail::time::Millis;
 
 /// How long after a mail's acceptance its first event goes out, in milliseconds. The real provider is no faster; at once,
-/// nearly every event would be there before the receiver has written down the answer to its own call.
+/// nearly every event would be there before the receiver has written down the response to its own call.
 pub const FIRST_WAIT_MS: i64 = 500;
 /// How long after each refusal an event is sent again, in milliseconds; after the last it is given up. The real provider
 /// waits for hours; somebody who looks at this machine does not.
@@ -102,7 +102,7 @@ pub struct Errand {
     pub is_binding: bool,
 }
 
-/// The events that wait. Numbers are never used twice, so an answer from before a reset finds nothing.
+/// The events that wait. Numbers are never used twice, so a response from before a reset finds nothing.
 #[derive(Debug, Default)]
 pub(super) struct Courier {
     waiting: BTreeMap<u64, Event>,
@@ -227,7 +227,7 @@ impl Model {
         }
     }
 
-    /// What the receiver answered to an event; `None` where it gave no answer.
+    /// What the receiver answered to an event; `None` where it gave no response.
     pub fn event_responded(&mut self, now: Millis, number: u64, status: Option<u16>) {
         let Some(event) = self.courier.waiting.get_mut(&number) else {
             return;

@@ -173,7 +173,7 @@ fn a_mail_that_was_refused_or_forgotten_has_no_news() {
     let before = model.next_event(Millis::new(0)).unwrap();
     model.reset();
     accept(&mut model, "b@acme.test", "id-2");
-    // The answer of before the reset belongs to nothing that is there now.
+    // The response of before the reset belongs to nothing that is there now.
     model.event_responded(Millis::new(0), before.number, Some(200));
     assert_eq!(model.event_counts().waiting, 2);
     assert_eq!(post_all(&mut model, 0, Some(200)).len(), 2);

@@ -59,7 +59,7 @@ pub struct Fault {
     /// How long the request waits before it is looked at, in milliseconds.
     #[serde(default)]
     pub ms: u64,
-    /// A `Retry-After` header for the answer.
+    /// A `Retry-After` header for the response.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub retry_after: Option<RetryAfter>,
     /// Whether the mail is accepted all the same, for the kinds that leave it open.

@@ -49,7 +49,7 @@ pub struct Seen {
     pub idempotency_key: Option<String>,
     /// SHA-256 of the body in lower-case hexadecimal; `None` for a read.
     pub body_sha256: Option<BodyHash>,
-    /// The status that went out; `None` while there is none, and where the answer was withheld.
+    /// The status that went out; `None` while there is none, and where the response was withheld.
     pub status: Option<u16>,
     /// The recipients.
     pub to: Vec<String>,

@@ -1,4 +1,4 @@
-//! The body of `POST /emails/batch`: a list of mails, what the provider refuses of it, and the answer.
+//! The body of `POST /emails/batch`: a list of mails, what the provider refuses of it, and the response.
 
 use serde::Serialize;
 use serde_json::Value;
@@ -50,7 +50,7 @@ pub struct MailList {
 }
 
 impl MailList {
-    /// The answer's body, once the mails have ids.
+    /// The response's body, once the mails have ids.
     pub fn respond(&self, ids: &[String]) -> String {
         let data: Vec<_> = ids.iter().map(|id| serde_json::json!({ "id": id })).collect();
         match &self.errors {

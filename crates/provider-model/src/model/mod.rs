@@ -41,13 +41,13 @@ struct Running {
 enum Work {
     /// Mails go out; one, unless a list came.
     Accept(MailList),
-    /// The key has been used with these bytes: the id of then, or the whole answer to a list.
+    /// The key has been used with these bytes: the id of then, or the whole response to a list.
     Replay(String),
-    /// All is done, and the answer waits for a release.
+    /// All is done, and the response waits for a release.
     ModelResponse(Waiting),
 }
 
-/// An answer that waits for a release.
+/// A response that waits for a release.
 #[derive(Debug)]
 struct Waiting {
     id: String,
@@ -296,7 +296,7 @@ impl Model {
         Outcome { reply, wire }
     }
 
-    /// The answer that waited for a release goes out now. `false` when it was forgotten meanwhile.
+    /// The response that waited for a release goes out now. `false` when it was forgotten meanwhile.
     pub fn released(&mut self, ticket: Ticket) -> bool {
         match self.running.remove(&ticket) {
             Some(Running {

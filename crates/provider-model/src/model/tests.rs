@@ -24,7 +24,7 @@ fn call<'a>(key: &'a str, body: &'a str) -> Call<'a> {
     }
 }
 
-/// One send from arrival to answer, without a release.
+/// One send from arrival to respond, without a release.
 fn send_at(model: &mut Model, now_ms: i64, key: &str, body: &str, id: &str) -> Outcome {
     let now = Millis::new(now_ms);
     match model.arrive(now, &call(key, body)).next {

@@ -64,7 +64,7 @@ impl Provider {
         }
     }
 
-    /// Writes a request and leaves its answer where it is.
+    /// Writes a request and leaves its response where it is.
     pub(super) fn open(&self, method: &str, path: &str, headers: &str, body: &str) -> TcpStream {
         let mut stream = TcpStream::connect(self.address).unwrap();
         let length = body.len();
@@ -106,7 +106,7 @@ impl Provider {
         self.open("POST", "/emails", &sending(key), &mail().to_string())
     }
 
-    /// Sends the usual mail; `None` when the connection closed without an answer.
+    /// Sends the usual mail; `None` when the connection closed without a response.
     pub(super) fn send(&self, key: &str) -> Option<ModelResponse> {
         response_of(self.open_send(key))
     }

@@ -113,7 +113,7 @@ async fn page(sim: &Rc<Sim>, reader: &Reader) -> bool {
         )
     });
     if has_faults && sim.choices.chance(ABOUT, 100) {
-        // The answer is lost.
+        // The response is lost.
         return true;
     }
     match response.status {

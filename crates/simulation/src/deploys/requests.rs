@@ -62,7 +62,7 @@ pub struct Request {
     pub way: Way,
     pub is_blogs: bool,
     pub body: Json,
-    /// In the order of the answer.
+    /// In the order of the response.
     pub mails: Vec<Fact>,
     /// The facts whose mails it takes the place of.
     pub replaces: Vec<String>,

@@ -26,7 +26,7 @@ use super::store::Store;
 /// How often one may give way to another, where only the order of effects is looked at: with two consumers of one row
 /// that is nearly every order.
 const SWITCHES_MAX: usize = 4;
-/// The same where each answer's way back is a step of its own, and the machine may stand still at each switch.
+/// The same where each response's way back is a step of its own, and the machine may stand still at each switch.
 const SWITCHES_FINE_MAX: usize = 2;
 /// How often the machine stands still in one run.
 const STANDSTILLS_MAX: usize = 1;
@@ -218,7 +218,7 @@ fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_b
     totals
 }
 
-/// One order again, with its trace: `effects` or `answers`, the number of the provider's answer, and the decisions with
+/// One order again, with its trace: `effects` or `answers`, the number of the provider's response, and the decisions with
 /// commas between them.
 pub fn repeat(name: &str, grain: &str, response: &str, decisions: &str) -> i32 {
     let store = Rc::new(Store::open(&[], &[]));

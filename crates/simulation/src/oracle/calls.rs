@@ -129,7 +129,7 @@ impl Oracle {
         state.malformed.contains(&state.calls[call].key)
     }
 
-    /// The worker read the answer.
+    /// The worker read the response.
     pub fn call_ends(&self, call: CallId, response: &CallResult) {
         let call = &mut self.inner.borrow_mut().calls[call];
         call.has_ended = true;
@@ -318,7 +318,7 @@ impl State {
     }
 }
 
-/// The oracle's own reading of an answer, on purpose a coarse one.
+/// The oracle's own reading of a response, on purpose a coarse one.
 fn learned(response: &CallResult) -> Learned {
     match response {
         CallResult::TimedOut | CallResult::Disconnected => Learned::Doubt,

@@ -274,7 +274,7 @@ impl Oracle {
         number
     }
 
-    /// The endpoint has dealt with the event, whatever becomes of its answer.
+    /// The endpoint has dealt with the event, whatever becomes of its response.
     pub fn taken(&self, id: &str) {
         let state = &mut *self.inner.borrow_mut();
         let posts = state.events.posts.get_mut(id);

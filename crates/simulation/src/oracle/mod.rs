@@ -96,7 +96,7 @@ pub struct Truth {
     pub files: Vec<String>,
 }
 
-/// What an answer tells its reader, by the oracle's own reading.
+/// What a response tells its reader, by the oracle's own reading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Learned {
     Accepted,

@@ -22,7 +22,7 @@ pub(super) struct Account {
     stand: Rc<BTreeMap<String, PauseRow>>,
     /// What operators were told, and nobody has ordered to lift since.
     told: BTreeMap<String, i64>,
-    /// What somebody has ordered to lift: an order whose answer was lost may land at any time.
+    /// What somebody has ordered to lift: an order whose response was lost may land at any time.
     to_be_lifted: BTreeSet<String>,
     /// The pauses that each claim is the probe of, by its token, and the keys of the calls made for each.
     probes: BTreeMap<String, BTreeMap<String, BTreeSet<String>>>,

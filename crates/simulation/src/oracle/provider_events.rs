@@ -191,7 +191,7 @@ impl State {
         false
     }
 
-    /// A mail is `accepted` by an answer, or by an event that came before the answer of the only call that may have been accepted.
+    /// A mail is `accepted` by a response, or by an event that came before the response of the only call that may have been accepted.
     fn was_never_in_doubt(&mut self, id: &str) {
         let attempts = self.attempts.values().filter(|attempt| attempt.outbox_id == id);
         let outcomes: Vec<Option<&str>> = attempts
@@ -210,7 +210,7 @@ impl State {
     }
 
     /// In the end, where each mail is said to be is what the events that were taken say, whatever their order; or more,
-    /// where an event was taken and its answer never came back.
+    /// where an event was taken and its response never came back.
     pub(super) fn event_arrived(&mut self) {
         let mut broken = Vec::new();
         for (message_id, told) in &self.told_of {

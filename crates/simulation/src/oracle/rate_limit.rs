@@ -24,7 +24,7 @@ use crate::rate_limited::Intervals;
 use crate::report::Invariant;
 use crate::store::OutboxRow;
 
-/// A call that waited longer than this for its slot was kept back by the pace, in ms; no answer is as slow.
+/// A call that waited longer than this for its slot was kept back by the pace, in ms; no response is as slow.
 const WAITED_MS: i64 = 400;
 
 /// What the oracle knows of the pace.

@@ -1,4 +1,4 @@
-//! What may follow from an answer, judged by what the provider saw. A mail fails only by a refusal that was about it (A1). At a mail
+//! What may follow from a response, judged by what the provider saw. A mail fails only by a refusal that was about it (A1). At a mail
 //! server it is in doubt from its handover on, and not before (A2). A request in doubt is given up only for a family with
 //! `at_least_once`, and once (I2).
 

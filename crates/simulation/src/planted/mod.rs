@@ -68,19 +68,19 @@ pub struct Planted {
     pub config: fn(&mut Config),
     /// Key and body of a call, and the invocation that makes it.
     pub request: fn(&str, &str, u64) -> (String, String),
-    /// What the program reads of the provider's answer.
+    /// What the program reads of the provider's response.
     pub response: fn(CallResult) -> CallResult,
-    /// The client makes a call again by itself where no answer came.
+    /// The client makes a call again by itself where no response came.
     pub calls_again: bool,
     /// What goes into the queue.
     pub publish: fn(&Sim, Vec<QueueMessage>) -> Vec<QueueMessage>,
-    /// What the program reads of the queue's answer.
+    /// What the program reads of the queue's response.
     pub broker: fn(Result<(), BrokerError>) -> Result<(), BrokerError>,
     /// Ack or retry for each message of a queue batch.
     pub decisions: fn(Vec<AckOrRetry>) -> Vec<AckOrRetry>,
     /// The queue takes a batch for done when it is delivered.
     pub acknowledges_first: bool,
-    /// What the program reads of the database's answer, and how many statements it asked for.
+    /// What the program reads of the database's response, and how many statements it asked for.
     pub database: fn(Found, usize) -> Found,
     /// Cuts a transaction into several.
     pub parts: fn(&Transaction) -> Option<Parts>,
@@ -203,7 +203,7 @@ impl<D: sealpost::ports::database::Database> sealpost::ports::database::Database
         if self.planted.publishes_first {
             let messages = designs::messages_of_new_rows(&transaction, self.broker.now());
             if !messages.is_empty() {
-                // Whether the queue took them is not asked: the answer to the caller must not depend on it.
+                // Whether the queue took them is not asked: the response to the caller must not depend on it.
                 let _ = self.broker.send_batch(messages).await;
             }
         }

@@ -21,7 +21,7 @@ pub const ALL: [&Planted; 11] = [
     &CONTENT_IN_THE_MESSAGE,
 ];
 
-/// The answer of an acceptance, as a program makes it up.
+/// The response of an acceptance, as a program makes it up.
 fn made_up(id: &str) -> CallResult {
     CallResult::Response {
         status: 200,
@@ -145,7 +145,7 @@ static NOT_QUARANTINED: Planted = Planted {
     ..BASE
 };
 
-/// A lost answer of the database is taken for an empty one.
+/// A lost response of the database is taken for an empty one.
 static LOST_RESPONSE_IS_SUCCESS: Planted = Planted {
     name: "a lost answer of the database is taken for success",
     breaks: Invariant::I11,

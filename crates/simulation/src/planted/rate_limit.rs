@@ -134,7 +134,7 @@ static LIFT_WAKES_NOTHING: Planted = Planted {
     ..BASE
 };
 
-/// The probe ends, with an answer or without a call, and the mails that waited for it sleep on.
+/// The probe ends, with a response or without a call, and the mails that waited for it sleep on.
 static PROOF_WAKES_NOTHING: Planted = Planted {
     name: "the end of a pause wakes nothing",
     breaks: Invariant::P3,
@@ -145,7 +145,7 @@ static PROOF_WAKES_NOTHING: Planted = Planted {
     ..BASE
 };
 
-/// A mail that is given back without a call keeps the pause until its answer would be overdue.
+/// A mail that is given back without a call keeps the pause until its response would be overdue.
 static PROBE_WITHOUT_A_CALL: Planted = Planted {
     name: "a probe without a call is kept",
     breaks: Invariant::P3,

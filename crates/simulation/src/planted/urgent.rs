@@ -21,7 +21,7 @@ pub static ALL: [Planted; 7] = [
         config: |config| config.timing.urgent_per_second = 0,
         ..BASE
     },
-    // A claim of at most 25 s is one after an answer.
+    // A claim of at most 25 s is one after a response.
     in_sql(
         "urgent: they leave at once only if few mails are claimed",
         P5,

@@ -48,7 +48,7 @@ impl SimDatabase {
         Some(fault)
     }
 
-    /// For how long the worker is not run, before its request or after the answer. A call to the provider is never
+    /// For how long the worker is not run, before its request or after the response. A call to the provider is never
     /// stretched so: its time limit is the client's, and the claim is measured by it.
     fn frozen(&self) -> Option<(i64, bool)> {
         let mix = self.sim.mix_for(self.who.role)?;
@@ -165,7 +165,7 @@ impl Exchange for SimDatabase {
 
 impl SimDatabase {
     /// There are two awaits. A Worker that dies at the first never reaches the server; one that dies at the second
-    /// never reads the answer.
+    /// never reads the response.
     async fn exchange(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
         const AMBIGUOUS: WireError = WireError::Database(DatabaseError::Ambiguous);
         let sim = &self.sim;

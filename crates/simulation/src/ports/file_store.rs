@@ -42,7 +42,7 @@ pub struct SimFileStore {
 
 impl Bucket for SimFileStore {
     /// There are two awaits. A Worker that dies at the first never reaches the store; one that dies at the second never reads
-    /// the answer.
+    /// the response.
     async fn request<T>(
         &self,
         what: Operation<'_>,

@@ -39,7 +39,7 @@ pub struct SimMailer {
     pub(super) sender: &'static str,
 }
 
-/// A send that the provider works on. It ends its work even when nobody waits for the answer any more.
+/// A send that the provider works on. It ends its work even when nobody waits for the response any more.
 struct Working {
     sim: Rc<Sim>,
     scope: String,
@@ -318,7 +318,7 @@ impl SimMailer {
         if stalls {
             sim.kernel.sleep_until(began + self.timeout).await;
         } else {
-            // The answer is on its way; who dies here never reads it.
+            // The response is on its way; who dies here never reads it.
             sim.way_back(back).await;
         }
         response
@@ -364,7 +364,7 @@ impl Mailer for SimMailer {
         sim.oracle.looks_up(self.who, began, provider);
         let now = Millis::new(sim.now());
         let reply = sim.with_provider(&self.scope, |model| provider::look_up(model, now, query));
-        // The answer is on its way; who dies here never reads it.
+        // The response is on its way; who dies here never reads it.
         sim.way_back(back).await;
         provider::response(&reply, Some(reply.body.clone()))
     }

@@ -1,4 +1,4 @@
-//! The apps' endpoints: they check the signature, and accept, refuse, hang, lose their answer or are down.
+//! The apps' endpoints: they check the signature, and accept, refuse, hang, lose their response or are down.
 
 use sealpost::mail::id::is_uuid;
 use sealpost::ports::webhook::{Post, PostError, WebhookSender};

@@ -291,7 +291,7 @@ fn check(name: &str, family: &FileFamily) -> Result<(), String> {
         .is_some_and(|rate_limit| !(1..=RATE_PER_MINUTE_MAX).contains(&rate_limit))
     {
         return Err(format!(
-            "pace_per_minute must be 1 to {RATE_PER_MINUTE_MAX}; left out, the provider's pace counts alone"
+            "pace_per_minute must be 1 to {RATE_PER_MINUTE_MAX}; left out, the provider's rate limit counts alone"
         ));
     }
     if family.reply_to.as_slice().len() > REPLY_TO_MAX {

@@ -217,7 +217,7 @@ impl<'a> Usage<'a, '_> {
                 }
                 return Referent::Own;
             }
-            // A missing value sorts before all others. Where that would make the answer true, it is refused.
+            // A missing value sorts before all others. Where that would make the response true, it is refused.
             BinOpKind::Lt | BinOpKind::Lte => ([Use::Needed, Use::Asked], Kind::Word),
             BinOpKind::Gt | BinOpKind::Gte => ([Use::Asked, Use::Needed], Kind::Word),
             BinOpKind::Rem if is_text(left) => {

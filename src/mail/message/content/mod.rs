@@ -239,7 +239,7 @@ impl Body {
 
 impl fmt::Debug for MailContent {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "Letter({:?})", self.body)
+        write!(out, "MailContent({:?})", self.body)
     }
 }
 

@@ -35,12 +35,12 @@ pub(super) struct Line {
     pub(super) leased: VecDeque<Rc<Delivery>>,
     /// Whether the database may have more that are due.
     pub(super) has_more: bool,
-    /// Posts that wait for their answer.
+    /// Posts that wait for their response.
     pub(super) open: usize,
     posts: usize,
-    /// How long its last answer took.
+    /// How long its last response took.
     took: Option<Duration>,
-    /// Since when posts are open and no answer has come.
+    /// Since when posts are open and no response has come.
     silent_since: Option<Millis>,
     /// Whether its last post timed out or was cut off.
     has_hung: bool,
@@ -56,7 +56,7 @@ impl Line {
         Some(delivery)
     }
 
-    /// A post has ended, with an answer after `took` or without one.
+    /// A post has ended, with a response after `took` or without one.
     pub(super) fn end(&mut self, took: Option<Duration>, now: Millis) {
         self.open = self.open.saturating_sub(1);
         self.took = took;
@@ -64,7 +64,7 @@ impl Line {
         self.silent_since = (self.open > 0).then_some(now);
     }
 
-    /// When it will count as hanging unless it answers: after twice the time of its last answer.
+    /// When it will count as hanging unless it answers: after twice the time of its last response.
     pub(super) fn hangs_at(&self) -> Option<Millis> {
         let usual = self.took.unwrap_or_default().saturating_mul(2);
         Some(self.silent_since?.plus(usual.max(QUICK_TIME_MAX)))

@@ -29,7 +29,7 @@ use crate::ports::webhook::{Post, PostError, WebhookSender as _};
 use crate::ports::{Clock as _, Field, Level, Log as _, World, random_number};
 use crate::provider::resend::signature::sign;
 
-/// How long an endpoint may take to answer.
+/// How long an endpoint may take to respond.
 const POST_TIME_MAX: Duration = Duration::from_secs(10);
 /// A new webhook begins with the events of this long ago. Its first run comes after its first events.
 const FIRST_RUN_REACH: Duration = Duration::from_secs(300);

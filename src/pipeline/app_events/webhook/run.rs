@@ -29,7 +29,7 @@ const RUNS_MAX: usize = 16;
 const KEPT_CONNECTIONS_MAX: usize = CONNECTIONS_MAX / 2;
 /// How long a run has its deliveries: longer than any run lives.
 const LEASE: Duration = Duration::from_secs(45);
-/// The most events of one lease: the database's answer has room for as many of the largest letters.
+/// The most events of one lease: the database's response has room for as many of the largest letters.
 const LEASE_EVENTS_MAX: usize = 30;
 
 /// Delivers what is due, within bounds on time and subrequests. If more is due, it calls `start_next`, which starts another run in
@@ -73,7 +73,7 @@ pub async fn deliver_events<W: World>(
     settle(world, &token, run.results).await;
 }
 
-/// A post that waits for its answer. Dropping it cuts it off.
+/// A post that waits for its response. Dropping it cuts it off.
 struct OpenPost<'a> {
     endpoint: usize,
     delivery: Rc<Delivery>,
@@ -158,7 +158,7 @@ impl<'a, W: World> Run<'a, W> {
         }
     }
 
-    /// Ends a post before its answer. That is no try: the event is posted again when there is room.
+    /// Ends a post before its response. That is no try: the event is posted again when there is room.
     fn cut_off(&mut self, at: usize, now: Millis) {
         let post = self.posts.remove(at);
         if let Some(line) = self.lines.get_mut(post.endpoint) {

@@ -23,7 +23,7 @@ const STREAK_MAILS: u32 = 20;
 /// The ticks in which a health check may show a fault of the account, before a mail has to.
 const HEALTH_CHECK_TICKS: u32 = 2;
 
-/// What an answer says about its provider.
+/// What a response says about its provider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Signal {
     Nothing,
@@ -88,7 +88,7 @@ pub(super) struct Breaker<'a> {
     streaks: Vec<Streak>,
     /// The scopes for which the claim has chosen a probe.
     probes: Vec<String>,
-    /// The scopes that its answers have paused, and until when.
+    /// The scopes that its responses have paused, and until when.
     stopped: BTreeMap<String, (Wait, Millis)>,
     /// Until when each provider has asked for no further call.
     pub(super) cooldowns: BTreeMap<&'static str, Millis>,
@@ -136,7 +136,7 @@ impl<'a> Breaker<'a> {
             .extend(self.probed_by(mail, provider).map(|pause| pause.scope.clone()));
     }
 
-    /// Why and until when an answer to this claim keeps a mail from this provider.
+    /// Why and until when a response to this claim keeps a mail from this provider.
     pub(super) fn stops(&self, mail: &Mail, provider: &str) -> Option<(Wait, Millis)> {
         let passes = self.conditions.program.passes_partial_pause(mail, provider);
         let stops = guards(mail, provider).map(|scope| self.stopped.get(&scope).copied());
@@ -157,7 +157,7 @@ impl<'a> Breaker<'a> {
         refused_at.is_some_and(|at| self.streak(provider).is_none_or(|streak| at < streak.since))
     }
 
-    /// Takes in what the answer to this mail says.
+    /// Takes in what the response to this mail says.
     pub(super) fn observe(&mut self, signal: Signal, mail: &Mail, provider: &'static str, now: Millis) {
         let probed = self.probed_by(mail, provider);
         match signal {

@@ -1,4 +1,4 @@
-//! Which scopes an answer pauses, and when refusals are the account's.
+//! Which scopes a response pauses, and when refusals are the account's.
 
 use super::*;
 use crate::config::policy::Policy;

@@ -24,7 +24,7 @@ pub(crate) struct History {
     pub(crate) random: u64,
 }
 
-/// All that the decision about one mail depends on, beside the answer and the settings.
+/// All that the decision about one mail depends on, beside the response and the settings.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Case {
     pub(crate) history: History,

@@ -1,4 +1,4 @@
-//! Decides what a provider's answer means for its mail and for the circuit breaker. It does no IO, and nothing changes its result
+//! Decides what a provider's response means for its mail and for the circuit breaker. It does no IO, and nothing changes its result
 //! afterwards. `docs/reference.md` has the same rules as a table.
 
 mod case;
@@ -58,7 +58,7 @@ pub(super) struct Decision {
     pub(super) gives_up: Option<GivesUp>,
     /// What routing remembers against this provider.
     pub(super) refusal: Option<Refusal>,
-    /// Whether the answer proves that no earlier call with this request was accepted.
+    /// Whether the response proves that no earlier call with this request was accepted.
     pub(super) rules_out: bool,
 }
 

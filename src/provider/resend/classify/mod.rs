@@ -1,4 +1,4 @@
-//! What an answer of Resend means. The first matching line of the table in `rules.rs` decides.
+//! What a response of Resend means. The first matching line of the table in `rules.rs` decides.
 //!
 //! Three questions are kept apart: may the provider have taken the mail, is it this mail's fault, and would the same
 //! bytes do better later. Two rules answer most of them:
@@ -7,7 +7,7 @@
 //!   the statuses 422 and 451, prove only that the mail was not taken. Another 4xx with a page of a proxy, or with a body
 //!   that never arrived whole, proves nothing: it is repeated under the same key, which costs nothing and brings the reason.
 //! - Only a message id is an acceptance. A 2xx without one is repeated under the same key; the provider then gives
-//!   the first answer's id.
+//!   the first response's id.
 //!
 //! Names and messages of the provider are compared and then forgotten: what is kept is a [`ProviderCode`].
 

@@ -205,7 +205,7 @@ fn bounce_kind(data: &Map<String, Json>) -> BounceKind {
         .unwrap_or(BounceKind::Undetermined)
 }
 
-/// An out-of-office reply has the subtype `General`, and no answer of a mail server.
+/// An out-of-office reply has the subtype `General`, and no response of a mail server.
 fn is_refusal(bounce: &Json) -> bool {
     let subtype = bounce.get("subType").and_then(Json::as_str);
     let codes = bounce.get("diagnosticCode").and_then(Json::as_array);

@@ -1,4 +1,4 @@
-//! Reads the answers to look-ups.
+//! Reads the responses to look-ups.
 
 use serde_json::Value as Json;
 
@@ -15,12 +15,12 @@ pub(super) const PAGE_MAILS: usize = 100;
 /// Addresses of one mail that are looked at; the provider takes no more recipients.
 const RECIPIENTS_MAX: usize = 50;
 
-/// Reads the answer to a look at one mail.
+/// Reads the response to a look at one mail.
 pub(super) fn mail(response: &CallResult, now: Millis) -> LookUpResult<ProviderRecord> {
     read(response, now, |json| read_mail(json).filter(|mail| !mail.id.is_empty()))
 }
 
-/// Reads the answer to a look at a page.
+/// Reads the response to a look at a page.
 pub(super) fn page(response: &CallResult, now: Millis) -> LookUpResult<Page> {
     read(response, now, |json| {
         let items = json.get("data")?.as_array()?;

@@ -66,7 +66,7 @@ pub enum SignatureError {
 }
 
 impl SignatureError {
-    /// The code of the answer.
+    /// The code of the response.
     pub const fn refusal(self) -> RefusalCode {
         match self {
             Self::EndpointClosed => RefusalCode::ProviderEventEndpointClosed,
@@ -78,7 +78,7 @@ impl SignatureError {
         }
     }
 
-    /// The text of the answer.
+    /// The text of the response.
     const fn detail(self) -> &'static str {
         match self {
             Self::EndpointClosed => "No secret is configured for this endpoint.",

@@ -106,7 +106,7 @@ const CC: usize = 7;
 const DATA: usize = 9;
 const END: usize = 10;
 
-/// Sends one mail so many times. Returns the answers, and what was written.
+/// Sends one mail so many times. Returns the responses, and what was written.
 fn send(replies: &[&str], mails: usize) -> (Vec<CallResult>, String) {
     converse(replies, &frozen(&Smtp), mails, Waited::Briefly, Some(TIMEOUT))
 }
@@ -139,7 +139,7 @@ fn converse(
     (responses, script.0.take().1)
 }
 
-/// The meaning of a dialogue, as the name of the answer and its code.
+/// The meaning of a dialogue, as the name of the response and its code.
 fn classification(response: &CallResult) -> String {
     let shown = format!("{:?}", Smtp.classify(response, "", None, Millis::new(0)).remove(0));
     let words = shown

@@ -1,4 +1,4 @@
-//! How long an answer makes a mail wait.
+//! How long a response makes a mail wait.
 
 use proptest::prelude::*;
 
