@@ -84,7 +84,7 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
 function statementNames(folder: string): Map<string, string> {
   const text = (path: string): string =>
     readFileSync(join(folder, path), 'utf8')
-      .replace(/^(--.*\n)*/, '')
+      .replace(/^ *--.*\n/gm, '')
       .replace(/\{(\w+)\}/g, (_, name) => text(`fragments/${name}.sql`).trimEnd());
   const files = readdirSync(join(folder, 'queries'), { recursive: true, encoding: 'utf8' }).filter((file) =>
     file.endsWith('.sql'),
@@ -93,5 +93,9 @@ function statementNames(folder: string): Map<string, string> {
 }
 
 function squeezed(sql: string): string {
-  return sql.replace(/--.*/g, '').replace(/\s+/g, ' ').trim();
+  return sql
+    .replace(/--.*/g, '')
+    .replace(/\s+/g, ' ')
+    .replace(/(?<=\() | (?=\))/g, '')
+    .trim();
 }

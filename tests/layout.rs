@@ -94,7 +94,13 @@ fn a_file_has_one_job() {
 
 #[test]
 fn a_statement_says_what_it_does_and_has_short_lines() {
-    for (path, text) in files("src/db/queries", ".sql") {
+    for (path, text) in files("src/db", ".sql") {
+        // The lines are joined, so such a comment would swallow the rest of the statement.
+        let has_comment_after_code = |line: &str| line.trim_start().find("--").is_some_and(|column| column > 0);
+        assert!(
+            !text.lines().any(has_comment_after_code),
+            "{path}: give each comment a line of its own"
+        );
         assert!(text.starts_with("-- "), "{path} does not say what it does");
         let widest = text.lines().map(str::len).max().unwrap_or_default();
         assert!(

@@ -1,5 +1,6 @@
 //! Statements are files under `queries/`, with named parameters. A rule that several statements need is a file under
-//! `fragments/`; a statement includes it as `{name}`. The compiler splices it in and drops the leading comments.
+//! `fragments/`; a statement includes it as `{name}`. The compiler splices it in, drops the comment lines and joins the
+//! other lines, so comments and layout cost nothing at run time.
 
 /// The statement in this file, with its arguments: `query!("consume/claim", ids = ids, now = now)`. An unknown fragment does not
 /// compile. A parameter that is unknown or missing fails every test that runs the statement.
@@ -135,13 +136,28 @@ pub(in crate::db) const fn as_text(bytes: &[u8]) -> &str {
     }
 }
 
-/// Writes a file into `out` from `start` on, without its leading comment and with its fragments, and returns where it ends. With
-/// an empty `out` it only measures.
+/// Writes a file as one line into `out` from `start` on, and returns where it ends. With an empty `out` it only measures.
 const fn expand(file: &[u8], out: &mut [u8], start: usize) -> usize {
-    let (mut rest, mut end) = (file, start);
-    while let [b'-', b'-', ..] = rest {
-        rest = split_once(rest, b'\n').1;
+    let (mut rest, mut end, mut needs_space) = (file, start, false);
+    while !rest.is_empty() {
+        let (line, after_line) = split_once(rest, b'\n');
+        let line = line.trim_ascii();
+        rest = after_line;
+        if matches!(line, [] | [b'-', b'-', ..]) {
+            continue;
+        }
+        if needs_space && !matches!(line, [b')', ..]) {
+            end = expand_line(b" ", out, end);
+        }
+        end = expand_line(line, out, end);
+        needs_space = !matches!(line, [.., b'(']);
     }
+    end
+}
+
+/// Like `expand` for a single line: copies it, with each `{name}` replaced by that fragment.
+const fn expand_line(line: &[u8], out: &mut [u8], start: usize) -> usize {
+    let (mut rest, mut end) = (line, start);
     loop {
         let (text, after_text) = split_once(rest, b'{');
         if !out.is_empty() {
@@ -152,7 +168,7 @@ const fn expand(file: &[u8], out: &mut [u8], start: usize) -> usize {
             return end;
         }
         let (name, after_name) = split_once(after_text, b'}');
-        end = expand(fragment(name).trim_ascii_end(), out, end);
+        end = expand(fragment(name), out, end);
         rest = after_name;
     }
 }
@@ -196,10 +212,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_comment_is_left_out_and_no_other() {
+    fn comments_and_layout_are_left_out() {
         assert_eq!(
-            statement_text("-- One.\n-- Two.\nSELECT 1\n  -- Three.\n"),
-            "SELECT 1\n  -- Three.\n"
+            statement_text("-- One.\nSELECT max(\r\n  1,\n\n  -- Two.\n  2\n)\nAS a\n"),
+            "SELECT max(1, 2) AS a"
         );
         assert_eq!(statement_text("SELECT 1"), "SELECT 1");
     }

@@ -6,7 +6,7 @@ import { root } from '../../npm/lib/paths.mjs';
 const QUERIES = join(root, 'src', 'db', 'queries');
 
 function textOf(path) {
-  const text = readFileSync(path, 'utf8').replace(/^(--.*\n)+/, '');
+  const text = readFileSync(path, 'utf8').replace(/^ *--.*\n/gm, '');
   return text.replace(/\{(\w+)\}/g, (_, name) => textOf(join(QUERIES, '..', 'fragments', `${name}.sql`)));
 }
 

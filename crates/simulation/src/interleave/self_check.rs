@@ -60,8 +60,8 @@ static HANDS_OVER_WITHOUT_ITS_CLAIM: Planted = Planted {
     name: "smtp: a lost claim hands its mail over",
     breaks: Invariant::A2,
     sql: &[(
-        "o.id = attempts.outbox_id AND o.claim_token = :token)\nRETURNING",
-        "o.id = attempts.outbox_id AND o.settled_at IS NULL AND :token = :token)\nRETURNING",
+        "o.id = attempts.outbox_id AND o.claim_token = :token) RETURNING",
+        "o.id = attempts.outbox_id AND o.settled_at IS NULL AND :token = :token) RETURNING",
     )],
     ..NOTHING
 };

@@ -92,8 +92,8 @@ static REPEATED_FOR_THE_SUPPRESSED: Planted = Planted {
     name: "a list is repeated for the suppressed",
     breaks: Invariant::I7,
     sql: &[(
-        "= coalesce(r.recipient_hash, o.recipient_hash)\n",
-        "= coalesce(r.recipient_hash, o.recipient_hash) AND coalesce(o.request_id = o.idempotency_key, 1)\n",
+        "= coalesce(r.recipient_hash, o.recipient_hash) ",
+        "= coalesce(r.recipient_hash, o.recipient_hash) AND coalesce(o.request_id = o.idempotency_key, 1) ",
     )],
     ..BASE
 };

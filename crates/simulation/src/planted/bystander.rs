@@ -61,8 +61,8 @@ pub static ALL: [Planted; 11] = [
         "bystander: the end of a partial pause wakes nothing",
         P3,
         &[(
-            "AND (:family IS NULL OR family = :family) LIMIT :rows_max)\nRETURNING",
-            "AND :family IS NULL LIMIT :rows_max)\nRETURNING",
+            "AND (:family IS NULL OR family = :family) LIMIT :rows_max) RETURNING",
+            "AND :family IS NULL LIMIT :rows_max) RETURNING",
         )],
     ),
     in_sql(

@@ -203,8 +203,8 @@ static SUPPRESSED_AT_INTAKE_ONLY: Planted = Planted {
     name: "suppressions are not looked at by the claim",
     breaks: Invariant::I7,
     sql: &[(
-        "= coalesce(r.recipient_hash, o.recipient_hash)\n",
-        "= coalesce(r.recipient_hash, o.recipient_hash) AND false\n",
+        "= coalesce(r.recipient_hash, o.recipient_hash) ",
+        "= coalesce(r.recipient_hash, o.recipient_hash) AND false ",
     )],
     ..BASE
 };

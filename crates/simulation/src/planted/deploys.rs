@@ -14,8 +14,8 @@ pub static ALL: [Planted; 11] = [
         I2,
         &[
             (
-                "SELECT 'meaning'\nFROM json_each(:intents) j CROSS JOIN outbox before ON ",
-                "SELECT 'meaning'\nFROM json_each(:intents) j CROSS JOIN outbox before ON NOT before.via_emails AND ",
+                "SELECT 'meaning' FROM json_each(:intents) j CROSS JOIN outbox before ON ",
+                "SELECT 'meaning' FROM json_each(:intents) j CROSS JOIN outbox before ON NOT before.via_emails AND ",
             ),
             ("WHERE known NOT IN (0, mails)", "WHERE false"),
         ],
@@ -32,8 +32,8 @@ pub static ALL: [Planted; 11] = [
         "deploys: the intake refuses before it looks for the key",
         D1,
         &[(
-            "AS is_own\nFROM json_each(:intents) j CROSS JOIN outbox before ON ",
-            "AS is_own\nFROM json_each(:intents) j CROSS JOIN outbox before ON false AND ",
+            "AS is_own FROM json_each(:intents) j CROSS JOIN outbox before ON ",
+            "AS is_own FROM json_each(:intents) j CROSS JOIN outbox before ON false AND ",
         )],
     ),
     in_sql(
@@ -85,8 +85,8 @@ pub static ALL: [Planted; 11] = [
         "deploys: a colleague is invited again under a new id",
         I2,
         &[(
-            "SELECT 'invitation'\nFROM json_each(:invited) j\nWHERE ",
-            "SELECT 'invitation'\nFROM json_each(:invited) j\nWHERE false AND ",
+            "SELECT 'invitation' FROM json_each(:invited) j WHERE ",
+            "SELECT 'invitation' FROM json_each(:invited) j WHERE false AND ",
         )],
     ),
     in_sql(

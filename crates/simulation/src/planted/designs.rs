@@ -22,7 +22,7 @@ pub const ALL: [&Planted; 2] = [&SAVE_THEN_PUBLISH, &PUBLISH_THEN_SAVE];
 
 /// The relay knows nothing of rows that were never published.
 const NO_RELAY_OF_NEW_ROWS: Rewrites = &[(
-    "(bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing'))\n    ORDER BY relay_at, seq LIMIT :rows_max)",
+    "(bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing')) ORDER BY relay_at, seq LIMIT :rows_max)",
     "(bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing')) AND status <> 'pending'
      ORDER BY relay_at, seq LIMIT :rows_max)",
 )];

@@ -34,12 +34,12 @@ static KEY_BEFORE_ROW: Planted = Planted {
     parts: key_before_row,
     sql: &[
         (
-            "JOIN intent_keys known ON known.key = k.value ->> 'key')\n  AND NOT j.value",
+            "JOIN intent_keys known ON known.key = k.value ->> 'key') AND NOT j.value",
             "JOIN intent_keys known ON known.key = k.value ->> 'key' AND known.outbox_id <> j.value ->> 'id')
              AND NOT j.value",
         ),
         (
-            "own.value ->> 'secret_id', before.id\nFROM json_each(:intents) j CROSS JOIN",
+            "own.value ->> 'secret_id', before.id FROM json_each(:intents) j CROSS JOIN",
             "own.value ->> 'secret_id', coalesce((SELECT known.outbox_id FROM json_each(j.value, '$.keys') other
                JOIN intent_keys known ON known.key = other.value ->> 'key' LIMIT 1), j.value ->> 'id')
              FROM json_each(:intents) j LEFT JOIN",
@@ -50,9 +50,9 @@ static KEY_BEFORE_ROW: Planted = Planted {
                (SELECT known.outbox_id FROM intent_keys known WHERE known.key = j.value ->> '$.keys[0].key') AS id,
                coalesce(o.seq, 0) AS seq, coalesce(mail.status, 'pending') AS status, coalesce(mail.cause, '')",
         ),
-        ("LIMIT 1))\n  CROSS JOIN outbox mail", "LIMIT 1)) LEFT JOIN outbox mail"),
+        ("LIMIT 1)) CROSS JOIN outbox mail", "LIMIT 1)) LEFT JOIN outbox mail"),
         (
-            "FROM json_each(:intents) j\n  JOIN outbox o ON o.id = coalesce(",
+            "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(",
             "FROM json_each(:intents) j LEFT JOIN outbox o ON o.id = coalesce(",
         ),
     ],
@@ -93,8 +93,8 @@ static RENDERED_AGAIN: Planted = Planted {
             "WHERE o.claim_token IS NOT :token)",
         ),
         (
-            "AND o.claim_token = :token)\nON CONFLICT (id) DO NOTHING",
-            "AND o.claim_token = :token)\nON CONFLICT (id) DO UPDATE SET body = excluded.body",
+            "AND o.claim_token = :token) ON CONFLICT (id) DO NOTHING",
+            "AND o.claim_token = :token) ON CONFLICT (id) DO UPDATE SET body = excluded.body",
         ),
     ],
     schema: &[(
@@ -110,8 +110,8 @@ static WITHOUT_A_FILE: Planted = Planted {
     breaks: Invariant::I1,
     sql: &[
         (
-            "CROSS JOIN attachments a ON a.outbox_id = o.id\nWHERE o.claim_token",
-            "CROSS JOIN attachments a ON a.outbox_id = o.id AND a.position = 0\nWHERE o.claim_token",
+            "CROSS JOIN attachments a ON a.outbox_id = o.id WHERE o.claim_token",
+            "CROSS JOIN attachments a ON a.outbox_id = o.id AND a.position = 0 WHERE o.claim_token",
         ),
         (
             "iif(o.request_sha256 IS NULL, l.body, NULL) AS content",

@@ -35,7 +35,7 @@ static NAME_OUTRANKS_KEY: Planted = Planted {
     name: "a send's name outranks the key",
     breaks: Invariant::I2,
     sql: &[(
-        "FROM json_each(:intents) j\n  JOIN outbox o ON o.id = coalesce(",
+        "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(",
         "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(
            (SELECT named.id FROM outbox named WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
              ORDER BY named.seq LIMIT 1), ",

@@ -58,7 +58,7 @@ pub static ALL: [Planted; 15] = [
     in_sql(
         "limits: each try counts",
         L4,
-        &[("IS NULL\n  GROUP BY rule.key", "IS NULL OR true GROUP BY rule.key")],
+        &[("IS NULL GROUP BY rule.key", "IS NULL OR true GROUP BY rule.key")],
     ),
     in_sql(
         "limits: yesterday counts today",

@@ -139,8 +139,8 @@ static NOT_QUARANTINED: Planted = Planted {
     name: "unknown messages are acknowledged and kept nowhere",
     breaks: Invariant::I11,
     sql: &[(
-        "FROM json_each(:quarantined) j\nWHERE true",
-        "FROM json_each(:quarantined) j\nWHERE false",
+        "FROM json_each(:quarantined) j WHERE true",
+        "FROM json_each(:quarantined) j WHERE false",
     )],
     ..BASE
 };

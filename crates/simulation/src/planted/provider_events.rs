@@ -49,8 +49,8 @@ static PROOF_SPARES_UNKNOWN: Planted = Planted {
     name: "an event does not prove an unknown mail",
     breaks: Invariant::I3,
     sql: &[(
-        "AND (outbox.provider_message_id IS NULL\n      OR (outbox.cause = 'verdict_sent'",
-        "AND outbox.status <> 'unknown' AND (outbox.provider_message_id IS NULL\n      OR (outbox.cause = 'verdict_sent'",
+        "AND (outbox.provider_message_id IS NULL OR (outbox.cause = 'verdict_sent'",
+        "AND outbox.status <> 'unknown' AND (outbox.provider_message_id IS NULL OR (outbox.cause = 'verdict_sent'",
     )],
     ..BASE
 };
@@ -60,8 +60,8 @@ static PROOF_NEEDS_THE_CLAIM: Planted = Planted {
     name: "an event does not prove a mail that somebody holds",
     breaks: Invariant::I3,
     sql: &[(
-        "AND (outbox.provider_message_id IS NULL\n      OR (outbox.cause = 'verdict_sent'",
-        "AND outbox.claim_token IS NULL AND (outbox.provider_message_id IS NULL\n      OR (outbox.cause = 'verdict_sent'",
+        "AND (outbox.provider_message_id IS NULL OR (outbox.cause = 'verdict_sent'",
+        "AND outbox.claim_token IS NULL AND (outbox.provider_message_id IS NULL OR (outbox.cause = 'verdict_sent'",
     )],
     ..BASE
 };
@@ -75,7 +75,7 @@ static LAST_WORD: Planted = Planted {
             "WHERE r.outbox_id IN (SELECT id FROM touched)",
             "WHERE (r.processed_at IS NULL OR instr(:event_ids, json_quote(r.event_id))) AND r.outbox_id IN (SELECT id FROM touched)",
         ),
-        ("AND delivery IS NOT NULL),\nweighed", "AND false),\nweighed"),
+        ("AND delivery IS NOT NULL), weighed", "AND false), weighed"),
     ],
     ..BASE
 };

@@ -123,7 +123,7 @@ static ROWS_PRUNED: Planted = Planted {
     name: "retention deletes the rows",
     breaks: Invariant::I1,
     sql: &[(
-        "UPDATE outbox\nSET pruned_at = :now, search_text = NULL\nWHERE id IN",
+        "UPDATE outbox SET pruned_at = :now, search_text = NULL WHERE id IN",
         "DELETE FROM outbox WHERE :now > 0 AND id IN",
     )],
     ..BASE
@@ -136,11 +136,11 @@ static KEYS_PRUNED: Planted = Planted {
     breaks: Invariant::I2,
     sql: &[
         (
-            "DELETE FROM attempts\nWHERE outbox_id IN",
-            "DELETE FROM intent_keys\nWHERE outbox_id IN",
+            "DELETE FROM attempts WHERE outbox_id IN",
+            "DELETE FROM intent_keys WHERE outbox_id IN",
         ),
         (
-            "UPDATE outbox\nSET pruned_at = :now, search_text = NULL\nWHERE id IN",
+            "UPDATE outbox SET pruned_at = :now, search_text = NULL WHERE id IN",
             "DELETE FROM outbox WHERE :now > 0 AND id IN",
         ),
     ],

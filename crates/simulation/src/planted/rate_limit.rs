@@ -25,8 +25,8 @@ static PROVIDER_NOT_TAKEN: Planted = Planted {
     name: "the provider's slots are not taken",
     breaks: Invariant::P1,
     sql: &[(
-        "ON a.id = t.value ->> 'attempt'\nGROUP BY",
-        "ON a.id = t.value ->> 'attempt'\nWHERE t.value ->> 'bucket' LIKE '%:%'\nGROUP BY",
+        "ON a.id = t.value ->> 'attempt' GROUP BY",
+        "ON a.id = t.value ->> 'attempt' WHERE t.value ->> 'bucket' LIKE '%:%' GROUP BY",
     )],
     ..BASE
 };
@@ -36,8 +36,8 @@ static FAMILY_NOT_TAKEN: Planted = Planted {
     name: "a family's slots are not taken",
     breaks: Invariant::P1,
     sql: &[(
-        "ON a.id = t.value ->> 'attempt'\nGROUP BY",
-        "ON a.id = t.value ->> 'attempt'\nWHERE t.value ->> 'bucket' NOT LIKE 'family:%'\nGROUP BY",
+        "ON a.id = t.value ->> 'attempt' GROUP BY",
+        "ON a.id = t.value ->> 'attempt' WHERE t.value ->> 'bucket' NOT LIKE 'family:%' GROUP BY",
     )],
     ..BASE
 };
@@ -47,8 +47,8 @@ static DOMAIN_NOT_TAKEN: Planted = Planted {
     name: "a domain's slots are not taken",
     breaks: Invariant::P1,
     sql: &[(
-        "ON a.id = t.value ->> 'attempt'\nGROUP BY",
-        "ON a.id = t.value ->> 'attempt'\nWHERE t.value ->> 'bucket' NOT LIKE 'domain:%'\nGROUP BY",
+        "ON a.id = t.value ->> 'attempt' GROUP BY",
+        "ON a.id = t.value ->> 'attempt' WHERE t.value ->> 'bucket' NOT LIKE 'domain:%' GROUP BY",
     )],
     ..BASE
 };
@@ -58,8 +58,8 @@ static BATCH_TAKES_NOTHING: Planted = Planted {
     name: "a list takes no slots",
     breaks: Invariant::P1,
     sql: &[(
-        "ON a.id = t.value ->> 'attempt'\nGROUP BY",
-        "ON a.id = t.value ->> 'attempt'\nWHERE a.request_id NOT LIKE 'bat%'\nGROUP BY",
+        "ON a.id = t.value ->> 'attempt' GROUP BY",
+        "ON a.id = t.value ->> 'attempt' WHERE a.request_id NOT LIKE 'bat%' GROUP BY",
     )],
     ..BASE
 };
@@ -88,8 +88,8 @@ static PRIORITY_IGNORED: Planted = Planted {
     sql: &[
         ("(ORDER BY yields, priority, seq)", "(ORDER BY seq)"),
         (
-            "OR o.claim_token = :token\nORDER BY o.priority, o.seq",
-            "OR o.claim_token = :token\nORDER BY o.seq",
+            "OR o.claim_token = :token ORDER BY o.priority, o.seq",
+            "OR o.claim_token = :token ORDER BY o.seq",
         ),
     ],
     ..BASE
@@ -150,8 +150,8 @@ static PROBE_WITHOUT_A_CALL: Planted = Planted {
     name: "a probe without a call is kept",
     breaks: Invariant::P3,
     sql: &[(
-        "probe_token = NULL, until = :now\nWHERE probe_token",
-        "probe_token = NULL, until = :now\nWHERE false AND probe_token",
+        "probe_token = NULL, until = :now WHERE probe_token",
+        "probe_token = NULL, until = :now WHERE false AND probe_token",
     )],
     ..BASE
 };
@@ -177,8 +177,8 @@ static LIFT_LEFT_TO_THE_RELAY: Planted = Planted {
     name: "a lift leaves its mails to a later tick",
     breaks: Invariant::P4,
     sql: &[(
-        "relay_at = min(relay_at, :now), updated_at = :now\nWHERE seq IN (SELECT o.seq FROM freed",
-        "updated_at = :now\nWHERE seq IN (SELECT o.seq FROM freed",
+        "relay_at = min(relay_at, :now), updated_at = :now WHERE seq IN (SELECT o.seq FROM freed",
+        "updated_at = :now WHERE seq IN (SELECT o.seq FROM freed",
     )],
     ..BASE
 };

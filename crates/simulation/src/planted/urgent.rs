@@ -11,8 +11,8 @@ pub static ALL: [Planted; 7] = [
         "urgent: the slots of their lane are not taken",
         P1,
         &[(
-            "ON a.id = t.value ->> 'attempt'\nGROUP BY",
-            "ON a.id = t.value ->> 'attempt'\nWHERE t.value ->> 'bucket' NOT LIKE 'urgent:%'\nGROUP BY",
+            "ON a.id = t.value ->> 'attempt' GROUP BY",
+            "ON a.id = t.value ->> 'attempt' WHERE t.value ->> 'bucket' NOT LIKE 'urgent:%' GROUP BY",
         )],
     ),
     Planted {

@@ -23,8 +23,8 @@ pub static ALL: [Planted; 13] = [
         "retention leaves the files",
         I8,
         &[(
-            "DELETE FROM attachments\nWHERE outbox_id IN (\n",
-            "DELETE FROM attachments\nWHERE false AND outbox_id IN (\n",
+            "DELETE FROM attachments WHERE outbox_id IN (",
+            "DELETE FROM attachments WHERE false AND outbox_id IN (",
         )],
     ),
     in_sql(
