@@ -7,8 +7,9 @@ import type { World } from './world.js';
  * What was known of a mail when Sealpost responded.
  *
  * - `on_its_way`: it is stored, and nothing is known to hold it back. The provider may still refuse it.
- * - `waiting`: it is stored, and gets its turn when `reason` no longer applies.
- * - `will_not_send`: Sealpost has not sent it, and will not.
+ * - `waiting`: it is stored, and `reason` holds it back. If that is a suppressed or not allowed recipient, the mail
+ *   is about to end unsent.
+ * - `will_not_send`: Sealpost has not sent it, and will not unless an operator brings it back.
  * - `sent`: the request is a repeat, and the provider has accepted the mail in between.
  * - `merged`: a waiting mail has the same `id`, and stands for this one.
  * - `unknown`: it may have gone out. Sending it under another key could make a second mail.
@@ -39,6 +40,8 @@ const OUTCOMES: Record<Status, Outcome> = {
 
 /** The pauses before each look at a mail that is about to end, in ms. The queue may take a second or two. */
 const END_PAUSES_MS = [0, 100, 400, 1_000, 1_500];
+/** No further pause begins after this time, in ms, so that slow status requests do not add up. */
+const END_WAIT_MS = 3_000;
 
 /**
  * Waits briefly for the end of a mail whose recipient must not get it. Until that end is stored, a lifted suppression
@@ -47,7 +50,9 @@ const END_PAUSES_MS = [0, 100, 400, 1_000, 1_500];
 export async function withStoredEnd(receipt: Receipt, look: () => Promise<Standing[]>, world: World): Promise<Receipt> {
   const { waitsFor, ...rest } = receipt;
   if (waitsFor !== 'recipient_suppressed' && waitsFor !== 'recipient_not_allowed') return receipt;
+  const deadline = world.now() + END_WAIT_MS;
   for (const ms of END_PAUSES_MS) {
+    if (world.now() >= deadline) break;
     if (ms > 0) await new Promise<void>((resolve) => world.after(ms, resolve));
     // The mail is recorded, so a failed look must not fail the call.
     const [found] = await look().catch(() => []);

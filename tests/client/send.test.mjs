@@ -1,6 +1,8 @@
 // What `send` makes of responses that the test client cannot produce. tests/package/testing.test.mjs has the others.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { clientModule } from '../../scripts/lib/client-build.mjs';
 import { against, answer } from './hand.mjs';
 
 const mail = {
@@ -55,4 +57,16 @@ test('a mail to a suppressed recipient is waiting until its end is stored', asyn
   ]) {
     assert.equal((await against([recorded, ...later]).sealpost.send(mail)).outcome, outcome);
   }
+});
+
+test('slow status requests do not prolong the wait for a stored end', async () => {
+  const { withStoredEnd } = await import(new URL('outcome.js', pathToFileURL(clientModule)));
+  let now = 0;
+  const world = { now: () => now, after: (_, then) => then() };
+  const slowLook = async () => {
+    now += 1_800;
+    return [{ status: 'enqueued' }];
+  };
+  await withStoredEnd({ status: 'pending', waitsFor: 'recipient_suppressed' }, slowLook, world);
+  assert.equal(now, 3_600);
 });
