@@ -79,7 +79,8 @@ export function connect(app: WorkerApp, folder: string, project: Written, change
     changes.add(app.viteConfig, `the plugin ${call}`, lines, (text) => withPlugin(text, call));
   for (const [env, table] of environmentsOf(app.config))
     bind(app, env, bindingIn(table, 'SEALPOST'), project, relative('', join(folder, 'wrangler.toml')), changes);
-  if (app.main && bindingIn(project, 'APP_EVENTS')?.entrypoint === HANDLER_CLASS) addHandler(app.main, changes);
+  if (app.main && bindingIn(project, 'APP_EVENTS')?.entrypoint === HANDLER_CLASS)
+    addHandler(app.folder, app.main, changes);
   includeTypes(app, dir, changes);
   if (project.vars?.BINDING_APPS) bindInTests(app.folder, dir, changes);
   excludeProject(app.folder, folder, changes);

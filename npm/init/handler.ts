@@ -60,15 +60,19 @@ export function whyNoHandler(
   return isTyped(main) && !hasTypes ? 'it lacks the types that `wrangler types` writes' : undefined;
 }
 
-export function addHandler(main: string, changes: Changes): void {
+export function addHandler(app: string, main: string, changes: Changes): void {
   if (hasExport(textOf(main), HANDLER_CLASS)) return;
   const path = join(dirname(main), isTyped(main) ? 'mail-events.ts' : 'mail-events.js');
   const code = inStyleOf(textOf(main), isTyped(main) ? HANDLER : HANDLER.replace(/^import type.*\n|: MailEvent/gm, ''));
   const isThere =
     hasExport(textOf(path), HANDLER_CLASS) ||
     changes.add(path, "the handler of your mails' events", code, () => (existsSync(path) ? undefined : code));
-  const line = `export { ${HANDLER_CLASS} } from './mail-events';`;
+  // With Node's own module resolution, TypeScript refuses a relative path without a file extension.
+  const ending = /^[^/\n]*"module\w*"\s*:\s*"node(next|1[68]|2\d)"/im.test(textOf(join(app, 'tsconfig.json')))
+    ? '.js'
+    : '';
+  const line = `export { ${HANDLER_CLASS} } from './mail-events${ending}';`;
   changes.add(main, `the export ${HANDLER_CLASS}`, line, (text) =>
-    isThere ? withExport(text, HANDLER_CLASS, './mail-events') : undefined,
+    isThere ? withExport(text, HANDLER_CLASS, './mail-events', ending) : undefined,
   );
 }

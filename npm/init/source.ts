@@ -152,11 +152,13 @@ export function hasExport(text: string, name: string): boolean {
 }
 
 /** Exports a name of another module, whose path has no ending. Nothing where that is not safe. */
-export function withExport(text: string, name: string, path: string): string | undefined {
+export function withExport(text: string, name: string, path: string, defaultEnding = ''): string | undefined {
   const program = programOf(text);
   if (!program) return undefined;
   // Some settings of TypeScript need an ending, and others forbid it.
-  const [ending = ''] = importsOf(program).flatMap(({ source }) => /^\..*(\.[jt]s)$/.exec(source.value)?.[1] ?? []);
+  const [ending = defaultEnding] = importsOf(program).flatMap(
+    ({ source }) => /^\..*(\.[jt]s)$/.exec(source.value)?.[1] ?? [],
+  );
   const line = inStyleOf(text, `export { ${name} } from '${path}${ending}';`);
   const changed = append(text, line);
   return hasExport(changed, name) ? changed : undefined;

@@ -63,6 +63,7 @@ test('the wrangler file is known only where the text says it', () => {
 test('the main module exports the handler in its own style', () => {
   const marked = 'import a from "./a.js"\nexport default <p /> // End.«\n\nexport { Events } from "./events.js"\n»';
   inserts(marked, (text) => withExport(text, 'Events', './events'));
+  assert.match(withExport('export default {};', 'Events', './events', '.js'), /\.\/events\.js/);
   const texts = [
     'export class Events {}',
     'export const Events = a();',
