@@ -53,6 +53,6 @@ export function secretsLeftBehind(project) {
     )
     .map(
       (path) =>
-        `this project was deployed from another folder. To use its secrets here, copy ${path} into the folder ${home}.`,
+        `this project was deployed from another folder. To use its secrets here, create the folder ${home}, and copy ${path} into it.`,
     );
 }

@@ -80,7 +80,7 @@ export function hiddenIn({ lineText = '', column = 0 }) {
 export function loadWrangler() {
   // wrangler would crash with a trace that does not name the variable.
   const proxy = ['https_proxy', 'HTTPS_PROXY', 'http_proxy', 'HTTP_PROXY'].find((name) => process.env[name]);
-  if (proxy && !URL.canParse(process.env[proxy])) throw new Failure(`${proxy} is no URL. Write it as http://host:port, with a password percent-encoded.`);
+  if (proxy && !URL.parse(process.env[proxy])?.host) throw new Failure(`${proxy} is no URL. Write it as http://host:port, with a password percent-encoded.`);
   return createRequire(import.meta.url)(nodeModule('wrangler', 'wrangler-dist', 'cli.js'));
 }
 

@@ -65,7 +65,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             }
         }
         p #resting .note.warn hidden {
-            "These figures are some minutes old: with so many mails to count, this page refreshes seldom. "
+            "These figures may be out of date: with so many mails to count, this page refreshes seldom. "
             a href="/dashboard" { "Load the page again" }
         }
         div #live {

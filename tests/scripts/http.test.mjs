@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import { after, before, test } from 'node:test';
 import { exchange } from '../../npm/lib/http.mjs';
 import { proxyVariable } from '../../npm/lib/network.mjs';
+import { loadWrangler } from '../../npm/lib/wrangler.mjs';
 
 let server;
 let url;
@@ -77,4 +78,5 @@ test('a request goes through the proxy, and a failure names its variable without
   assert.deepEqual(tunnel, ['acme.invalid:443', `Basic ${btoa('ada:hush')}`]);
   process.env.HTTPS_PROXY = 'http://ada:hush@';
   await assert.rejects(exchange('https://acme.invalid/', { timeoutMs: 60_000 }), { message: 'ERR_PROXY_INVALID_CONFIG through the proxy in HTTPS_PROXY' });
+  for (process.env.HTTPS_PROXY of ['http://ada:hush@', 'localhost:1']) assert.throws(loadWrangler, /HTTPS_PROXY is no URL/);
 });
