@@ -5,13 +5,13 @@ import { closedAdvice, upgradeFirst } from './advice.ts';
 import type { BackupFile } from './file.ts';
 import { ignore } from './git.ts';
 import { newId, requireFree, Scratch } from './scratch.ts';
-import { saySecrets } from './secrets.ts';
+import { reportSecrets } from './secrets.ts';
 import { type Cell, counted, type Rows, type State, Worker } from './worker.ts';
 
 /** Time between two looks at a closed database whose last mails are still being sent. */
 const POLL_MS = 250;
 /** Reads in a row after which more changes are left than ever before, until the backup gives up. */
-const LOSING_READS_MAX = 200;
+const STALLED_READS_MAX = 200;
 /** How `expects` begins while the Worker waits for whichever backup is restored. */
 const ANY_BACKUP = 'any_';
 
@@ -62,7 +62,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
   sayPart('backup', `${path} has ${copy.summary}. It holds personal data: keep it safe.`);
   if (copy.lackingFiles > 0)
     sayPart('warning', `${counted(copy.lackingFiles, 'file')} of its mails could not be found in R2`);
-  if (secrets) saySecrets(state, secrets);
+  if (secrets) reportSecrets(state, secrets);
   // A nightly job must not keep it as the newest backup.
   if (state.move) throw new Refusal(`${path} is of a former database. ${advice}`);
   if (advice && (close !== 'true' || state.mayReopen === false)) sayPart('warning', advice);
@@ -126,7 +126,7 @@ class Copy {
 
   /** Applies changes until an answer is the last. */
   async #changes(isLast: (changes: Changes) => boolean): Promise<Changes> {
-    for (let fewest = Infinity, losing = 0; losing < LOSING_READS_MAX; ) {
+    for (let fewest = Infinity, stalled = 0; stalled < STALLED_READS_MAX; ) {
       const changes = await this.#worker.step<Changes>('changes', () => ({ after: this.#lastChange }));
       for (const [table, key] of this.#state.tables) {
         const keys = changes.keys
@@ -145,7 +145,7 @@ class Copy {
           : `waiting for ${counted(claimed, 'mail')} being sent`,
       );
       if (remaining === 0) await sleep(POLL_MS);
-      else [fewest, losing] = remaining < fewest ? [remaining, 0] : [fewest, losing + 1];
+      else [fewest, stalled] = remaining < fewest ? [remaining, 0] : [fewest, stalled + 1];
     }
     throw new Failure(
       'The database changes faster than the backup can read it. Try again at a quieter time, or pause sending meanwhile.',

@@ -12,7 +12,7 @@ const escaped = (name: string): string => name.replace(/[\\*?[ ]/g, '\\$&').repl
 export function ignore(path: string, pattern = escaped(basename(path))): void {
   const folder = realpathSync(dirname(path));
   const git = (...words: string[]) => spawnSync('git', words, { cwd: folder, encoding: 'utf8' });
-  const told = (...words: string[]): string => git('rev-parse', ...words).stdout.replace(/\n$/, '');
+  const revParse = (...words: string[]): string => git('rev-parse', ...words).stdout.replace(/\n$/, '');
   /** Nothing without Git, or without a repository that it reads. */
   const isIgnored = (): boolean | undefined =>
     [true, false][git('check-ignore', '--quiet', '--no-index', `./${basename(path)}`).status ?? -1];
@@ -23,7 +23,7 @@ export function ignore(path: string, pattern = escaped(basename(path))): void {
   if (git('--literal-pathspecs', 'ls-files', '--', basename(path)).stdout) throw refusal;
   // This list belongs to the clone, as the file does, and leaves nothing to commit.
   if (isIgnored() === false)
-    add(resolve(folder, told('--git-path', 'info/exclude')), `/${escaped(told('--show-prefix'))}${pattern}`);
+    add(resolve(folder, revParse('--git-path', 'info/exclude')), `/${escaped(revParse('--show-prefix'))}${pattern}`);
   if (isIgnored() ?? !isInProject(folder)) return;
   // This one outranks every exception, and holds for a repository that is made later.
   add(join(folder, '.gitignore'), `/${pattern}`);

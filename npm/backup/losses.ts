@@ -9,11 +9,11 @@ export async function losses(worker: Worker, state: State, file: BackupFile): Pr
   const [unknown] = file.column(`SELECT count(*) FROM outbox
     WHERE status = 'dead_letter' OR (relay_at IS NOT NULL AND (coalesce(not_before, 0) <= ${Date.now()} OR via_emails))`);
   const doubted = `${counted(Number(unknown), 'mail')} of the backup would become unknown, and sending would be paused.`;
-  return [await dropped(worker, state, file), doubted, ...(await undone(worker, state, file))].join('\n');
+  return [await dropped(worker, state, file), doubted, ...(await undoneOperations(worker, state, file))].join('\n');
 }
 
 /** Names what people have asked of the present database, and the backup does not know. */
-export async function undone(worker: Worker, state: State, file: BackupFile): Promise<string[]> {
+export async function undoneOperations(worker: Worker, state: State, file: BackupFile): Promise<string[]> {
   if (state.isLoading || !state.holdsData || lacksNothing(state, file)) return [];
   const { command, deploy } = worker.commands;
   if (!state.keepsSuppressions)

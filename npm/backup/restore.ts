@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Failure, Refusal, say, sayPart } from '../lib/say.mjs';
 import { type Commands, closedAdvice, upgradeFirst } from './advice.ts';
 import { BackupFile } from './file.ts';
-import { losses, undone } from './losses.ts';
+import { losses, undoneOperations } from './losses.ts';
 import { newId, Scratch } from './scratch.ts';
 import { checkSecrets } from './secrets.ts';
 import { type Cell, counted, type State, Worker } from './worker.ts';
@@ -13,7 +13,7 @@ import { type Cell, counted, type State, Worker } from './worker.ts';
 /** Characters of the texts in one request, unless a single row has more. */
 const REQUEST_CHARS_MAX = 500_000;
 
-const afterAGap = ({
+const stepsAfterDataLoss = ({
   command,
 }: Commands): string => `The database lacks whatever happened after the backup, so sending is paused.
 New mails of urgent families go out, unless ${command('pauses')} lists their family or *.
@@ -64,7 +64,7 @@ export async function restore(options: Record<string, string>): Promise<void> {
   }
 
   // The lists may have grown since the dry run, and cannot be read later.
-  for (const line of await undone(worker, state, file)) say(line);
+  for (const line of await undoneOperations(worker, state, file)) say(line);
   worker.backup = info?.id ?? newId();
   await worker.step('begin-restore');
   sayPart('restore', `loading ${what} into ${url}`);
@@ -79,7 +79,9 @@ export async function restore(options: Record<string, string>): Promise<void> {
     );
   });
   sayPart('database', `is open, and has ${counted(file.count('outbox'), 'mail')}`);
-  say(isPaused ? `\n${afterAGap(commands)}` : 'Nothing has happened since the backup, so waiting mails go on.');
+  say(
+    isPaused ? `\n${stepsAfterDataLoss(commands)}` : 'Nothing has happened since the backup, so waiting mails go on.',
+  );
 }
 
 /** Opens the file, with the Worker's schema. */

@@ -14,7 +14,7 @@ function placeOf(name: (typeof NAMES)[number], wanted: Proofs, secrets = '[]'): 
   return (JSON.parse(secrets) as (Proofs & { place: string })[]).find(has)?.place;
 }
 
-export function saySecrets(state: State, secrets: string): void {
+export function reportSecrets(state: State, secrets: string): void {
   const places = NAMES.map((name) => placeOf(name, state, secrets));
   const lacking = NAMES.filter((_, at) => !places[at]).join(' and ');
   if (lacking)

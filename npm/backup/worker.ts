@@ -5,19 +5,19 @@ import { Failure, Refusal, sayPart } from '../lib/say.mjs';
 import { type Commands, commandsFor } from './advice.ts';
 
 /** How long one step may take. */
-const ANSWER_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 /** Tries of one step, and the pause before the second, which doubles. */
-const TRIES_MAX = 8;
+const ATTEMPTS_MAX = 8;
 const PAUSE_MS = 250;
 /** Rows of one step. A repeated failure halves them, because the free plan ends a request that takes too much CPU time. */
 const ROWS = { most: 1_000, least: 10 };
 /** The most answers before they double again. Each halving doubles that wait, so that a lasting limit is seldom hit. */
-const PATIENCE_ANSWERS_MAX = 8;
+const SUCCESSES_TO_GROW_MAX = 8;
 /** How often a line tells how far the work has come. */
 const PROGRESS_MS = 2_000;
 
 /** What trying again does not change. */
-function lasting(code: string, detail: string, { deploy }: Commands): string | undefined {
+function permanentFailure(code: string, detail: string, { deploy }: Commands): string | undefined {
   const deployFirst = `Run ${deploy()} first, with the present database in wrangler.toml: after a rollback, the one of the newest version.`;
   if (code === 'no_such_door') return `The Worker is of an earlier release, which cannot do this. ${deployFirst}`;
   if (code === 'schema_mismatch')
@@ -62,7 +62,7 @@ export interface State extends Proofs {
   migrations: string[];
 }
 
-interface Answer {
+interface RawResponse {
   status: number;
   bytes: Buffer;
   text: string;
@@ -75,14 +75,14 @@ export class Worker {
   readonly url: string;
   readonly commands: Commands;
   readonly #token: string;
-  readonly #tell: (part: string, text: string) => void;
-  #hasAnswered = false;
-  #toldAt = Date.now();
-  #patience = 1;
-  #answers = 0;
+  readonly #report: (part: string, text: string) => void;
+  #hasResponded = false;
+  #reportedAt = Date.now();
+  #successesToGrow = 1;
+  #successes = 0;
 
-  constructor(options: Record<string, string>, tell: (part: string, text: string) => void = sayPart) {
-    this.#tell = tell;
+  constructor(options: Record<string, string>, report: (part: string, text: string) => void = sayPart) {
+    this.#report = report;
     this.url = options.url ?? '';
     this.commands = commandsFor(options);
     this.#token = options.token ?? '';
@@ -95,62 +95,70 @@ export class Worker {
 
   /** The same for any path below /v1. The `cause` of a failure is the Worker's code. */
   async post<Result>(path: string, body: () => object): Promise<Result> {
-    return JSON.parse((await this.#ask('POST', path, () => JSON.stringify(body()), [200])).text);
+    return JSON.parse((await this.#request('POST', path, () => JSON.stringify(body()), [200])).text);
   }
 
   /** Reads a file of the store, asks for it, or writes it. Nothing if it is not there. */
   async file(method: 'GET' | 'HEAD' | 'PUT', key: string, bytes?: Buffer): Promise<Buffer | undefined> {
-    const answer = await this.#ask(
+    const response = await this.#request(
       method,
       `backup/file?${new URLSearchParams({ backup: this.backup, key })}`,
       () => bytes,
       method === 'PUT' ? [200] : [200, 404],
     );
-    return answer.status === 200 ? answer.bytes : undefined;
+    return response.status === 200 ? response.bytes : undefined;
   }
 
   /** Says how far the work has come, now and then. */
   progress(part: string, text: string): void {
-    if (Date.now() - this.#toldAt < PROGRESS_MS) return;
-    this.#toldAt = Date.now();
-    this.#tell(part, text);
+    if (Date.now() - this.#reportedAt < PROGRESS_MS) return;
+    this.#reportedAt = Date.now();
+    this.#report(part, text);
   }
 
   #grow(): void {
-    this.#answers += 1;
-    if (this.#answers % this.#patience === 0) this.rowsMax = Math.min(ROWS.most, this.rowsMax * 2);
+    this.#successes += 1;
+    if (this.#successes % this.#successesToGrow === 0) this.rowsMax = Math.min(ROWS.most, this.rowsMax * 2);
   }
 
-  async #ask(method: string, path: string, body: () => string | Buffer | undefined, wanted: number[]): Promise<Answer> {
-    for (let tries = 1; ; tries += 1) {
+  async #request(
+    method: string,
+    path: string,
+    body: () => string | Buffer | undefined,
+    wanted: number[],
+  ): Promise<RawResponse> {
+    for (let attempts = 1; ; attempts += 1) {
       const request = {
         method,
         headers: { authorization: `Bearer ${this.#token}`, 'content-type': 'application/json' },
         body: body(),
-        timeoutMs: ANSWER_MS,
+        timeoutMs: TIMEOUT_MS,
       };
-      const answer = await (exchange(`${this.url}/v1/${path}`, request) as Promise<Answer>).catch(({ code }) => ({
-        status: 0,
-        text: JSON.stringify({ code }),
-      }));
-      if (wanted.includes(answer.status)) {
-        this.#hasAnswered = true;
+      const response = await (exchange(`${this.url}/v1/${path}`, request) as Promise<RawResponse>).catch(
+        ({ code }) => ({
+          status: 0,
+          text: JSON.stringify({ code }),
+        }),
+      );
+      if (wanted.includes(response.status)) {
+        this.#hasResponded = true;
         this.#grow();
-        return answer as Answer;
+        return response as RawResponse;
       }
-      const { code = String(answer.status), detail = '' } = problemOf(answer.text);
-      const mayPass = answer.status === 0 || answer.status === 429 || answer.status >= 500;
-      const reason = lasting(code, detail, this.commands);
+      const { code = String(response.status), detail = '' } = problemOf(response.text);
+      const isTransient = response.status === 0 || response.status === 429 || response.status >= 500;
+      const reason = permanentFailure(code, detail, this.commands);
       // Before its first answer, the address is more likely wrong than the Worker busy.
-      if (reason || !mayPass || tries === TRIES_MAX || (answer.status === 0 && !this.#hasAnswered))
-        throw new (mayPass || answer.status < 400 ? Failure : Refusal)(
-          reason ?? `The Worker at ${this.url} ${mayPass ? 'fails' : 'refuses'} (${code}). ${detail}`.trimEnd(),
+      if (reason || !isTransient || attempts === ATTEMPTS_MAX || (response.status === 0 && !this.#hasResponded))
+        throw new (isTransient || response.status < 400 ? Failure : Refusal)(
+          reason ?? `The Worker at ${this.url} ${isTransient ? 'fails' : 'refuses'} (${code}). ${detail}`.trimEnd(),
           { cause: code },
         );
-      if (tries > 1) this.rowsMax = Math.max(ROWS.least, Math.floor(this.rowsMax / 2));
-      if (tries === 2) [this.#answers, this.#patience] = [0, Math.min(PATIENCE_ANSWERS_MAX, this.#patience * 2)];
+      if (attempts > 1) this.rowsMax = Math.max(ROWS.least, Math.floor(this.rowsMax / 2));
+      if (attempts === 2)
+        [this.#successes, this.#successesToGrow] = [0, Math.min(SUCCESSES_TO_GROW_MAX, this.#successesToGrow * 2)];
       this.progress('worker', `fails (${code}); trying again`);
-      await sleep(PAUSE_MS * 2 ** (tries - 1));
+      await sleep(PAUSE_MS * 2 ** (attempts - 1));
     }
   }
 }

@@ -47,7 +47,7 @@ const CAUSES: [RegExp, string][] = [
 ];
 
 /** What the API answers to the creation of a bucket, by its codes. */
-const BUCKET_ANSWERS = { 10004: 'there', 10042: 'noR2', 10000: 'noPermission' } as const;
+const BUCKET_OUTCOMES = { 10004: 'there', 10042: 'noR2', 10000: 'noPermission' } as const;
 
 /** The API's codes for an upload whose bucket is not there, whose account has no R2, or whose token may not bind it. */
 const BUCKET_NOT_BOUND = /code: (10085|10136|10042|10000)\]/;
@@ -56,7 +56,7 @@ const BUCKET_NOT_BOUND = /code: (10085|10136|10042|10000)\]/;
 const WARNING = /\[WARNING\] (.*(?:\n(?: .*)?$)*)/gm;
 
 /** The lines in which wrangler passes on a code or a status of Cloudflare. */
-const OF_CLOUDFLARE = /\S.*(\[code: \d+\]| -> \d{3}\b.*)/g;
+const CLOUDFLARE_ERROR_LINE = /\S.*(\[code: \d+\]| -> \d{3}\b.*)/g;
 
 /** An upload failed, and may pass without its bucket. */
 export class BucketNotBound extends Failure {}
@@ -73,7 +73,7 @@ interface Result {
   code: number;
   stdout: string;
   /** Both streams. */
-  said: string;
+  output: string;
 }
 
 export class Account {
@@ -90,14 +90,14 @@ export class Account {
   /** Fails unless Cloudflare takes the login. If there is none, `mayAsk` lets a person log in first. */
   async checkLogin(mayAsk: boolean): Promise<void> {
     const result = await this.#wrangler(['whoami', '--json']);
-    if (mayAsk && NO_LOGIN.test(result.said)) {
+    if (mayAsk && NO_LOGIN.test(result.output)) {
       spawnSync(process.execPath, [wranglerProgram, 'login', `--config=${projectConfig}`], {
         cwd: project,
         stdio: 'inherit',
       });
       return this.checkLogin(false);
     }
-    this.#must('Cloudflare does not say who is logged in.', result);
+    this.#requireSuccess('Cloudflare does not say who is logged in.', result);
   }
 
   async api(): Promise<Api> {
@@ -111,29 +111,32 @@ export class Account {
     this.#api = new Api(login, this.#environment.config.account_id ?? accountId);
     if (await this.#api.account()) return this.#api;
     // Of several accounts, wrangler may remember one. Only its requests show which.
-    const { said } = await this.#wrangler(['secret', 'list'], { WRANGLER_LOG: 'debug', WRANGLER_WRITE_LOGS: 'false' });
-    this.#api = new Api(login, /\/accounts\/(\w+)\/workers\//.exec(said)?.[1]);
+    const { output } = await this.#wrangler(['secret', 'list'], {
+      WRANGLER_LOG: 'debug',
+      WRANGLER_WRITE_LOGS: 'false',
+    });
+    this.#api = new Api(login, /\/accounts\/(\w+)\/workers\//.exec(output)?.[1]);
     return this.#api;
   }
 
   /** The names of the secrets that the deployed Worker has. */
   async secretNames(): Promise<string[]> {
     const result = await this.#wrangler(['secret', 'list']);
-    if (result.code !== 0 && /Worker ".*" .*not found/.test(result.said)) return [];
+    if (result.code !== 0 && /Worker ".*" .*not found/.test(result.output)) return [];
     // Going on could replace secrets that are there, and mails that went out would go out again.
-    const { stdout } = this.#must('Cloudflare does not say which secrets the Worker has.', result);
+    const { stdout } = this.#requireSuccess('Cloudflare does not say which secrets the Worker has.', result);
     return (JSON.parse(stdout.slice(stdout.indexOf('['))) as { name: string }[]).map(({ name }) => name);
   }
 
   async putSecret(name: string, value: string): Promise<void> {
-    this.#must(
+    this.#requireSuccess(
       `The secret ${name} could not be set.`,
       await this.#wrangler(['secret', 'put', name], {}, projectConfig, value),
     );
   }
 
   async deleteSecret(name: string): Promise<void> {
-    this.#must(`The secret ${name} could not be deleted.`, await this.#wrangler(['secret', 'delete', name]));
+    this.#requireSuccess(`The secret ${name} could not be deleted.`, await this.#wrangler(['secret', 'delete', name]));
   }
 
   /** Makes a queue that keeps messages for so many seconds. With `mayBeTooLong`, false says that the plan does not allow that. */
@@ -153,8 +156,8 @@ export class Account {
       ...place,
     ]);
     // wrangler drops the API's reason, so the retention is only the likely cause.
-    if (mayBeTooLong && result.code !== 0 && /queue settings are invalid|retention/i.test(result.said)) return false;
-    this.#must(`The queue ${queue} could not be made.`, result);
+    if (mayBeTooLong && result.code !== 0 && /queue settings are invalid|retention/i.test(result.output)) return false;
+    this.#requireSuccess(`The queue ${queue} could not be made.`, result);
     return true;
   }
 
@@ -170,16 +173,17 @@ export class Account {
       name,
       ...(jurisdiction ? ['--jurisdiction', jurisdiction] : []),
     ]);
-    const known = Object.entries(BUCKET_ANSWERS).find(([code]) => result.said.includes(`[code: ${code}]`));
+    const known = Object.entries(BUCKET_OUTCOMES).find(([code]) => result.output.includes(`[code: ${code}]`));
     if (known) return known[1];
-    this.#must(`The bucket ${name} could not be made.`, result);
+    this.#requireSuccess(`The bucket ${name} could not be made.`, result);
     return 'made';
   }
 
   /** Whether wrangler carries out a command that a person could run instead. If not, its reason is printed. */
   async succeeds(args: string[]): Promise<boolean> {
-    const { code, said } = await this.#wrangler(args);
-    if (code !== 0) sayPart('wrangler', `failed: ${said.match(OF_CLOUDFLARE)?.join('; ') ?? said.slice(-SHOWN_CHARS)}`);
+    const { code, output } = await this.#wrangler(args);
+    if (code !== 0)
+      sayPart('wrangler', `failed: ${output.match(CLOUDFLARE_ERROR_LINE)?.join('; ') ?? output.slice(-SHOWN_CHARS)}`);
     return code === 0;
   }
 
@@ -205,8 +209,12 @@ export class Account {
         { WRANGLER_OUTPUT_FILE_PATH: outputPath },
         changed && otherConfig,
       );
-      for (const [, warning] of result.said.matchAll(WARNING)) sayPart('wrangler', `warns: ${warning?.trim()}`);
-      this.#must('The upload failed.', result, BUCKET_NOT_BOUND.test(result.said) ? BucketNotBound : Failure);
+      for (const [, warning] of result.output.matchAll(WARNING)) sayPart('wrangler', `warns: ${warning?.trim()}`);
+      this.#requireSuccess(
+        'The upload failed.',
+        result,
+        BUCKET_NOT_BOUND.test(result.output) ? BucketNotBound : Failure,
+      );
       const entries = readFileSync(outputPath, 'utf8').trim().split('\n');
       const targets = entries.flatMap((line) => (JSON.parse(line) as { targets?: string[] }).targets ?? []);
       // Among them are schedules and queues, which begin with a word and a space or colon.
@@ -253,14 +261,16 @@ export class Account {
       stdout: string;
       stderr: string;
     };
-    return { code, stdout, said: stripVTControlCharacters(`${stdout}\n${stderr}`).trim() };
+    return { code, stdout, output: stripVTControlCharacters(`${stdout}\n${stderr}`).trim() };
   }
 
-  #must(what: string, result: Result, Kind = Failure): Result {
+  #requireSuccess(what: string, result: Result, Kind = Failure): Result {
     if (result.code === 0) return result;
-    const known = CAUSES.find(([pattern]) => pattern.test(result.said))?.[1];
-    const explained = known ?? `${what} wrangler said:\n${result.said.slice(-SHOWN_CHARS)}`;
-    const unshown = [...new Set(result.said.match(OF_CLOUDFLARE))].filter((line) => !explained.includes(line));
+    const known = CAUSES.find(([pattern]) => pattern.test(result.output))?.[1];
+    const explained = known ?? `${what} wrangler said:\n${result.output.slice(-SHOWN_CHARS)}`;
+    const unshown = [...new Set(result.output.match(CLOUDFLARE_ERROR_LINE))].filter(
+      (line) => !explained.includes(line),
+    );
     const cause = [explained, ...unshown].join('\nCloudflare said: ');
     throw new Kind(
       this.#isDeploying

@@ -5,8 +5,8 @@ import { withVariables } from '../lib/shell.mjs';
 import type { Environment } from './environment.ts';
 import { NEEDS } from './needs.ts';
 import { howToAllow } from './recipients.ts';
-import { keptPath } from './secrets.ts';
-import { ask } from './worker.ts';
+import { deployedFilePath } from './secrets.ts';
+import { requestJson } from './worker.ts';
 
 export interface Deployment {
   environment: Environment;
@@ -49,7 +49,7 @@ interface Pause {
   reason: string;
 }
 
-const MOVING = ['pending', 'enqueued', 'processing', 'retry'];
+const IN_PROGRESS = ['pending', 'enqueued', 'processing', 'retry'];
 
 /** What the provider may say of a mail that can still arrive. */
 const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
@@ -60,7 +60,8 @@ export async function isFinal(deployment: Deployment, mail: Mail): Promise<boole
   if (mail.cause === 'testing_recipient' && !fallback) return true;
   if (mail.status !== 'sent')
     return (
-      !MOVING.includes(mail.status) || (mail.cause === 'paused' && !fallback && (await staysPaused(deployment, mail)))
+      !IN_PROGRESS.includes(mail.status) ||
+      (mail.cause === 'paused' && !fallback && (await staysPaused(deployment, mail)))
     );
   return mail.delivery
     ? !ON_ITS_WAY.includes(mail.delivery)
@@ -69,8 +70,8 @@ export async function isFinal(deployment: Deployment, mail: Mail): Promise<boole
 
 /** After a pause is lifted, a mail still waits while another one is the probe. */
 async function staysPaused({ url, operatorToken }: Deployment, { id }: Mail): Promise<boolean> {
-  const { pausedFor } = (await ask<Cause>(`${url}/v1/explain/${id}`, operatorToken)).body;
-  const { items = [] } = (await ask<{ items: Pause[] }>(`${url}/v1/pauses`, operatorToken)).body;
+  const { pausedFor } = (await requestJson<Cause>(`${url}/v1/explain/${id}`, operatorToken)).body;
+  const { items = [] } = (await requestJson<{ items: Pause[] }>(`${url}/v1/pauses`, operatorToken)).body;
   return items.some(({ scope, state }) => scope === pausedFor && state === 'in_force');
 }
 
@@ -94,14 +95,14 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
   if (recipient === deployment.from && (mail.delivery === 'bounced' || mail.status === 'suppressed'))
     return `The mail to your own sender is ${mail.delivery ?? mail.status}. If that address has no mailbox, this is no fault of the deployment: name one that you can read with --to, or in TEAM_MAIL.`;
 
-  const explained = await ask<Cause>(`${url}/v1/explain/${mail.id}`, operatorToken);
+  const explained = await requestJson<Cause>(`${url}/v1/explain/${mail.id}`, operatorToken);
   const { text = '', pausedFor, pauseReason } = explained.body;
   if (pausedFor && !pausedFor.startsWith('provider:'))
     return pauseAdvice({ ...deployment, provider }, pausedFor, pauseReason);
-  const pause = MOVING.includes(mail.status) && (await pauseOf(deployment));
+  const pause = IN_PROGRESS.includes(mail.status) && (await pauseOf(deployment));
   if (pause)
     return `${deployment.fallback} has not taken the mail either (${mail.lastError ?? mail.cause}). ${await pauseAdvice(deployment, pause.scope, pause.reason)}`;
-  const { items = [] } = (await ask<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
+  const { items = [] } = (await requestJson<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
   const known = mail.status === 'retry' && items.find(({ cause }) => cause === mail.cause);
   if (known) return `${known.title} (${mail.cause}). ${known.text}`;
   const states = relative(process.cwd(), join(root, 'docs', 'states.md'));
@@ -116,7 +117,7 @@ export function endpointAdvice(environment: Environment, refusal: string): strin
   if (refusal.includes('handler_') || environment.endpoints.length === 0)
     return handlerAdvice(environment, refusal.includes('handler_missing'));
   if (/http_40[013]|secret_missing/.test(refusal))
-    return `The app must verify events with its secret: APP_WEBHOOK_SECRETS in ${keptPath(environment)}.`;
+    return `The app must verify events with its secret: APP_WEBHOOK_SECRETS in ${deployedFilePath(environment)}.`;
   const zone =
     'If the app is a Worker of the same zone, wrangler.toml needs compatibility_flags = ["global_fetch_strictly_public"], or a service binding APP_WEBHOOK.';
   const hasFlag = environment.config.compatibility_flags?.includes('global_fetch_strictly_public');
@@ -137,7 +138,7 @@ After that, \`npx sealpost retry-events --env ${title}\` sends the waiting event
 /** The pause of one provider alone, as only a deployment with a fallback has. */
 export async function pauseOf({ url, operatorToken, provider, fallback }: Deployment): Promise<Pause | undefined> {
   if (!fallback) return undefined;
-  const { items = [] } = (await ask<{ items: Pause[] }>(`${url}/v1/pauses`, operatorToken)).body;
+  const { items = [] } = (await requestJson<{ items: Pause[] }>(`${url}/v1/pauses`, operatorToken)).body;
   return items.find(({ scope }) => scope === `provider:${provider}`);
 }
 
@@ -146,7 +147,7 @@ export async function pauseAdvice(
   scope: string,
   known?: string | null,
 ): Promise<string> {
-  const { items = [] } = (await ask<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
+  const { items = [] } = (await requestJson<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
   const cause = items.find(({ pausedFor }) => pausedFor === scope);
   const [paused, reason] = [/^provider:(.*)/.exec(scope)?.[1] ?? provider, known ?? cause?.pauseReason ?? ''];
   const { secrets = {}, secretsFail } = NEEDS[paused] ?? {};

@@ -3,7 +3,7 @@ import { exchange } from '../lib/http.mjs';
 import { Failure } from '../lib/say.mjs';
 
 /** How long one answer may take. */
-const ANSWER_MS = 15_000;
+const TIMEOUT_MS = 15_000;
 
 /** What `wrangler auth token --json` prints. */
 export interface Login {
@@ -49,7 +49,7 @@ interface Envelope<Result> {
   errors?: { code: number; message: string }[];
 }
 
-interface More {
+interface RequestOptions {
   patch?: object;
   jurisdiction?: string | undefined;
   /** The codes with which the API says that there is no such thing. */
@@ -67,7 +67,7 @@ const ADDRESS_PAGES_MAX = 20;
 const NO_BUCKET = [10_006, 10_042, 10_000];
 
 /** What to do after a response with this status, where 0 stands for none. */
-function cureFor(status: number): string {
+function remedyFor(status: number): string {
   if (status === 0) return 'Check the network, and run the command again.';
   if (status === 429 || status >= 500) return 'Run the command again in a few minutes.';
   if (status !== 401 && status !== 403) return 'Run the command again.';
@@ -78,7 +78,7 @@ function cureFor(status: number): string {
 export class Api {
   readonly #headers: Record<string, string>;
   #accountId: string | undefined;
-  #failed: { why: string; cure: string } | undefined;
+  #failed: { why: string; remedy: string } | undefined;
 
   constructor({ token, key = '', email = '' }: Login, accountId: string | undefined) {
     this.#headers = token ? { authorization: `Bearer ${token}` } : { 'x-auth-key': key, 'x-auth-email': email };
@@ -91,38 +91,40 @@ export class Api {
   }
 
   /** Stops the command, because the last request did not bring a fact that it needs. */
-  untold(what: string): never {
-    const { why = 'its response lacks that', cure = 'Run the command again.' } = this.#failed ?? {};
-    throw new Failure(`Cloudflare did not say ${what} (${why}).\n${cure}`);
+  failUnread(what: string): never {
+    const { why = 'its response lacks that', remedy = 'Run the command again.' } = this.#failed ?? {};
+    throw new Failure(`Cloudflare did not say ${what} (${why}).\n${remedy}`);
   }
 
   async subdomain(): Promise<string | undefined> {
-    return (await this.#ofAccount<{ subdomain?: string }>('workers/subdomain'))?.subdomain;
+    return (await this.#accountRequest<{ subdomain?: string }>('workers/subdomain'))?.subdomain;
   }
 
   /** The variables and bindings of a Worker's version; nothing if there is no such Worker. */
   async bindings(worker: string, which: 'deployed' | 'newest' = 'deployed'): Promise<Binding[] | undefined> {
     const version = await this.#version(worker, which);
-    return version === null ? undefined : (version?.bindings ?? this.untold(`which database the Worker ${worker} has`));
+    return version === null
+      ? undefined
+      : (version?.bindings ?? this.failUnread(`which database the Worker ${worker} has`));
   }
 
   /** Null if there is no such Worker. */
   async deployed(worker: string): Promise<Deployed | null> {
     const version = await this.#version(worker, 'deployed');
     if (version === null) return null;
-    const { bindings, script } = version ?? this.untold(`whether the Worker ${worker} exists`);
+    const { bindings, script } = version ?? this.failUnread(`whether the Worker ${worker} exists`);
     return { bindings: bindings ?? [], entrypoints: script && (script.named_handlers ?? []).map(({ name }) => name) };
   }
 
   async #version(worker: string, which: 'deployed' | 'newest'): Promise<Version | null | undefined> {
     const path = `workers/scripts/${worker}`;
-    const newest = await this.#ofAccount<Version>(`${path}/settings`);
+    const newest = await this.#accountRequest<Version>(`${path}/settings`);
     if (newest === null) return null;
     const failed = this.#failed;
     const id = which === 'deployed' && (await this.#deployedVersion(worker));
     if (!id) this.#failed = failed;
     return id
-      ? ((await this.#ofAccount<{ resources?: Version }>(`${path}/versions/${id}`))?.resources ?? undefined)
+      ? ((await this.#accountRequest<{ resources?: Version }>(`${path}/versions/${id}`))?.resources ?? undefined)
       : newest;
   }
 
@@ -130,7 +132,7 @@ export class Api {
   async runsNewest(worker: string): Promise<boolean> {
     const [id, listed] = [
       await this.#deployedVersion(worker),
-      await this.#ofAccount<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`),
+      await this.#accountRequest<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`),
     ];
     return !id || id === listed?.items?.[0]?.id;
   }
@@ -138,21 +140,21 @@ export class Api {
   async #deployedVersion(worker: string): Promise<string | undefined> {
     type Listed = { deployments?: { versions: { version_id: string; percentage: number }[] }[] };
     const listed =
-      (await this.#ofAccount<Listed>(`workers/scripts/${worker}/deployments`)) ??
-      this.untold(`which version of ${worker} is deployed`);
+      (await this.#accountRequest<Listed>(`workers/scripts/${worker}/deployments`)) ??
+      this.failUnread(`which version of ${worker} is deployed`);
     return listed.deployments?.[0]?.versions.sort((one, other) => other.percentage - one.percentage)[0]?.version_id;
   }
 
   /** Those of these queues that exist. */
   async queues(names: string[]): Promise<Queue[]> {
-    const listed = await this.#ofAccount<Queue[]>(
+    const listed = await this.#accountRequest<Queue[]>(
       `queues?${names.map((name) => new URLSearchParams({ name })).join('&')}`,
     );
-    return listed?.filter((queue) => names.includes(queue.queue_name)) ?? this.untold('which queues there are');
+    return listed?.filter((queue) => names.includes(queue.queue_name)) ?? this.failUnread('which queues there are');
   }
 
   async hasBucket(name: string, jurisdiction: string | undefined): Promise<boolean | undefined> {
-    const bucket = await this.#ofAccount(`r2/buckets/${name}`, { jurisdiction, none: NO_BUCKET });
+    const bucket = await this.#accountRequest(`r2/buckets/${name}`, { jurisdiction, none: NO_BUCKET });
     return bucket === undefined ? undefined : bucket !== null;
   }
 
@@ -160,7 +162,9 @@ export class Api {
   async emailSubscription(queue: string, domain: string): Promise<string | undefined> {
     type Subscription = { id: string; source: { type: string; domain?: string }; destination: { queue_id: string } };
     const id = (await this.queues([queue]))[0]?.queue_id;
-    const all = id ? await this.#ofAccount<Subscription[]>(`event_subscriptions/subscriptions?queue_id=${id}`) : [];
+    const all = id
+      ? await this.#accountRequest<Subscription[]>(`event_subscriptions/subscriptions?queue_id=${id}`)
+      : [];
     const ofMails = all?.filter(
       ({ source, destination }) => source.type === 'email.sending' && destination.queue_id === id,
     );
@@ -170,12 +174,12 @@ export class Api {
   /** Has a subscription write into another queue. Cloudflare may refuse a new one even after the former is deleted. */
   async redirect(subscription: string, queue: string): Promise<void> {
     const destination = { type: 'queues.queue', queue_id: (await this.queues([queue]))[0]?.queue_id };
-    await this.#ofAccount(`event_subscriptions/subscriptions/${subscription}`, { patch: { destination } });
+    await this.#accountRequest(`event_subscriptions/subscriptions/${subscription}`, { patch: { destination } });
   }
 
   /** The tag of the last of wrangler.toml's `[[migrations]]` that a Worker has had. */
   async migrationTag(worker: string): Promise<string | undefined> {
-    const service = await this.#ofAccount<{ default_environment?: { script?: { migration_tag?: string } } }>(
+    const service = await this.#accountRequest<{ default_environment?: { script?: { migration_tag?: string } } }>(
       `workers/services/${worker}`,
     );
     return service?.default_environment?.script?.migration_tag;
@@ -184,7 +188,7 @@ export class Api {
   /** The id of the account's zone that a domain is in. */
   async zoneOf(domain: string): Promise<string | undefined> {
     for (let name = domain; name.includes('.'); name = name.slice(name.indexOf('.') + 1)) {
-      const zones = await this.#ask<{ id: string }[]>(
+      const zones = await this.#request<{ id: string }[]>(
         `zones?${new URLSearchParams({ name, 'account.id': (await this.account()) ?? '' })}`,
       );
       if (zones?.[0]) return zones[0].id;
@@ -195,7 +199,7 @@ export class Api {
   /** Whether Cloudflare Email Service may send from a domain, and whether it keeps a copy of each mail. */
   async sendingDomain(zoneId: string, domain: string): Promise<{ sends: boolean; keepsPreviews: boolean } | undefined> {
     type Domain = { name: string; enabled?: boolean; preview_enabled?: boolean };
-    const domains = await this.#ask<Domain[]>(`zones/${zoneId}/email/sending/subdomains`);
+    const domains = await this.#request<Domain[]>(`zones/${zoneId}/email/sending/subdomains`);
     const found = domains?.find(({ name, enabled }) => name === domain && enabled !== false);
     return domains ? { sends: Boolean(found), keepsPreviews: Boolean(found?.preview_enabled) } : undefined;
   }
@@ -205,7 +209,8 @@ export class Api {
     type Destination = { email: string; verified?: string | null };
     for (let page = 1; page <= ADDRESS_PAGES_MAX; page += 1) {
       const path = `email/routing/addresses?per_page=${ADDRESSES_PER_PAGE}&page=${page}`;
-      const listed = (await this.#ofAccount<Destination[]>(path)) ?? this.untold('which addresses are verified');
+      const listed =
+        (await this.#accountRequest<Destination[]>(path)) ?? this.failUnread('which addresses are verified');
       if (listed.some(({ email, verified }) => verified && email.toLowerCase() === address)) return true;
       if (listed.length < ADDRESSES_PER_PAGE) break;
     }
@@ -214,21 +219,22 @@ export class Api {
 
   async account(): Promise<string | undefined> {
     if (this.#accountId) return this.#accountId;
-    const accounts = await this.#ask<{ id: string }[]>('accounts');
+    const accounts = await this.#request<{ id: string }[]>('accounts');
     if (accounts?.length === 1) this.#accountId = accounts[0]?.id;
     return this.#accountId;
   }
 
-  async #ofAccount<Result>(path: string, more?: More): Promise<Result | null | undefined> {
+  async #accountRequest<Result>(path: string, more?: RequestOptions): Promise<Result | null | undefined> {
     const id = await this.account();
-    if (!id) this.#failed ??= { why: 'the account is not known', cure: 'Set account_id at the top of wrangler.toml.' };
-    return id ? this.#ask(`accounts/${id}/${path}`, more) : undefined;
+    if (!id)
+      this.#failed ??= { why: 'the account is not known', remedy: 'Set account_id at the top of wrangler.toml.' };
+    return id ? this.#request(`accounts/${id}/${path}`, more) : undefined;
   }
 
   /** Null for what does not exist. */
-  async #ask<Result>(
+  async #request<Result>(
     path: string,
-    { patch, jurisdiction, none = NO_WORKER }: More = {},
+    { patch, jurisdiction, none = NO_WORKER }: RequestOptions = {},
   ): Promise<Result | null | undefined> {
     const base =
       process.env.CLOUDFLARE_API_BASE_URL ?? process.env.CF_API_BASE_URL ?? 'https://api.cloudflare.com/client/v4';
@@ -247,18 +253,18 @@ export class Api {
         method,
         headers,
         body: JSON.stringify(patch),
-        timeoutMs: ANSWER_MS,
+        timeoutMs: TIMEOUT_MS,
       });
       status = response.status;
       const { result, errors }: Envelope<Result> = JSON.parse(response.text);
       if (none.includes(errors?.[0]?.code ?? 0)) return null;
       if (result && status < 300) return result;
       const codes = errors?.map(({ code, message }) => `, code ${code}: ${message}`) ?? [];
-      this.#failed = { why: `status ${status}${codes.join('')}`, cure: cureFor(status) };
+      this.#failed = { why: `status ${status}${codes.join('')}`, remedy: remedyFor(status) };
     } catch (error) {
       // A response that is no JSON comes from something in front of the API, so it says nothing about the token.
       const why = status ? `status ${status}, without JSON` : ((error as { code?: string }).code ?? 'no response');
-      this.#failed = { why, cure: cureFor(status >= 500 ? status : 0) };
+      this.#failed = { why, remedy: remedyFor(status >= 500 ? status : 0) };
     }
     return undefined;
   }

@@ -7,11 +7,11 @@ import type { Environment } from './environment.ts';
 const LACKS = {
   noR2: {
     why: 'your Cloudflare account has no R2',
-    cure: 'turn it on at dash.cloudflare.com, under R2 Object Storage',
+    remedy: 'turn it on at dash.cloudflare.com, under R2 Object Storage',
   },
   noPermission: {
     why: 'your Cloudflare token may not use R2',
-    cure: 'give it the permission "Workers R2 Storage: Edit"',
+    remedy: 'give it the permission "Workers R2 Storage: Edit"',
   },
 };
 
@@ -25,12 +25,12 @@ export async function uploadWithBucket(
   const { bucket } = environment;
   if (!bucket?.bucket_name) return account.upload(upload);
   const name = bucket.bucket_name;
-  const answer = await account.createBucket(name, bucket.jurisdiction);
-  if (answer === 'made' || answer === 'there') {
-    sayPart('bucket', `${name} ${answer === 'made' ? 'was made' : 'is there'}`);
+  const outcome = await account.createBucket(name, bucket.jurisdiction);
+  if (outcome === 'made' || outcome === 'there') {
+    sayPart('bucket', `${name} ${outcome === 'made' ? 'was made' : 'is there'}`);
     return account.upload(upload);
   }
-  if (answer === 'noPermission') {
+  if (outcome === 'noPermission') {
     // Somebody else may have made it, and a token that cannot make a bucket may still bind one.
     try {
       const hosts = await account.upload(upload);
@@ -40,8 +40,8 @@ export async function uploadWithBucket(
       if (!(error instanceof BucketNotBound)) throw error;
     }
   }
-  const { why, cure } = LACKS[answer];
-  const next = `${cure}, and run \`${environment.command('deploy')}\` again`;
+  const { why, remedy } = LACKS[outcome];
+  const next = `${remedy}, and run \`${environment.command('deploy')}\` again`;
   if (hasFiles)
     throw new Failure(
       `Mails in the database have files in the bucket ${name}, but ${why}. Nothing was uploaded: ${next}.`,

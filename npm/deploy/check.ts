@@ -11,9 +11,9 @@ import { type Environment, findEnvironment } from './environment.ts';
 import { explainMissingEvent, type MissingEvent } from './missing-event.ts';
 import { NEEDS, needsOf } from './needs.ts';
 import { whoGetsMail } from './recipients.ts';
-import { keptPath, readKept } from './secrets.ts';
+import { deployedFilePath, readDeployedFile } from './secrets.ts';
 import { readSettings, UNKNOWN_SENDER } from './settings.ts';
-import { ask, askAsAdmin, faultOf, type Health, obstacleOf } from './worker.ts';
+import { faultOf, type Health, obstacleOf, requestJson, requestWithTokens } from './worker.ts';
 
 /** Time between two looks at the mail. */
 const POLL_MS = 500;
@@ -62,15 +62,15 @@ export async function check({
   wait = '0',
 }: Record<string, string>): Promise<void> {
   const environment = findEnvironment(name);
-  const kept = readKept(environment);
+  const kept = readDeployedFile(environment);
   // The kept ones may have been removed from another machine.
-  const producerTokens = [kept.producerToken, process.env.SEALPOST_PRODUCER_TOKEN].flatMap((token) => token || []);
+  const appTokens = [kept.producerToken, process.env.SEALPOST_PRODUCER_TOKEN].flatMap((token) => token || []);
   // The mail's app decides which handler gets its events.
-  if (environment.handlers.length > 0) producerTokens.reverse();
+  if (environment.handlers.length > 0) appTokens.reverse();
   const operatorTokens = [kept.operatorToken, process.env.SEALPOST_OPERATOR_TOKEN].flatMap((token) => token || []);
   const lacks = (kind: 'producer' | 'operator'): Failure =>
     new Failure(
-      `${keptPath(environment)} lacks a token. Run \`${environment.command('deploy')}\` first; if it is deployed, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN. ${howToMake(environment, kind)}`,
+      `${deployedFilePath(environment)} lacks a token. Run \`${environment.command('deploy')}\` first; if it is deployed, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN. ${howToMake(environment, kind)}`,
     );
   if (operatorTokens.length === 0) throw lacks('operator');
   const settings = readSettings(environment);
@@ -82,7 +82,7 @@ export async function check({
   const family = chooseFamily(wanted);
   const provider = settings.providerOf[family] ?? '';
   const { troubles, operatorToken } = await checkWorker(environment, url, operatorTokens);
-  if (producerTokens.length === 0) throw lacks('producer');
+  if (appTokens.length === 0) throw lacks('producer');
   const fallback = settings.fallback && settings.fallback !== provider ? settings.fallback : undefined;
   const hasOtherEvents = needsOf(settings).filter(({ eventSteps }) => eventSteps).length > 1;
   const deployment: Deployment = {
@@ -102,7 +102,7 @@ export async function check({
   const sender = fallback && (await pauseOf(deployment)) ? fallback : provider;
   const recipient = to ?? NEEDS[sender]?.testAddress ?? (await defaultRecipient(environment, settings));
   if (recipient !== undefined) {
-    const id = await record(deployment, producerTokens, family, recipient);
+    const id = await record(deployment, appTokens, family, recipient);
     sayPart('recorded', `${id}, to ${recipient} through ${sender}`);
     await follow(deployment, id, recipient, Number(wait) * 1_000);
     if (environment.endpoints.length + environment.handlers.length > 0)
@@ -138,11 +138,11 @@ function chooseFamily(wanted: string | undefined): string {
     .map(({ name }) => name);
   const chosen = fit.find((name) => name === (wanted ?? 'notice')) ?? (wanted ? undefined : fit[0]);
   if (chosen) return chosen;
-  const cure =
+  const remedy =
     fit.length > 0
       ? `Take one of: ${fit.join(', ')}.`
       : 'Add this to families.toml, and deploy:\n[family.check]\nkey = ["reference"]';
-  throw new Failure(`The check needs a live family without a template, bulk, quiet hours or a window. ${cure}`);
+  throw new Failure(`The check needs a live family without a template, bulk, quiet hours or a window. ${remedy}`);
 }
 
 /** Fails unless the Worker can take a mail; returns its other troubles, and the token that it knows. */
@@ -152,9 +152,9 @@ async function checkWorker(
   tokens: string[],
 ): Promise<Pick<Deployment, 'troubles' | 'operatorToken'>> {
   const [operatorToken = '', ...others] = tokens;
-  const health = await ask<Health>(`${url}/health`, operatorToken);
+  const health = await requestJson<Health>(`${url}/health`, operatorToken);
   const state = async (): Promise<Partial<State>> =>
-    (await askAsAdmin<State>(`${url}/v1/backup/state`, tokens, {})).body;
+    (await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {})).body;
   const commands = commandsFor({ env: environment.title });
   if (health.body.troubles?.includes('database_closed'))
     throw stop(environment, 'database', closedAdvice(await state(), commands));
@@ -179,7 +179,7 @@ async function checkWorker(
 
 async function record(
   { environment, url }: Deployment,
-  producerTokens: string[],
+  appTokens: string[],
   family: string,
   to: string,
 ): Promise<string> {
@@ -188,10 +188,10 @@ async function record(
     text: `\`${environment.command('check')}\` sent this mail to see that the deployment works.`,
   };
   const intents = [{ family, idempotencyKey: `check-${randomUUID()}`, to, content }];
-  const { status, body, error } = await askAsAdmin<{
+  const { status, body, error } = await requestWithTokens<{
     intents: { id: string }[];
     errors: { path: string; detail: string }[];
-  }>(`${url}/v1/intents`, producerTokens, {
+  }>(`${url}/v1/intents`, appTokens, {
     intents,
   });
   const id = body.intents?.[0]?.id;
@@ -230,7 +230,7 @@ async function follow(deployment: Deployment, id: string, recipient: string, wai
         );
       }
       await sleep(POLL_MS);
-      const { status, body } = await ask<Mail>(`${deployment.url}/v1/intents/${id}`, deployment.operatorToken);
+      const { status, body } = await requestJson<Mail>(`${deployment.url}/v1/intents/${id}`, deployment.operatorToken);
       if (status === 200) mail = body as Mail;
     }
     sayPart(step.name, step.done(mail));
@@ -263,7 +263,7 @@ async function followEvents(
       ? ", so no handler was tried. An app's own is tried with a token of that app in SEALPOST_PRODUCER_TOKEN"
       : '';
   for (const started = Date.now(); ; await sleep(POLL_MS)) {
-    const { status, body } = await ask<{ timeline: { step: string; outcome?: string; text: string }[] }>(
+    const { status, body } = await requestJson<{ timeline: { step: string; outcome?: string; text: string }[] }>(
       `${url}/v1/intents/${id}/timeline`,
       operatorToken,
     );

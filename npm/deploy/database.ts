@@ -4,12 +4,12 @@ import { Failure, sayPart } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import { migrate } from '../lib/stack.mjs';
 import type { Environment } from './environment.ts';
-import { readKept } from './secrets.ts';
+import { readDeployedFile } from './secrets.ts';
 import { readSettings, sharedDatabase } from './settings.ts';
-import { ask } from './worker.ts';
+import { requestJson } from './worker.ts';
 
 /** One by one, because an earlier schema lacks some of their tables and columns. */
-const QUESTIONS = [
+const STATE_QUERIES = [
   'SELECT 1 FROM intent_keys LIMIT 1',
   'SELECT 1 FROM attachments WHERE object IS NOT NULL LIMIT 1',
   'SELECT 1 FROM schema_migrations WHERE version = 1 AND serves_from = 1',
@@ -17,7 +17,7 @@ const QUESTIONS = [
 ];
 
 /** What tells of the secrets. These may read a whole table, so they are asked only for a Worker that lacks one. */
-const ABOUT_SECRETS = [
+const SECRET_QUERIES = [
   'SELECT group_concat(DISTINCT secret_id) FROM intent_keys WHERE outbox_id = (SELECT id FROM outbox WHERE resend = 0 ORDER BY seq DESC LIMIT 1)',
   `SELECT json_object('hash', recipient_hash, 'address', lower(body ->> '$.to.email'))
    FROM outbox CROSS JOIN letters ON outbox_id = id WHERE iif(json_valid(body), body ->> '$.to.email', NULL) NOTNULL ORDER BY seq DESC LIMIT 1`,
@@ -48,16 +48,16 @@ export async function readTurso(
   lacksSecret = false,
 ): Promise<Turso | string | undefined> {
   if (environment.object) return undefined;
-  const questions = lacksSecret ? [...QUESTIONS, ...ABOUT_SECRETS] : QUESTIONS;
-  const requests = [...questions.map((sql) => ({ type: 'execute', stmt: { sql } })), { type: 'close' }];
-  const { status, body, error } = await ask<{ results: Result[] }>(
+  const queries = lacksSecret ? [...STATE_QUERIES, ...SECRET_QUERIES] : STATE_QUERIES;
+  const requests = [...queries.map((sql) => ({ type: 'execute', stmt: { sql } })), { type: 'close' }];
+  const { status, body, error } = await requestJson<{ results: Result[] }>(
     `${readSettings(environment).databaseUrl}/v2/pipeline`,
     token,
     { requests },
   );
   if (networkAdvice(error))
     return `Nothing was uploaded: the database cannot be reached (${error}). ${networkAdvice(error)}.`;
-  const results = questions.map((_, at) => body.results?.[at]);
+  const results = queries.map((_, at) => body.results?.[at]);
   if (
     !results.every(
       (result) => result?.response?.result?.rows || /no such (table|column)/.test(result?.error?.message ?? ''),
@@ -71,7 +71,8 @@ export async function readTurso(
   const [hasMails, hasFiles, isOpen, createdAt, ids, sample] = results.map(
     (result) => result?.response?.result?.rows?.[0]?.[0]?.value,
   );
-  const other = createdAt && environment.others().find((each) => readKept(each).databaseCreatedAt === createdAt);
+  const other =
+    createdAt && environment.others().find((each) => readDeployedFile(each).databaseCreatedAt === createdAt);
   if (other) return `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.`;
   const [keyIds, recipient] = [ids?.split(','), sample && JSON.parse(sample)];
   return {
@@ -86,12 +87,12 @@ export async function readTurso(
 
 /** Returns the database's `createdAt`. */
 export async function migrateTurso(environment: Environment, url: string, token: string): Promise<string | undefined> {
-  const said = await migrate(url, token).catch(({ message }: Error) => {
+  const output = await migrate(url, token).catch(({ message }: Error) => {
     throw new Failure(
       `${message}.\n${message.includes('DATABASE_TOKEN') ? newToken(environment) : `Then run \`${environment.command('deploy')}\` again.`}`,
     );
   });
-  sayPart('database', said);
+  sayPart('database', output);
   const turso = await readTurso(environment, token);
   if (typeof turso === 'string') throw new Failure(turso);
   return turso?.createdAt;

@@ -10,11 +10,11 @@ import { readTurso } from './database.ts';
 import { findEnvironment } from './environment.ts';
 import { appSteps } from './events.ts';
 import { type Facts, readFacts } from './facts.ts';
-import { isAnyBackup, isBackup } from './move.ts';
+import { awaitsAnyBackup, awaitsBackup } from './move.ts';
 import { makePlan, type Plan } from './plan.ts';
 import { whoGetsMail } from './recipients.ts';
-import { isCi, Missing } from './secret-plan.ts';
-import { askFor, keptPath } from './secrets.ts';
+import { isCi, MissingSecret } from './secret-plan.ts';
+import { deployedFilePath, promptForSecret } from './secrets.ts';
 import { checkNoneIsPlain, checkPlaceholders, checkWiring, loadEnvFiles, readSettings } from './settings.ts';
 import { type Deploying, STEPS, untilItWorks } from './steps.ts';
 import { obstacleOf } from './worker.ts';
@@ -51,7 +51,7 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   // This comes before the plan, which may refuse a change because the Worker has not answered.
   const obstacle = obstacleOf(facts.health);
   if (obstacle) sayPart('warning', `the Worker's address ${obstacle}`);
-  const plan = await planWithAnswers(facts);
+  const plan = await planWithPrompts(facts);
   const settings = readSettings(environment);
   checkWiring(environment, settings);
 
@@ -67,16 +67,16 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
     id: randomUUID(),
     waitMs: Number(wait) * 1_000,
     url: settings.publicUrl ?? '',
-    left: [],
+    manualSteps: [],
   };
   for (const [step] of plan.steps) await STEPS[step](deploying);
   const troubles = await untilItWorks(deploying);
   sayPart('worker', `the new version at ${deploying.url} answers, and reaches its database`);
-  sayNext(deploying, troubles);
+  printNextSteps(deploying, troubles);
 }
 
 /** Makes the plan. On a terminal, it asks for each secret that is missing. */
-async function planWithAnswers(facts: Facts): Promise<Plan> {
+async function planWithPrompts(facts: Facts): Promise<Plan> {
   const { environment, shell, kept } = facts;
   const lacksSecret = ['KEY_SECRETS', 'RECIPIENT_SECRET'].some((name) => !facts.secretNames.includes(name));
   for (;;) {
@@ -85,14 +85,17 @@ async function planWithAnswers(facts: Facts): Promise<Plan> {
     try {
       return makePlan(facts, (secrets) => readSettings(environment, secrets, facts.secretNames));
     } catch (error) {
-      if (!(error instanceof Missing && process.stdin.isTTY)) throw error;
-      shell[error.secret] = await askFor(`${error.secret} (${error.source}): `);
+      if (!(error instanceof MissingSecret && process.stdin.isTTY)) throw error;
+      shell[error.secret] = await promptForSecret(`${error.secret} (${error.source}): `);
       if (!shell[error.secret]) throw error;
     }
   }
 }
 
-function sayNext({ environment, secrets, terms, running, shell, url, left, due }: Deploying, troubles: string[]): void {
+function printNextSteps(
+  { environment, secrets, terms, running, shell, url, manualSteps, due }: Deploying,
+  troubles: string[],
+): void {
   const [{ kept }, where] = [secrets, `--env ${environment.title}`];
   const hasTokens = kept.producerToken && kept.operatorToken && secrets.origins.PRODUCER_TOKENS !== 'shell';
   for (const trouble of troubles.filter((each) => each.endsWith('_without_token')))
@@ -104,7 +107,7 @@ function sayNext({ environment, secrets, terms, running, shell, url, left, due }
   const tokens = bound ? "Sealpost's own secrets and tokens" : 'The tokens of your app and of its operators';
   if (hasTokens)
     say(
-      `\n${tokens} are in ${keptPath(environment)}. Keep a copy in a safe place: Cloudflare does not show them again.`,
+      `\n${tokens} are in ${deployedFilePath(environment)}. Keep a copy in a safe place: Cloudflare does not show them again.`,
     );
   else if (troubles.includes('producer_door_closed'))
     say(
@@ -114,13 +117,13 @@ function sayNext({ environment, secrets, terms, running, shell, url, left, due }
     say(
       `\n${tokens} are with whoever deployed it first or added them. \`npx sealpost token add ${where}\` makes more.`,
     );
-  for (const steps of left) say(`\nLeft to do at the provider. ${steps}`);
-  if (troubles.includes('database_closed') && isBackup(terms.awaited)) {
-    const which = isAnyBackup(terms.awaited) ? 'your newest backup' : 'the backup that closed the former database';
+  for (const steps of manualSteps) say(`\nLeft to do at the provider. ${steps}`);
+  if (troubles.includes('database_closed') && awaitsBackup(terms.awaited)) {
+    const which = awaitsAnyBackup(terms.awaited) ? 'your newest backup' : 'the backup that closed the former database';
     const restore = `It takes no mail until ${which} is restored. With the name of that file, run:\n  npx sealpost restore --file mail.db ${where}`;
     const leave = `To start empty, run \`${environment.command('deploy')} --leave-mails\`: earlier suppressions are lost then, and repeated requests are second mails.`;
     // A script must not take it for a deployment that works.
-    if (isAnyBackup(terms.awaited) && (terms.loss || terms.awaited === running?.vars.AWAITED_BACKUP))
+    if (awaitsAnyBackup(terms.awaited) && (terms.loss || terms.awaited === running?.vars.AWAITED_BACKUP))
       throw new Failure(`The Worker was uploaded, but lacks its earlier mails. ${restore}\n${leave}`);
     say(`\n${restore}`);
     if (terms.awaited === running?.vars.AWAITED_BACKUP)
@@ -131,7 +134,7 @@ function sayNext({ environment, secrets, terms, running, shell, url, left, due }
   }
   const who = whoGetsMail(environment);
   if (who) sayPart('recipients', who);
-  const key = hasTokens ? `producerToken of ${keptPath(environment)}` : "the app's token";
+  const key = hasTokens ? `producerToken of ${deployedFilePath(environment)}` : "the app's token";
   if (bound) say(`\nNo token is needed for ${bound}: a binding to ${environment.config.name} is enough to send.`);
   else
     say(
@@ -139,7 +142,7 @@ function sayNext({ environment, secrets, terms, running, shell, url, left, due }
     );
   for (const { service, entrypoint = 'the default export' } of environment.handlers)
     say(`Events go to ${entrypoint} of ${service}, over a binding and without a secret.`);
-  for (const endpoint of environment.endpoints) say(`\n${appSteps(environment, endpoint, secrets.knowsEndpoints)}`);
+  for (const endpoint of environment.endpoints) say(`\n${appSteps(environment, endpoint, secrets.hasSigningSecrets)}`);
   const retried = environment.handlers.length > 0 ? ' Events that it cannot take are tried again for a day.' : '';
   if (due) say(`\nLeft to do: the app ${due.worker} ${due.why}.${retried} ${howToDeploy(due)}`);
   say(`\nThen send a first mail through it:\n  ${environment.command('check')}`);

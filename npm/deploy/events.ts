@@ -1,7 +1,7 @@
 // What a person must do so that the Worker, and then the app, hear what became of each mail.
 import { withVariables } from '../lib/shell.mjs';
 import type { Endpoint, Environment } from './environment.ts';
-import { keptPath } from './secrets.ts';
+import { deployedFilePath } from './secrets.ts';
 
 /** The events of Cloudflare Email Service. */
 export const EVENTS = ['delivered', 'deferred', 'bounced', 'rejected', 'failed', 'complained'].map(
@@ -53,7 +53,7 @@ Have its events brought to the Worker${zoneId ? '' : ". The zone's id stands in 
 export function appSteps(environment: Environment, { name, url }: Endpoint, isKept: boolean): string {
   const part = name ? `after "${name}:"` : 'without a name';
   const place = isKept
-    ? `is in ${keptPath(environment)}: in APP_WEBHOOK_SECRETS, the whsec_… ${part}`
+    ? `is in ${deployedFilePath(environment)}: in APP_WEBHOOK_SECRETS, the whsec_… ${part}`
     : 'is with whoever added that endpoint';
   return `Events go to ${url ?? 'the service binding APP_WEBHOOK'}. The secret with which that app verifies them ${place}.`;
 }

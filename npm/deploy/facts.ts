@@ -7,9 +7,9 @@ import { type AppFacts, readAppFacts } from './app/facts.ts';
 import type { Turso } from './database.ts';
 import { databaseName, type Environment, filesAt } from './environment.ts';
 import { isCi } from './secret-plan.ts';
-import { adminTokens, type Kept, readKept } from './secrets.ts';
+import { adminTokens, type DeployedFile, readDeployedFile } from './secrets.ts';
 import type { Listing } from './tokens/token.ts';
-import { type Answer, ask, askAsAdmin, type Health } from './worker.ts';
+import { type Health, type JsonResponse, requestJson, requestWithTokens } from './worker.ts';
 
 /** Where the mails of a database have gone, and the variables of the version that took them over. */
 export interface Move {
@@ -58,7 +58,7 @@ export interface Facts {
   /** The command's environment variables, and what a person has typed. */
   shell: Record<string, string | undefined>;
   /** This machine's file, which may be old or empty. */
-  kept: Kept;
+  kept: DeployedFile;
   now: number;
   subdomain: string | undefined;
   /** Those of its queues that exist. */
@@ -67,7 +67,7 @@ export interface Facts {
   hasBucket: boolean | undefined;
   bucketFault: string | undefined;
   /** What `/health` has answered at the address of `running`, or else at the project's. */
-  health: Answer<Health>;
+  health: JsonResponse<Health>;
   /** Those of the Worker with its name; nothing if there is no such Worker. */
   bindings: Binding[] | undefined;
   secretNames: string[];
@@ -89,12 +89,12 @@ export async function readFacts(environment: Environment, account: Account, flag
   const secretNames = await account.secretNames();
   const [api, kept, { config }, isAddressNew] = [
     await account.api(),
-    readKept(environment),
+    readDeployedFile(environment),
     environment,
     lacksAddress(environment),
   ];
   const subdomain = await api.subdomain();
-  if (isAddressNew && api.fault && !ownDomainOf(environment)) api.untold("the account's workers.dev subdomain");
+  if (isAddressNew && api.fault && !ownDomainOf(environment)) api.failUnread("the account's workers.dev subdomain");
   if (isAddressNew) config.vars.PUBLIC_URL = addressOf(environment, subdomain);
   const queues = await api.queues(config.queues.consumers.map(({ queue }) => queue));
   const bindings = await api.bindings(config.name);
@@ -105,11 +105,11 @@ export async function readFacts(environment: Environment, account: Account, flag
   let running: Running | undefined;
   for (const name of new Set([...readers, config.name, remembered].flatMap((each) => each ?? []))) {
     const bound = name === config.name ? bindings : await api.bindings(name);
-    if (bound && isSealpost(bound)) running ??= await asked(runningOf(name, bound), environment, api, kept);
+    if (bound && isSealpost(bound)) running ??= await withAdminState(runningOf(name, bound), environment, api, kept);
   }
   const newest = running && runningOf(running.name, (await api.bindings(running.name, 'newest')) ?? []);
   const url = (running && (running.vars.PUBLIC_URL ?? kept.workerUrl)) ?? environment.variable('PUBLIC_URL') ?? '';
-  const health = await ask<Health>(`${url.trim().replace(/\/+$/, '')}/health`);
+  const health = await requestJson<Health>(`${url.trim().replace(/\/+$/, '')}/health`);
   const shell = Object.fromEntries(
     Object.entries(process.env).map(([name, value]) => [name, value?.trim() || undefined]),
   );
@@ -152,17 +152,22 @@ export function runningOf(name: string, bindings: Binding[]): Running {
   };
 }
 
-async function asked(running: Running, environment: Environment, api: Api, kept: Kept): Promise<Running> {
+async function withAdminState(
+  running: Running,
+  environment: Environment,
+  api: Api,
+  kept: DeployedFile,
+): Promise<Running> {
   const [tokens, migrationTag] = [adminTokens(kept), await api.migrationTag(running.name)];
   const urls = [running.vars.PUBLIC_URL ?? kept.workerUrl, environment.variable('PUBLIC_URL')].flatMap(
     (url) => url?.trim().replace(/\/+$/, '') || [],
   );
   for (const url of tokens.length > 0 ? new Set(urls) : []) {
-    const { status, body } = await askAsAdmin<State>(`${url}/v1/backup/state`, tokens, {});
+    const { status, body } = await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {});
     // The version before, or another Worker, would tell of another database.
     if (status !== 200 || body.isClosed === undefined || (body.deployment ?? undefined) !== running.vars.DEPLOYMENT_ID)
       continue;
-    const listed = (await askAsAdmin<Listing>(`${url}/v1/tokens`, tokens)).body;
+    const listed = (await requestWithTokens<Listing>(`${url}/v1/tokens`, tokens)).body;
     return {
       ...running,
       migrationTag,

@@ -23,7 +23,8 @@ export async function explainMissingEvent({ environment, from }: Deployment, rec
   try {
     loadEnvFiles(environment.name);
     const api = await new Account(environment, { isDeploying: false }).api();
-    if (!(await api.emailSubscription(queue, domain))) return api.fault ? api.untold('its subscriptions') : unconnected;
+    if (!(await api.emailSubscription(queue, domain)))
+      return api.fault ? api.failUnread('its subscriptions') : unconnected;
     if (await api.isVerifiedDestination(addressIn(recipient))) return { isExpected: true, advice: VERIFIED };
     const advice = `The events of ${domain} are subscribed. See in Cloudflare's dashboard whether that subscription or the queue ${queue} is paused, or give the mail more time with --wait.`;
     return { isExpected: false, advice };

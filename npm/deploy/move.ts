@@ -11,7 +11,7 @@ const FIRST_DEPLOYMENT_MS = 86_400_000;
 /** How `AWAITED_BACKUP` begins where the Worker starts without earlier mails, and where it waits for whichever backup there is. */
 const MARKS = { 'leave-mails': 'none_', 'await-backup': 'any_' };
 
-export interface Terms {
+export interface DatabasePlan {
   /** Its `DATABASE_EPOCH` and its `AWAITED_BACKUP`. */
   epoch: number;
   awaited: string | undefined;
@@ -22,9 +22,10 @@ export interface Terms {
 }
 
 /** Whether the Worker takes no mail with this `AWAITED_BACKUP`. */
-export const isBackup = (awaited: string | undefined): boolean => awaited?.startsWith(MARKS['leave-mails']) === false;
+export const awaitsBackup = (awaited: string | undefined): boolean =>
+  awaited?.startsWith(MARKS['leave-mails']) === false;
 
-export const isAnyBackup = (awaited: string | undefined): boolean =>
+export const awaitsAnyBackup = (awaited: string | undefined): boolean =>
   awaited?.startsWith(MARKS['await-backup']) ?? false;
 
 /** The version whose database has the mails. Fails where the deployed and the newest one differ in that, and nothing shows which is right. */
@@ -56,11 +57,11 @@ export function isAddressTaken({ status, body, error }: Facts['health']): boolea
   return [200, 404].includes(status) || ['ENOTFOUND', 'ERR_INVALID_URL'].includes(error ?? '') ? false : undefined;
 }
 
-export function planTerms(facts: Facts, turso: Turso | undefined): Terms {
+export function planDatabase(facts: Facts, turso: Turso | undefined): DatabasePlan {
   const { environment, running, flag, kept, now } = facts;
   const [state, epoch] = [running?.state, Number(running?.vars.DATABASE_EPOCH ?? 0)];
   const next = Math.max(now, epoch + 1, (state?.move?.epoch ?? 0) + 1);
-  const anew = (how: keyof typeof MARKS): Terms => ({
+  const anew = (how: keyof typeof MARKS): DatabasePlan => ({
     epoch: next,
     awaited: MARKS[how] + randomBytes(12).toString('hex'),
   });
@@ -103,7 +104,7 @@ If it fails again, add --await-backup after a deletion, or --leave-mails for a f
   if (canRetire && state.expects && !isInUse)
     return { epoch: next, awaited: state.expects, retire: { backup: state.expects } };
   // The database that was taken for lost has been found.
-  if (canRetire && state.expects && isAnyBackup(state.expects))
+  if (canRetire && state.expects && awaitsAnyBackup(state.expects))
     return { epoch: next, awaited: undefined, retire: { backup: state.expects } };
   if (state && !state.holdsData && !state.isClosed) return { ...anew('leave-mails'), ...(canRetire && { retire: {} }) };
   throw new Failure(whyNot(facts, running, isAlias));
@@ -144,10 +145,14 @@ ${leave}`;
 }
 
 /** Fails where wrangler.toml has Cloudflare delete or give away the object, unless Turso is seen to have taken over. */
-export function checkObjectStays({ environment, running }: Facts, turso: Turso | undefined, { awaited }: Terms): void {
+export function checkObjectStays(
+  { environment, running }: Facts,
+  turso: Turso | undefined,
+  { awaited }: DatabasePlan,
+): void {
   if (
     !running ||
-    (running.database === environment.database && turso?.isOpen && (turso.hasMails || !isBackup(awaited)))
+    (running.database === environment.database && turso?.isOpen && (turso.hasMails || !awaitsBackup(awaited)))
   )
     return;
   const { migrations = [], exports = {} } = environment.config;

@@ -2,7 +2,7 @@
 import type { Environment } from './environment.ts';
 import { cloudflareSteps, resendSteps } from './events.ts';
 import { connectCloudflare, connectResend, moveResend } from './providers.ts';
-import type { Secrets } from './secret-plan.ts';
+import type { SecretPlan } from './secret-plan.ts';
 import { sesSteps } from './ses.ts';
 import type { Deploying } from './steps.ts';
 
@@ -10,14 +10,14 @@ export interface Needs {
   /** The secrets that a person must bring: where each is found, and how it looks. */
   secrets?: Record<string, { source: string; form: string }>;
   /** Secrets that may come with those, and are worthless with others. */
-  extras?: string[];
+  optionalSecrets?: string[];
   /** Those that are refused under `[vars]`. */
   neverPlain?: string[];
   /** The provider reports mails to it as delivered, and nobody gets them. */
   testAddress?: string;
   /** The reasons of a pause that other `secrets` may cure. */
   secretsFail?: RegExp;
-  warning?(secrets: Secrets, environment: Environment): string | undefined;
+  warning?(secrets: SecretPlan, environment: Environment): string | undefined;
   /** How a person connects its events. A provider that has none lacks this. */
   eventSteps?(environment: Environment, url: string, from: string): string;
   beforeUpload?(deploying: Deploying): Promise<void>;
@@ -60,7 +60,7 @@ export const NEEDS: Record<string, Needs> = {
       AWS_ACCESS_KEY_ID: { source: `the access key ${AWS_KEY}`, form: '…' },
       AWS_SECRET_ACCESS_KEY: { source: `the secret access key ${AWS_KEY}`, form: '…' },
     },
-    extras: ['AWS_SESSION_TOKEN'],
+    optionalSecrets: ['AWS_SESSION_TOKEN'],
     neverPlain: ['AWS_SECRET_ACCESS_KEY', 'AWS_SESSION_TOKEN'],
     testAddress: 'success@simulator.amazonses.com',
     secretsFail: /unauthorized/,

@@ -4,10 +4,17 @@ import { checkSubdomain } from './address.ts';
 import { type AppPlan, planApp } from './app/plan.ts';
 import type { Turso } from './database.ts';
 import { type Facts, isSealpost } from './facts.ts';
-import { checkObjectStays, isAddressTaken, isBackup, planTerms, type Terms, versionWithMails } from './move.ts';
+import {
+  awaitsBackup,
+  checkObjectStays,
+  type DatabasePlan,
+  isAddressTaken,
+  planDatabase,
+  versionWithMails,
+} from './move.ts';
 import { addedPlacement } from './placement.ts';
-import { isCi, isWorkersBuilds, Secrets } from './secret-plan.ts';
-import { keptPath } from './secrets.ts';
+import { isCi, isWorkersBuilds, SecretPlan } from './secret-plan.ts';
+import { deployedFilePath } from './secrets.ts';
 import type { Settings } from './settings.ts';
 import { tokenFindings } from './tokens/findings.ts';
 
@@ -20,8 +27,8 @@ export interface Plan extends AppPlan {
   /** In their order, each with what it does. */
   steps: [Step, string][];
   warnings: string[];
-  secrets: Secrets;
-  terms: Terms;
+  secrets: SecretPlan;
+  terms: DatabasePlan;
   /** Whether mails have files in R2, so that the Worker cannot go without its bucket. */
   hasFiles: boolean;
 }
@@ -33,13 +40,13 @@ export function makePlan(read: Facts, settingsWith: (secrets: Record<string, str
   const { environment, running, shell, turso, health } = facts;
   checkSubdomain(environment, facts.subdomain);
   const app = planApp(facts);
-  const secrets = new Secrets(facts, settingsWith({}));
+  const secrets = new SecretPlan(facts, settingsWith({}));
   if (typeof turso === 'string') throw new Failure(turso);
-  const terms = planTerms(facts, turso);
+  const terms = planDatabase(facts, turso);
   checkObjectStays(facts, turso, terms);
   const hasFiles = checkFilesStay(facts, turso, terms);
-  secrets.addLasting(earlierMails(facts, turso, terms));
-  if (turso?.hasMails) secrets.checkLasting(turso);
+  secrets.addHashSecrets(earlierMails(facts, turso, terms));
+  if (turso?.hasMails) secrets.checkHashSecrets(turso);
   const secretNames = [...facts.secretNames, ...Object.keys(secrets.upload)];
   const tokens = tokenFindings(environment, { runningVars: running?.vars, secretNames, listing: running?.listing });
   if (tokens.refusals.length > 0) throw new Failure(`${tokens.refusals.join('\n')}\nNothing was uploaded.`);
@@ -50,14 +57,14 @@ export function makePlan(read: Facts, settingsWith: (secrets: Record<string, str
 Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md says how.`);
   if (generated && isCi(shell))
     warnings.push(
-      `this looks like CI, and only ${keptPath(environment)} will have ${generated}. Cloudflare does not show them again, and apps and restores need them: save that file, or pass your own (docs/ci.md)`,
+      `this looks like CI, and only ${deployedFilePath(environment)} will have ${generated}. Cloudflare does not show them again, and apps and restores need them: save that file, or pass your own (docs/ci.md)`,
     );
   if (!running && !terms.awaited && !turso?.hasMails && isAddressTaken(health) === undefined)
     warnings.push(
       `PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`,
     );
   if (terms.loss) warnings.push(`${terms.loss}. So it stays closed until a backup is restored`);
-  if (!running && (turso?.hasMails || isBackup(terms.awaited)))
+  if (!running && (turso?.hasMails || awaitsBackup(terms.awaited)))
     warnings.push(
       'the new Worker has only the first two tokens, even if those had been removed: add the others with their former names and rules',
     );
@@ -97,7 +104,7 @@ ${same}`);
 function checkFilesStay(
   { environment, running, kept, flag }: Facts,
   turso: Turso | undefined,
-  { awaited }: Terms,
+  { awaited }: DatabasePlan,
 ): boolean {
   const stays = running?.database === environment.database;
   const ofRunning = running?.state?.holdsFiles ?? Boolean(running?.filesAt);
@@ -113,28 +120,28 @@ function checkFilesStay(
     !present ||
     present === environment.filesAt ||
     kept.filesCopied === `${present} to ${environment.filesAt}` ||
-    (!stays && isBackup(awaited))
+    (!stays && awaitsBackup(awaited))
   )
     return true;
   throw new Failure(`Mails in the database have files in ${present}, and the Worker would look for them in ${environment.filesAt}. Nothing was uploaded.
-Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and add "filesCopied": "${present} to ${environment.filesAt}" to ${keptPath(environment)}. Then ${again}.`);
+Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and add "filesCopied": "${present} to ${environment.filesAt}" to ${deployedFilePath(environment)}. Then ${again}.`);
 }
 
 /** Why the deployment has, or will get, mails that were recorded with earlier secrets. */
 function earlierMails(
   { environment, running }: Facts,
   turso: Turso | undefined,
-  { awaited, loss }: Terms,
+  { awaited, loss }: DatabasePlan,
 ): string | undefined {
   if (turso?.hasMails) return "The database has mails already. If it is another environment's, take a new one.";
   if (loss) return `${loss}. If it has never had mails, run \`${environment.command('deploy')} --leave-mails\`.`;
-  if (isBackup(awaited)) return 'The Worker waits for a backup.';
+  if (awaitsBackup(awaited)) return 'The Worker waits for a backup.';
   return running?.isObject && running.database === environment.database
     ? "The Worker's Durable Object may have mails already."
     : undefined;
 }
 
-function namesFrom({ origins }: Secrets, origin: string): string {
+function namesFrom({ origins }: SecretPlan, origin: string): string {
   return Object.keys(origins)
     .filter((name) => origins[name] === origin)
     .join(', ');
@@ -142,13 +149,17 @@ function namesFrom({ origins }: Secrets, origin: string): string {
 
 function stepsOf(
   { environment, isAddressNew, queues, running, secretNames }: Facts,
-  secrets: Secrets,
-  terms: Terms,
+  secrets: SecretPlan,
+  terms: DatabasePlan,
   { deferred, due }: AppPlan,
 ): Plan['steps'] {
   const { config, bucket, database } = environment;
   const joined = (parts: unknown[]): string => parts.filter(Boolean).join('; ');
-  const origins = { shell: 'from this shell', file: `from ${keptPath(environment)}`, generated: 'newly generated' };
+  const origins = {
+    shell: 'from this shell',
+    file: `from ${deployedFilePath(environment)}`,
+    generated: 'newly generated',
+  };
   const given = Object.entries(origins).map(
     ([origin, how]) => namesFrom(secrets, origin) && `${namesFrom(secrets, origin)} ${how}`,
   );
@@ -174,13 +185,13 @@ function stepsOf(
     region && `placed in ${region}, since wrangler.toml has no [${environment.table('placement')}]`,
     unbound && `without the binding ${unbound}, since there is no Worker ${missing} yet: its events wait`,
     running && changed.length > 0 && `this changes ${changed.join(', ')}`,
-    isBackup(terms.awaited) &&
+    awaitsBackup(terms.awaited) &&
       terms.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0) &&
       'it is closed until that database has the backup',
   ]);
   const migrate = !environment.object && `bring the schema of ${database} up to date`;
   // With new tables, the running version would take mail into the emptied database.
-  const migratesLast = running?.database === database && isBackup(terms.awaited);
+  const migratesLast = running?.database === database && awaitsBackup(terms.awaited);
   const verbs = {
     run: 'run `npm run deploy` for',
     ask: 'offer to run `npm run deploy` for',
@@ -212,6 +223,6 @@ function stepsOf(
 }
 
 /** The variables that an upload adds. The Worker takes an empty one for unset. */
-export function variablesOf({ epoch, awaited = '' }: Terms, id: string): Record<string, string> {
+export function variablesOf({ epoch, awaited = '' }: DatabasePlan, id: string): Record<string, string> {
   return { DEPLOYMENT_ID: id, DATABASE_EPOCH: String(epoch), AWAITED_BACKUP: awaited };
 }

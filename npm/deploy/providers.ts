@@ -12,9 +12,9 @@ import {
   resendSteps,
   sendingStep,
 } from './events.ts';
-import { writeKept } from './secrets.ts';
+import { writeDeployedFile } from './secrets.ts';
 import type { Deploying } from './steps.ts';
-import { ask } from './worker.ts';
+import { requestJson } from './worker.ts';
 
 /** The events of Resend that Sealpost reads. */
 const RESEND_EVENTS = [
@@ -50,18 +50,19 @@ export async function connectResend({ environment, secrets, running, url: worker
   if (secrets.has('WEBHOOK_SECRETS')) return;
   const [url, endpoint] = [webhooksOf(environment), resendEndpoint(workerUrl)];
   for (const key of [secrets.kept.RESEND_API_KEY, secrets.kept.RESEND_ACCOUNT_KEY]) {
-    const listed = key ? await ask<{ data: Webhook[] }>(`${url}?limit=100`, key) : undefined;
+    const listed = key ? await requestJson<{ data: Webhook[] }>(`${url}?limit=100`, key) : undefined;
     if (listed?.status !== 200) continue;
     // A deployment that was stopped may have made it.
     const known = listed.body.data?.find((webhook) => webhook.endpoint === endpoint && webhook.status !== 'disabled');
     const { body } = await (known
-      ? ask<Webhook>(`${url}/${known.id}`, key)
-      : ask<Webhook>(url, key, { endpoint, events: RESEND_EVENTS }));
+      ? requestJson<Webhook>(`${url}/${known.id}`, key)
+      : requestJson<Webhook>(url, key, { endpoint, events: RESEND_EVENTS }));
     if (!body.signing_secret) return;
     const lacking = known ? RESEND_EVENTS.filter((event) => !body.events?.includes(event)) : [];
     if (
       lacking.length > 0 &&
-      (await ask(`${url}/${known?.id}`, key, { events: [...(body.events ?? []), ...lacking] }, 'PATCH')).status !== 200
+      (await requestJson(`${url}/${known?.id}`, key, { events: [...(body.events ?? []), ...lacking] }, 'PATCH'))
+        .status !== 200
     )
       return;
     // One that was there may be another deployment's, under a mistaken PUBLIC_URL. Without its id it is never moved.
@@ -87,10 +88,10 @@ export async function moveResend({ environment, secrets, url: workerUrl }: Deplo
   let isMoved = false;
   for (const key of [RESEND_API_KEY, RESEND_ACCOUNT_KEY]) {
     if (id && key)
-      isMoved ||= (await ask(`${webhooksOf(environment)}/${id}`, key, { endpoint }, 'PATCH')).status === 200;
+      isMoved ||= (await requestJson(`${webhooksOf(environment)}/${id}`, key, { endpoint }, 'PATCH')).status === 200;
   }
   secrets.kept.webhookEndpoint = endpoint;
-  writeKept(environment, secrets.kept);
+  writeDeployedFile(environment, secrets.kept);
   if (!isMoved)
     return `The Worker's address has changed. At https://resend.com/webhooks, its webhook to ${former} must now lead to\n  ${endpoint}`;
   sayPart('events', `Resend's webhook now leads to ${endpoint}`);

@@ -32,9 +32,9 @@ export async function createQueues(account: Account, environment: Environment, e
 /** The plan shows only when a queue is made, so a project that an earlier release fitted to it has no `DATABASE_LIMIT_MB`. */
 export function freePlanWarnings({ object, config }: Environment): string[] {
   const isFitted = config.queues.consumers.some(({ max_batch_size: size }) => size === FREE_MAX.max_batch_size);
-  const cure = `set DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB} on that plan, and to 10000 on a paid one`;
+  const remedy = `set DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB} on that plan, and to 10000 on a paid one`;
   return object && isFitted && !('DATABASE_LIMIT_MB' in config.vars)
-    ? [`wrangler.toml has the batches of the free plan, whose database is smaller: ${cure}`]
+    ? [`wrangler.toml has the batches of the free plan, whose database is smaller: ${remedy}`]
     : [];
 }
 
@@ -52,9 +52,9 @@ function fitFreePlan(environment: Environment): void {
     ({ max_batch_size: size = 0 }) => size > FREE_MAX.max_batch_size,
   );
   if (isTooLarge || Number(fitted.variable('SUBREQUEST_BUDGET')) > FREE_MAX.SUBREQUEST_BUDGET) {
-    const cure = `set max_batch_size of each consumer to ${FREE_MAX.max_batch_size} and SUBREQUEST_BUDGET to ${FREE_MAX.SUBREQUEST_BUDGET} in wrangler.toml`;
+    const remedy = `set max_batch_size of each consumer to ${FREE_MAX.max_batch_size} and SUBREQUEST_BUDGET to ${FREE_MAX.SUBREQUEST_BUDGET} in wrangler.toml`;
     throw new Failure(
-      `Your account is on Cloudflare's free plan: ${cure}, and run \`${environment.command('deploy')}\` again.`,
+      `Your account is on Cloudflare's free plan: ${remedy}, and run \`${environment.command('deploy')}\` again.`,
     );
   }
   if (fitted.object && !(Number(fitted.variable('DATABASE_LIMIT_MB')) <= FREE_MAX.DATABASE_LIMIT_MB))

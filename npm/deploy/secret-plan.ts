@@ -6,7 +6,7 @@ import { withSecrets } from '../lib/webhook.mjs';
 import type { Turso } from './database.ts';
 import type { Facts } from './facts.ts';
 import { needsOf } from './needs.ts';
-import { type Kept, keptPath } from './secrets.ts';
+import { type DeployedFile, deployedFilePath } from './secrets.ts';
 import type { Settings } from './settings.ts';
 import { sha256 } from './tokens/token.ts';
 
@@ -36,27 +36,27 @@ export const isCi = (shell: Facts['shell']): boolean =>
   );
 
 /** A person has to bring a secret. On a terminal they are asked for it. */
-export class Missing extends Failure {
+export class MissingSecret extends Failure {
   secret = '';
   source = '';
 }
 
-export class Secrets {
+export class SecretPlan {
   readonly upload: Record<string, string> = {};
   /** Where each of those comes from. */
   readonly origins: Record<string, 'shell' | 'file' | 'generated'> = {};
   /** This machine's file as it is written before the upload. */
-  readonly kept: Kept;
+  readonly kept: DeployedFile;
   readonly warnings: string[] = [];
   /** Whether that file has the endpoints' secrets that the Worker signs with. */
-  knowsEndpoints = false;
+  hasSigningSecrets = false;
   readonly #facts: Facts;
 
   constructor(facts: Facts, settings: Settings) {
     [this.#facts, this.kept] = [facts, { ...facts.kept }];
-    this.#bring(settings);
-    this.#signEvents();
-    for (const kind of ['producer', 'operator']) this.#firstToken(kind);
+    this.#addCredentials(settings);
+    this.#addSigningSecrets();
+    for (const kind of ['producer', 'operator']) this.#addFirstToken(kind);
   }
 
   /** Whether the Worker has this secret after the upload. */
@@ -65,24 +65,24 @@ export class Secrets {
   }
 
   /** Adds the two that recorded mails depend on, unless the Worker has them. `hasMails` says why new ones will not do. */
-  addLasting(hasMails: string | undefined): void {
+  addHashSecrets(hasMails: string | undefined): void {
     const { environment, shell, kept } = this.#facts;
     const both = Object.entries({ KEY_SECRETS: 'keySecrets', RECIPIENT_SECRET: 'recipientSecret' });
     for (const [name, key] of both.filter(([each]) => !this.has(each))) {
       if (hasMails && !shell[name] && !kept[key])
         throw new Failure(`${hasMails}
 Its mails were recorded with ${name}, which is neither at Cloudflare nor on this machine. With a new one, a repeated request would be a second mail. Nothing was uploaded.
-Whoever deployed it first has keySecrets and recipientSecret in ${keptPath(environment)}. With those, run:
+Whoever deployed it first has keySecrets and recipientSecret in ${deployedFilePath(environment)}. With those, run:
   ${withVariables({ KEY_SECRETS: '…', RECIPIENT_SECRET: '…' }, environment.command('deploy'))}`);
       if (shell[name] && kept[key] && shell[name] !== kept[key])
-        throw new Failure(`${name} of this shell is not ${key} of ${keptPath(environment)}, and earlier mails and backups need the right one. Nothing was uploaded.
+        throw new Failure(`${name} of this shell is not ${key} of ${deployedFilePath(environment)}, and earlier mails and backups need the right one. Nothing was uploaded.
 Unset the variable, or keep a copy of that file and remove the entry.`);
       this.#set(name, shell[name] ?? kept[key] ?? `${name === 'KEY_SECRETS' ? 'k1:' : ''}${random('base64')}`, key);
     }
   }
 
   /** Compares those two with the newest mail at Turso. No restore follows that would. */
-  checkLasting({ keyIds = [], recipient }: Turso): void {
+  checkHashSecrets({ keyIds = [], recipient }: Turso): void {
     const [{ environment, running, flag }, { KEY_SECRETS: keys, RECIPIENT_SECRET: secret }] = [
       this.#facts,
       this.upload,
@@ -116,9 +116,9 @@ If they are lost, or you have retired that secret since, \`${environment.command
     this.kept[key] = value;
   }
 
-  #bring(settings: Settings): void {
+  #addCredentials(settings: Settings): void {
     const { environment, shell, running } = this.#facts;
-    const take = (name: string, source?: string, forms = { [name]: '…' }): void => {
+    const addSecret = (name: string, source?: string, forms = { [name]: '…' }): void => {
       // A name cannot be a variable and a secret at once, and a key's id may be either.
       if (environment.variable(name)) return;
       // An optional secret that a running Worker lacks may have been deleted on purpose.
@@ -128,7 +128,7 @@ If they are lost, or you have retired that secret since, \`${environment.command
       // The database is read and migrated from here, so its token is needed even where the Worker has one.
       if (source && !(name === 'DATABASE_TOKEN' ? this.kept[name] : this.has(name)))
         throw Object.assign(
-          new Missing(
+          new MissingSecret(
             `${name} is missing: ${source}. Then run:\n  ${withVariables(forms, environment.command('deploy'))}`,
           ),
           {
@@ -138,25 +138,25 @@ If they are lost, or you have retired that secret since, \`${environment.command
         );
     };
     if (!environment.object) {
-      take('DATABASE_TOKEN', `\`turso db tokens create ${environment.config.name}\` prints it`);
+      addSecret('DATABASE_TOKEN', `\`turso db tokens create ${environment.config.name}\` prints it`);
       if (running?.database !== environment.database) this.#set('DATABASE_TOKEN', this.kept.DATABASE_TOKEN ?? '');
     }
-    for (const { secrets = {}, extras = [], warning } of needsOf(settings)) {
+    for (const { secrets = {}, optionalSecrets = [], warning } of needsOf(settings)) {
       const forms = Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));
-      for (const [name, { source }] of Object.entries(secrets)) take(name, source, forms);
-      for (const name of extras) {
+      for (const [name, { source }] of Object.entries(secrets)) addSecret(name, source, forms);
+      for (const name of optionalSecrets) {
         if (Object.keys(secrets).some((each) => shell[each])) delete this.kept[name];
-        take(name);
+        addSecret(name);
       }
       this.warnings.push(...[warning?.(this, environment) ?? []].flat());
     }
-    take(
+    addSecret(
       'RESEND_ACCOUNT_KEY',
       settings.needsAccountKey
         ? 'the rule resend= needs a key with full access, from https://resend.com/api-keys'
         : undefined,
     );
-    take('WEBHOOK_SECRETS');
+    addSecret('WEBHOOK_SECRETS');
     // An app that sends through Sealpost has a variable of the same name.
     const key = this.upload.RESEND_API_KEY;
     if (key && (key.startsWith('producer_') || key === shell.SEALPOST_PRODUCER_TOKEN))
@@ -166,7 +166,7 @@ If they are lost, or you have retired that secret since, \`${environment.command
   }
 
   /** Cloudflare shows no secret, so a list grows only from a copy that was passed, or that the Worker confirms by its hash. */
-  #signEvents(): void {
+  #addSigningSecrets(): void {
     const { environment, shell, kept, running } = this.#facts;
     const [given, hash, { endpoints }] = [
       shell[APP_WEBHOOK],
@@ -186,11 +186,11 @@ If they are lost, or you have retired that secret since, \`${environment.command
       throw new Failure(
         `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
       );
-    this.knowsEndpoints = Boolean(given) || isCurrent;
-    if (this.knowsEndpoints && list && (given || !this.has(APP_WEBHOOK) || sha256(list) !== hash))
+    this.hasSigningSecrets = Boolean(given) || isCurrent;
+    if (this.hasSigningSecrets && list && (given || !this.has(APP_WEBHOOK) || sha256(list) !== hash))
       this.#set(APP_WEBHOOK, list);
     if (
-      !this.knowsEndpoints &&
+      !this.hasSigningSecrets &&
       (served.length < endpoints.length || (known && sha256(list) !== (hash ?? kept.appWebhookSha256)))
     )
       this.warnings.push(
@@ -198,7 +198,7 @@ If they are lost, or you have retired that secret since, \`${environment.command
       );
   }
 
-  #firstToken(kind: string): void {
+  #addFirstToken(kind: string): void {
     const { environment, shell, kept, secretNames } = this.#facts;
     const [stem, key] = [`${kind.toUpperCase()}_TOKEN`, `${kind}Token`];
     if (secretNames.some((name) => name.startsWith(stem)) || environment.variable(`${stem}S`)) return;

@@ -8,17 +8,17 @@ import { Failure, say } from '../lib/say.mjs';
 import type { Environment } from './environment.ts';
 
 /** What this machine keeps of a deployment: its secrets, and notes such as `workerUrl`. Another machine may have changed any of it. */
-export type Kept = Record<string, string | undefined>;
+export type DeployedFile = Record<string, string | undefined>;
 
 /** The file of an environment, as a path from here. */
-export function keptPath({ name }: Environment): string {
+export function deployedFilePath({ name }: Environment): string {
   return relative(process.cwd(), join(stackHome, `deployed${name && `-${name}`}.json`));
 }
 
-export function readKept(environment: Environment): Kept {
-  const path = keptPath(environment);
+export function readDeployedFile(environment: Environment): DeployedFile {
+  const path = deployedFilePath(environment);
   try {
-    return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8').replace(/^\ufeff/, '')) as Kept) : {};
+    return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8').replace(/^\ufeff/, '')) as DeployedFile) : {};
   } catch {
     throw new Failure(
       `${path} cannot be read as JSON. Repair it, or restore your copy: it has the secrets of ${environment.title}.`,
@@ -26,18 +26,18 @@ export function readKept(environment: Environment): Kept {
   }
 }
 
-export function writeKept(environment: Environment, kept: Kept): void {
+export function writeDeployedFile(environment: Environment, kept: DeployedFile): void {
   mkdirSync(stackHome, { recursive: true, mode: 0o700 });
-  writeFileSync(keptPath(environment), `${JSON.stringify(kept, null, 2)}\n`, { mode: 0o600 });
+  writeFileSync(deployedFilePath(environment), `${JSON.stringify(kept, null, 2)}\n`, { mode: 0o600 });
 }
 
 /** The tokens on this machine that may be an admin's. The kept one may have been removed from another machine. */
-export function adminTokens(kept: Kept): string[] {
+export function adminTokens(kept: DeployedFile): string[] {
   return [kept.operatorToken, process.env.SEALPOST_OPERATOR_TOKEN].flatMap((token) => token || []);
 }
 
 /** Asks for a secret without showing it. */
-export async function askFor(question: string): Promise<string> {
+export async function promptForSecret(question: string): Promise<string> {
   process.stdout.write(question);
   const unseen = new Writable({ write: (_chunk, _encoding, done) => done() });
   const lines = createInterface({ input: process.stdin, output: unseen, terminal: true });

@@ -10,15 +10,15 @@ import { deployApp } from './app/script.ts';
 import { uploadWithBucket } from './bucket.ts';
 import { migrateTurso } from './database.ts';
 import type { Facts } from './facts.ts';
-import { isBackup } from './move.ts';
+import { awaitsBackup } from './move.ts';
 import { needsOf } from './needs.ts';
 import { type Plan, type Step, variablesOf } from './plan.ts';
 import { createQueues } from './queues.ts';
 import { isWorkersBuilds } from './secret-plan.ts';
-import { adminTokens, writeKept } from './secrets.ts';
+import { adminTokens, writeDeployedFile } from './secrets.ts';
 import type { Settings } from './settings.ts';
 import { sha256 } from './tokens/token.ts';
-import { type Answer, ask, askAsAdmin, faultOf, type Health } from './worker.ts';
+import { faultOf, type Health, type JsonResponse, requestJson, requestWithTokens } from './worker.ts';
 
 /** Time between two questions to a Worker that does not answer yet. */
 const POLL_MS = 2_000;
@@ -33,7 +33,7 @@ export interface Deploying extends Facts, Plan {
   /** Without `PUBLIC_URL`, it is empty until the upload. */
   url: string;
   /** What a person has to do at the providers. */
-  left: string[];
+  manualSteps: string[];
 }
 
 export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void> = {
@@ -48,19 +48,26 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
   async secrets(deploying) {
     const { environment, settings, secrets, terms, running, now } = deploying;
     for (const { beforeUpload } of settings.publicUrl ? needsOf(settings) : []) await beforeUpload?.(deploying);
-    writeKept(environment, { ...secrets.kept, firstBegunAt: running || terms.awaited ? undefined : String(now) });
+    writeDeployedFile(environment, {
+      ...secrets.kept,
+      firstBegunAt: running || terms.awaited ? undefined : String(now),
+    });
   },
 
   queues: ({ account, environment, queues }) => createQueues(account, environment, queues),
 
   // No database is open. The former one names its successor, so any machine can go on.
   async retire({ environment, running, terms: { epoch, awaited = null, retire }, kept }) {
-    const order = {
+    const request = {
       deployment: running?.state?.deployment,
       move: { epoch, to: environment.database, awaited },
       ...retire,
     };
-    const { status, body, error } = await askAsAdmin(`${running?.url}/v1/backup/retire`, adminTokens(kept), order);
+    const { status, body, error } = await requestWithTokens(
+      `${running?.url}/v1/backup/retire`,
+      adminTokens(kept),
+      request,
+    );
     if (status !== 200)
       throw new Failure(
         `The Worker did not give up its database (${body.code ?? error ?? status}). Nothing was uploaded; run the command again.`,
@@ -70,40 +77,40 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
   // Cloudflare has all that the next plan needs.
   async upload(deploying) {
     const { environment, account, secrets, terms, running, id } = deploying;
-    if (!(await isAsRead(deploying)))
+    if (!(await isUnchangedSincePlan(deploying)))
       throw new Failure(
         'Somebody has changed the Worker since the plan was made. Nothing was uploaded; run the command again.',
       );
     const upload = { secrets: secrets.upload, vars: variablesOf(terms, id), deferred: deploying.deferred };
     const hosts = await uploadWithBucket(account, environment, upload, deploying.hasFiles).catch(async (error) => {
-      const tell = (step: string): Promise<unknown> =>
-        askAsAdmin(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.kept), { epoch: terms.epoch });
-      if (terms.retire && (await isAsRead(deploying).catch(() => false)))
-        for (const step of running?.state?.isClosed ? ['unretire'] : ['unretire', 'reopen']) await tell(step);
+      const runStep = (step: string): Promise<unknown> =>
+        requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.kept), { epoch: terms.epoch });
+      if (terms.retire && (await isUnchangedSincePlan(deploying).catch(() => false)))
+        for (const step of running?.state?.isClosed ? ['unretire'] : ['unretire', 'reopen']) await runStep(step);
       throw error;
     });
     deploying.url ||= `https://${hosts[0]}`;
-    const list = secrets.knowsEndpoints && secrets.kept.APP_WEBHOOK_SECRETS;
+    const list = secrets.hasSigningSecrets && secrets.kept.APP_WEBHOOK_SECRETS;
     const noted = {
       workerUrl: deploying.url,
       worker: environment.config.name,
       filesAt: environment.filesAt,
       database: environment.database,
     };
-    writeKept(
+    writeDeployedFile(
       environment,
       Object.assign(secrets.kept, noted, { firstBegunAt: undefined }, list && { appWebhookSha256: sha256(list) }),
     );
     sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
     await until(deploying, () => undefined);
     // A database that an earlier deployment has left is closed. The Worker opens it only if it is empty.
-    if (terms.awaited && !isBackup(terms.awaited) && terms.awaited !== running?.vars.AWAITED_BACKUP)
-      await askAsAdmin(`${deploying.url}/v1/backup/reopen`, adminTokens(secrets.kept), { deployment: id });
+    if (terms.awaited && !awaitsBackup(terms.awaited) && terms.awaited !== running?.vars.AWAITED_BACKUP)
+      await requestWithTokens(`${deploying.url}/v1/backup/reopen`, adminTokens(secrets.kept), { deployment: id });
   },
 
   async events(deploying) {
     for (const { afterUpload } of needsOf(deploying.settings))
-      deploying.left.push(...[(await afterUpload?.(deploying)) ?? []].flat());
+      deploying.manualSteps.push(...[(await afterUpload?.(deploying)) ?? []].flat());
   },
 
   // The app sends, and its events wait. The next run finds the app, and leaves it alone.
@@ -122,10 +129,10 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
     const [api, again] = [await account.api(), environment.command('deploy')];
     for (const { binding, service } of deferred) {
       if (await api.deployed(service)) continue;
-      const cure =
+      const remedy =
         due?.worker === service ? howToDeploy(due) : 'Deploy that app, or correct its name in wrangler.toml.';
       throw new Failure(
-        `The Worker was uploaded, but without ${binding}, since Cloudflare has no Worker ${service}. Its events wait. ${cure} Then run:\n  ${again}`,
+        `The Worker was uploaded, but without ${binding}, since Cloudflare has no Worker ${service}. Its events wait. ${remedy} Then run:\n  ${again}`,
       );
     }
     if (
@@ -140,7 +147,7 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
 
   // The Worker gives an event up after a day. Without this step, its alarm asks a person to do the same.
   async retry({ environment, url, secrets }) {
-    const { status } = await askAsAdmin(`${url}/v1/webhook/retry`, adminTokens(secrets.kept), {
+    const { status } = await requestWithTokens(`${url}/v1/webhook/retry`, adminTokens(secrets.kept), {
       note: 'deploy has bound the app',
     });
     const byHand = `those that have waited for more than a day need \`npx sealpost retry-events --env ${environment.title}\``;
@@ -148,7 +155,7 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
   },
 };
 
-async function isAsRead({ account, environment, bindings }: Deploying): Promise<boolean> {
+async function isUnchangedSincePlan({ account, environment, bindings }: Deploying): Promise<boolean> {
   const shown = (all: Facts['bindings']): string => String(all?.map(({ name, text }) => `${name}=${text}`).sort());
   return shown(await (await account.api()).bindings(environment.config.name)) === shown(bindings);
 }
@@ -157,7 +164,7 @@ async function isAsRead({ account, environment, bindings }: Deploying): Promise<
 export async function untilItWorks(deploying: Deploying): Promise<string[]> {
   const { url, terms, shell } = deploying;
   const expected = [
-    isBackup(terms.awaited) ? 'database_closed' : '',
+    awaitsBackup(terms.awaited) ? 'database_closed' : '',
     isWorkersBuilds(shell) ? 'producer_door_closed' : '',
   ];
   const { troubles = [] } = await until(deploying, (health) => faultOf(url, health, ...expected));
@@ -167,11 +174,11 @@ export async function untilItWorks(deploying: Deploying): Promise<string[]> {
 /** Asks until the uploaded version itself answers without a fault. For a while the version before may answer, or nothing. */
 async function until(
   { environment, url, id, waitMs }: Deploying,
-  faultIn: (health: Answer<Health>) => string | undefined,
+  faultIn: (health: JsonResponse<Health>) => string | undefined,
 ): Promise<Partial<Health>> {
   const another = `another Sealpost answers at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
-  for (let deadline = Date.now() + waitMs, tries = 0; ; tries += 1) {
-    const health = await ask<Health>(`${url}/health`);
+  for (let deadline = Date.now() + waitMs, attempts = 0; ; attempts += 1) {
+    const health = await requestJson<Health>(`${url}/health`);
     const [isOurs, isNew] = [
       health.body.deployment === id,
       health.status === 0 && health.error !== BOT_CHALLENGE ? '. A new name can take some minutes to work' : '',
@@ -190,7 +197,7 @@ async function until(
       throw new Failure(
         `The Worker was uploaded, but ${fault}.\nThen run \`${environment.command('deploy')}\` again; --wait gives it more seconds.`,
       );
-    if (tries % 10 === 0)
+    if (attempts % 10 === 0)
       sayPart('worker', `waiting up to ${Math.ceil((deadline - Date.now()) / 1_000)} s for the new version at ${url}`);
     await sleep(POLL_MS);
   }

@@ -3,13 +3,13 @@ import { exchange } from '../lib/http.mjs';
 import { networkAdvice } from '../lib/network.mjs';
 
 /** How long one answer may take. */
-const ANSWER_MS = 15_000;
+const TIMEOUT_MS = 15_000;
 
 /** The most that is read of an answer: something else than Sealpost may be at the address. */
-const ANSWER_BYTES_MAX = 1_000_000;
+const RESPONSE_BYTES_MAX = 1_000_000;
 
 /** An answer. `status` is 0 where there was none, and `error` then has the system's code; `body` is empty unless it is a JSON object. */
-export interface Answer<Body> {
+export interface JsonResponse<Body> {
   status: number;
   body: Partial<Body> & { code?: string; detail?: string };
   error?: string;
@@ -38,12 +38,12 @@ const FATAL: Record<string, string> = {
 };
 
 /** One request, by default a POST where it has a body. It never fails. */
-export async function ask<Body>(
+export async function requestJson<Body>(
   url: string,
   token?: string,
   body?: unknown,
   method = body ? 'POST' : 'GET',
-): Promise<Answer<Body>> {
+): Promise<JsonResponse<Body>> {
   const headers = {
     'content-type': 'application/json',
     'user-agent': 'sealpost',
@@ -53,8 +53,8 @@ export async function ask<Body>(
     method,
     headers,
     body: body ? JSON.stringify(body) : undefined,
-    timeoutMs: ANSWER_MS,
-    bytesMax: ANSWER_BYTES_MAX,
+    timeoutMs: TIMEOUT_MS,
+    bytesMax: RESPONSE_BYTES_MAX,
   };
   try {
     const { status, text } = (await exchange(url, request)) as { status: number; text: string };
@@ -65,17 +65,17 @@ export async function ask<Body>(
 }
 
 /** The same with each of these tokens, until one is not refused. */
-export async function askAsAdmin<Body>(
+export async function requestWithTokens<Body>(
   url: string,
   [token, ...others]: string[],
   body?: unknown,
-): Promise<Answer<Body>> {
-  const answer = await ask<Body>(url, token, body);
-  return [401, 403].includes(answer.status) && others.length > 0 ? askAsAdmin(url, others, body) : answer;
+): Promise<JsonResponse<Body>> {
+  const response = await requestJson<Body>(url, token, body);
+  return [401, 403].includes(response.status) && others.length > 0 ? requestWithTokens(url, others, body) : response;
 }
 
 /** What has kept a request for `/health` from the Worker, with the cure; nothing if there is no sign of that. */
-export function obstacleOf({ status, error }: Pick<Answer<Health>, 'status' | 'error'>): string | undefined {
+export function obstacleOf({ status, error }: Pick<JsonResponse<Health>, 'status' | 'error'>): string | undefined {
   if (networkAdvice(error)) return `cannot be reached (${error}). ${networkAdvice(error)}`;
   if (status !== 403) return undefined;
   return "is refused (403) by something other than Sealpost. If a firewall rule or Cloudflare Access guards this host, it must let this command, apps and providers' webhooks pass";
@@ -84,7 +84,7 @@ export function obstacleOf({ status, error }: Pick<Answer<Health>, 'status' | 'e
 /** Why the Worker that gave this answer to `/health` cannot take a mail; nothing where it can, but for the `expected` troubles. */
 export function faultOf(
   url: string,
-  { status, body, error }: Answer<Health>,
+  { status, body, error }: JsonResponse<Health>,
   ...expected: (string | undefined)[]
 ): string | undefined {
   if (body.code?.startsWith('setting')) return `${url} answers 503 to everything: ${body.detail}`;

@@ -34,13 +34,13 @@ function play(seed, seen, trace) {
   const openOnes = () => [
     ...new Set(world.versions.filter((each) => !world.state(each).isClosed).map((each) => world.databaseOf(each))),
   ];
-  const answering = () => one([world.deployed, world.deployed, one(world.versions)]);
+  const responding = () => one([world.deployed, world.deployed, one(world.versions)]);
 
   function deploy(machine) {
     const options = {
-      late: answering(),
+      late: responding(),
       isDown: one([0, 0, 0, 0, 0, 0, 0, 1]),
-      diesAt: one([0, 0, 0, 0, 0, 'queues', 'upload']),
+      crashesAt: one([0, 0, 0, 0, 0, 'queues', 'upload']),
     };
     const { running } = world.facts(machine, options);
     // Where the running version cannot close its database, the plan warns of this flag.
@@ -96,7 +96,7 @@ function play(seed, seen, trace) {
     },
   ];
   function restore() {
-    const version = answering();
+    const version = responding();
     const result = world.open(version, one([undefined, files.at(-1), files.at(-1), one(files)]));
     note(`restore ${result ?? (world.state(version).move ? 'into a moved database' : 'refused')}`);
     if (result === 'paused') accepted = [];
@@ -108,7 +108,7 @@ function play(seed, seen, trace) {
       for (const { mails } of openOnes()) accepted.push(mails[mails.push(draws) - 1]);
     },
     function backup() {
-      files.push(...[world.close(answering()) ?? []].flat());
+      files.push(...[world.close(responding()) ?? []].flat());
     },
     function rollback() {
       world.deployed = one(world.versions);
@@ -298,9 +298,9 @@ test('Workers Builds takes its empty Worker, and generates no token', () => {
 
 test('the check after a deployment waits for a probe, and stops at a pause that is in force', async (context) => {
   let state;
-  const answerOf = () =>
+  const responseOf = () =>
     JSON.stringify(state ? { pausedFor: '*', items: [{ scope: '*', state }] } : { pausedFor: null, items: [] });
-  const { url, close } = await serve('127.0.0.1:0', async (_call, answer) => answer.end(answerOf()));
+  const { url, close } = await serve('127.0.0.1:0', async (_call, response) => response.end(responseOf()));
   context.after(close);
   for (state of ['in_force', 'probing', undefined])
     assert.equal(await isFinal({ url }, { id: 'a', status: 'retry', cause: 'paused' }), state === 'in_force', state);

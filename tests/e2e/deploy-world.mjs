@@ -2,7 +2,7 @@
 // which a Worker opens and closes a database are those of src/api/backup/; tests/package/team.test.mjs runs the real ones.
 import { Environment } from '../../npm/deploy/environment.ts';
 import { runningOf } from '../../npm/deploy/facts.ts';
-import { isBackup } from '../../npm/deploy/move.ts';
+import { awaitsBackup } from '../../npm/deploy/move.ts';
 import { makePlan, variablesOf } from '../../npm/deploy/plan.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
 
@@ -50,7 +50,7 @@ export class World {
       version.running.vars,
     ];
     const pending = (!database.restored.includes(mark) && mark) || undefined;
-    const awaits = isBackup(pending) ? pending : undefined;
+    const awaits = awaitsBackup(pending) ? pending : undefined;
     return {
       awaits,
       holdsData: database.mails.length > 0,
@@ -170,12 +170,12 @@ export class World {
   }
 
   /** Makes the plan, and carries it out until it dies at the step `diesAt`. Throws a refusal. */
-  deploy(machine, { diesAt, ...options } = {}) {
+  deploy(machine, { crashesAt, ...options } = {}) {
     const facts = this.facts(machine, options);
     const [{ environment }, plan] = [facts, planOf(facts)];
     const { terms, secrets } = plan;
     for (const [step] of plan.steps) {
-      if (step === diesAt) break;
+      if (step === crashesAt) break;
       if (step === 'migrate') this.database(environment.database);
       if (step === 'secrets') machine.kept = { ...secrets.kept };
       if (step === 'queues') this.queues = ['outbox'];
@@ -189,7 +189,7 @@ export class World {
       Object.assign(
         machine.kept,
         { workerUrl: VARS.PUBLIC_URL },
-        secrets.knowsEndpoints && { appWebhookSha256: sha256(secrets.kept.APP_WEBHOOK_SECRETS ?? '') },
+        secrets.hasSigningSecrets && { appWebhookSha256: sha256(secrets.kept.APP_WEBHOOK_SECRETS ?? '') },
       );
     }
     return plan;

@@ -1,5 +1,5 @@
 // Cloudflare's API, with wrangler's login. The removal must not depend on the client in npm/deploy/, which is on trial.
-import { ask } from '../../npm/deploy/worker.ts';
+import { requestJson } from '../../npm/deploy/worker.ts';
 import { hide } from './report.ts';
 import type { Shell } from './shell.ts';
 
@@ -74,7 +74,7 @@ export class Account {
   /** A path without a leading slash is below the account. */
   async request<Result>(method: 'GET' | 'DELETE', path: string): Promise<Result> {
     const url = path.startsWith('/') ? API + path : `${API}/accounts/${this.#id}/${path}`;
-    const { status, body, error } = await ask<Envelope<Result>>(url, this.#token, undefined, method);
+    const { status, body, error } = await requestJson<Envelope<Result>>(url, this.#token, undefined, method);
     // A deletion may respond without a body.
     if (status >= 200 && status < 300 && (body.success ?? method === 'DELETE')) return body.result as Result;
     throw new ApiError(status, body.errors?.[0]?.message ?? error, body.errors?.[0]?.code);

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { appendFileSync, copyFileSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ask } from '../../npm/deploy/worker.ts';
+import { requestJson } from '../../npm/deploy/worker.ts';
 import type { Account } from './account.ts';
 import type { Plan } from './plan.ts';
 import { hide, hideSecrets } from './report.ts';
@@ -150,7 +150,7 @@ export class Deployment {
 }
 
 async function bodyOf<Body>(url: string, token: string | undefined): Promise<Body> {
-  const { status, body, error } = await ask(url, token);
+  const { status, body, error } = await requestJson(url, token);
   // `/health` has its whole body with a 503 too.
   if (status === 200 || 'troubles' in body) return body as Body;
   throw new Error(`${url} responds with status ${status} ${body.code ?? error ?? ''}`);

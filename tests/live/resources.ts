@@ -1,7 +1,7 @@
 // What a deployment can create, and its removal. A resource is the test's own only if it has one of these exact names,
 // and did not exist before. That also finds what a failed command has made without saying so.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ask } from '../../npm/deploy/worker.ts';
+import { requestJson } from '../../npm/deploy/worker.ts';
 import { type Account, ApiError } from './account.ts';
 import type { Deployment } from './deployment.ts';
 import { print } from './report.ts';
@@ -110,7 +110,7 @@ const bucketPaths: Finder = async (account, name) => {
 function resendWebhook(deployment: Deployment): Resource {
   const [key, endpoint] = [process.env.RESEND_API_KEY?.trim(), `${deployment.url}/v1/receipts/resend`];
   const deletion = (id: string) => async () => {
-    const { status, error } = await ask(`${WEBHOOKS}/${id}`, key, undefined, 'DELETE');
+    const { status, error } = await requestJson(`${WEBHOOKS}/${id}`, key, undefined, 'DELETE');
     if (![200, 204, 404].includes(status)) throw new ApiError(status, error);
   };
   return {
@@ -118,7 +118,7 @@ function resendWebhook(deployment: Deployment): Resource {
     async find() {
       if (deployment.kept.webhookId) return [deletion(deployment.kept.webhookId)];
       type Listed = { data: { id: string; endpoint: string }[] };
-      const { status, body, error } = await ask<Listed>(`${WEBHOOKS}?limit=100`, key);
+      const { status, body, error } = await requestJson<Listed>(`${WEBHOOKS}?limit=100`, key);
       // A key that may not list webhooks has not made one either.
       if ([400, 401, 403].includes(status)) return [];
       if (!body.data) throw new ApiError(status, error);

@@ -84,7 +84,7 @@ export async function startAccount(given = {}) {
         throw path.endsWith('/verify')
           ? new Refusal(401, 1000, 'Invalid API Token')
           : new Refusal(403, 9109, 'Invalid access token');
-      const result = await answer(account, request.method, path, searchParams, body);
+      const result = await respond(account, request.method, path, searchParams, body);
       const page = Array.isArray(result) && {
         result_info: { page: 1, per_page: 100, count: result.length, total_count: result.length, total_pages: 1 },
       };
@@ -100,7 +100,7 @@ export async function startAccount(given = {}) {
   });
 }
 
-async function answer(account, method, path, query, body) {
+async function respond(account, method, path, query, body) {
   const accounts = Array.from({ length: account.accounts }, (_, at) => ({
     id: String(at + 1).repeat(32),
     name: `Account ${at + 1}`,

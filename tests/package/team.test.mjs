@@ -22,9 +22,9 @@ async function teamProject(context) {
     init: `--env staging --database cloudflare --provider ses --from '${MAIL_FROM}'`,
   });
   const sent = [];
-  const ses = await serve('127.0.0.1:0', async (call, answer) => {
+  const ses = await serve('127.0.0.1:0', async (call, response) => {
     const [, name] = /(\w+)@example\.org/.exec(await bodyOf(call));
-    answer.end(JSON.stringify({ MessageId: `ses-${sent.push(name)}` }));
+    response.end(JSON.stringify({ MessageId: `ses-${sent.push(name)}` }));
   });
   context.after(ses.close);
   const edge = await project.edge('sealpost');

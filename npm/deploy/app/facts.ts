@@ -50,9 +50,9 @@ export async function readAppFacts(environment: Environment, api: Api): Promise<
 
 /** The app's environment that goes with ours: one that gets its events, or else sends through it, or else has its name. */
 export function configFor({ name, handlers, config: ours }: Environment, { configs }: LocalApp): AppConfig | undefined {
-  const hearing = configs.filter((config) => handlers.some(({ service }) => service === config.name));
+  const receiving = configs.filter((config) => handlers.some(({ service }) => service === config.name));
   const sending = configs.filter(({ services }) => services?.some(({ service }) => service === ours.name));
-  const bound = hearing.length > 0 ? hearing : sending;
+  const bound = receiving.length > 0 ? receiving : sending;
   return bound.find(({ env }) => env === name) ?? bound[0] ?? configs.find(({ env }) => env === name);
 }
 

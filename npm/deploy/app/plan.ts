@@ -41,7 +41,7 @@ export function planApp(facts: Facts): AppPlan {
   const deferred = environment.handlers.filter(({ service }) => workers[service] === null);
   const faults = [...handlerFaults(facts, deferred), ...(config ? appFaults(facts, app, config) : [])];
   if (faults.length > 0) throw new Failure(`${faults.join('\n')}\nNothing was uploaded.`);
-  const warnings = whatEnds(facts);
+  const warnings = checkRemovedBindings(facts);
   if (typeof local === 'string' && environment.usesBindings)
     warnings.push(`the app around this project is neither checked nor deployed: ${local}`);
   if (config?.pages_build_output_dir && environment.usesBindings)
@@ -97,7 +97,7 @@ function appFaults(
 }
 
 /** Names what the deployed version has for apps, and the project does not. Fails where an app loses its handler as a side effect. */
-function whatEnds({ environment: { config }, bindings = [], running }: Facts): string[] {
+function checkRemovedBindings({ environment: { config }, bindings = [], running }: Facts): string[] {
   const [former, next] = [
     bindings.flatMap(({ name, service }) => (service ? name : [])),
     config.services?.map(({ binding }) => binding) ?? [],
@@ -118,11 +118,11 @@ function whatEnds({ environment: { config }, bindings = [], running }: Facts): s
   const lost = ended.find(({ name, binding }) => name && isOnlyShared(binding));
   if (lost) {
     const own = `APP_EVENTS_${lost.name.toUpperCase().replaceAll('-', '_')}`;
-    const cure = after.boundApps.includes(lost.name)
+    const remedy = after.boundApps.includes(lost.name)
       ? `rename that binding to ${own} if ${lost.name} has mails=own in \`token list\`, or if APP_WEBHOOK_URL has a shared address. Otherwise keep it, and add a copy of it named ${own}`
       : `remove that binding too, with every other APP_EVENTS binding that leads to its Worker, or put ${lost.name} back into BINDING_APPS`;
     throw new Failure(`${lost.binding} would no longer be the handler of ${lost.name}, whose events could be lost or mixed with other apps'. Nothing was uploaded.
-In wrangler.toml, ${cure}.`);
+In wrangler.toml, ${remedy}.`);
   }
   return [
     ...ended.map(
@@ -143,7 +143,7 @@ export function dueApp({ environment, shell, app }: Facts): DueApp | undefined {
   const senders = sendersOf(config).filter(({ service }) => service === environment.config.name);
   const handlers = environment.handlers.filter(({ service }) => service === worker);
   if (deployed === undefined || senders.length + handlers.length === 0) return undefined;
-  const why = deployed ? whatLacks(deployed, senders, handlers) : 'does not exist yet';
+  const why = deployed ? describeMissing(deployed, senders, handlers) : 'does not exist yet';
   if (!why) return undefined;
   // Without Cloudflare's Vite plugin, an older wrangler ignores CLOUDFLARE_ENV, and would replace production.
   const fits = PLAIN_SCRIPT.test(commandsOf(scripts, 'deploy').join(' && ')) && (!env || hasCloudflarePlugin);
@@ -159,7 +159,11 @@ export function howToDeploy({ env }: DueApp): string {
   return `Build the app anew${env && ` for its environment ${env}`}, if it has a build, and deploy it as you usually do.`;
 }
 
-function whatLacks({ bindings, entrypoints }: Deployed, senders: Service[], handlers: Service[]): string | undefined {
+function describeMissing(
+  { bindings, entrypoints }: Deployed,
+  senders: Service[],
+  handlers: Service[],
+): string | undefined {
   // Cloudflare may leave the props out.
   const has = ({ service, props }: Service): boolean =>
     bindings.some(

@@ -3,9 +3,9 @@ import { Failure } from '../../lib/say.mjs';
 import { PLACEHOLDER } from '../../lib/settings.mjs';
 import { Account } from '../account.ts';
 import type { Environment } from '../environment.ts';
-import { adminTokens, keptPath, readKept, writeKept } from '../secrets.ts';
-import { ask, askAsAdmin, type Health } from '../worker.ts';
-import { idOf, isList, type Listing, type Place, sha256 } from './token.ts';
+import { adminTokens, deployedFilePath, readDeployedFile, writeDeployedFile } from '../secrets.ts';
+import { type Health, requestJson, requestWithTokens } from '../worker.ts';
+import { idOf, isList, type Listing, sha256, type TokenStore } from './token.ts';
 
 /** The project's address, since a colleague may have changed it; but the `kept` one while the project's is not yet this Worker's. */
 async function addressOf(environment: Environment, kept: string | undefined): Promise<string | undefined> {
@@ -15,12 +15,12 @@ async function addressOf(environment: Environment, kept: string | undefined): Pr
     return kept;
   if (!kept || kept === written) return written;
   // Without a token: anybody may be there.
-  return (await ask<Health>(`${written}/health`)).body.troubles ? written : kept;
+  return (await requestJson<Health>(`${written}/health`)).body.troubles ? written : kept;
 }
 
-export async function deployedPlace(environment: Environment): Promise<Place> {
+export async function deployedStore(environment: Environment): Promise<TokenStore> {
   const account = new Account(environment, { isDeploying: false });
-  const kept = readKept(environment);
+  const kept = readDeployedFile(environment);
   const url = await addressOf(environment, kept.workerUrl);
   const admins = adminTokens(kept);
   const command = (words: string): string => `npx sealpost ${words} --env ${environment.title}`;
@@ -36,19 +36,19 @@ export async function deployedPlace(environment: Environment): Promise<Place> {
       // wrangler would make an empty Worker to hold the secret.
       if (names.length === 0)
         throw new Failure(`${environment.title} is not deployed yet: run \`${environment.command('deploy')}\` first.`);
-      const answer = url ? await ask(`${url}/v1/tokens`) : undefined;
-      if (answer?.status === 404 && answer.body.code) throw new Failure(tooOld);
+      const response = url ? await requestJson(`${url}/v1/tokens`) : undefined;
+      if (response?.status === 404 && response.body.code) throw new Failure(tooOld);
       return names;
     },
     async list() {
       if (!url)
         return `The Worker's address is not known: set PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml.`;
-      const { status, body, error } = await askAsAdmin<Listing>(`${url}/v1/tokens`, admins);
+      const { status, body, error } = await requestWithTokens<Listing>(`${url}/v1/tokens`, admins);
       if (body.items) return { items: body.items, bound: body.bound ?? [], broken: body.broken ?? [] };
       if (status === 404 && body.code) return tooOld;
       if (status !== 401 && status !== 403)
         return `The Worker does not list its tokens (${body.code ?? error ?? status}): see ${url}/health.`;
-      return `The Worker at ${url} lists its tokens only to an admin, and neither ${keptPath(environment)} nor SEALPOST_OPERATOR_TOKEN has an admin's token.
+      return `The Worker at ${url} lists its tokens only to an admin, and neither ${deployedFilePath(environment)} nor SEALPOST_OPERATOR_TOKEN has an admin's token.
 Set that variable. Your login at Cloudflare is enough to make such a token:
   ${command('token add NAME --role admin')}`;
     },
@@ -64,7 +64,7 @@ Set that variable. Your login at Cloudflare is enough to make such a token:
     forget(hash) {
       const stale = ['producerToken', 'operatorToken'].filter((name) => sha256(kept[name] ?? '') === hash);
       for (const name of stale) delete kept[name];
-      if (stale.length > 0) writeKept(environment, kept);
+      if (stale.length > 0) writeDeployedFile(environment, kept);
     },
   };
 }

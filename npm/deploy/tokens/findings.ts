@@ -6,7 +6,7 @@ import {
   droppedFromToken,
   hasOwnSecret,
   idOf,
-  isReal,
+  isUsable,
   type Kind,
   type Listing,
   ownRulesOf,
@@ -55,8 +55,8 @@ const HOW_TO_LOOK = "With an admin's token in SEALPOST_OPERATOR_TOKEN, deploy ca
 export function tokenFindings({ config, title }: Pick<Environment, 'config' | 'title'>, facts: TokenFacts): Findings {
   const { runningVars, secretNames, listing } = facts;
   const [before, after] = [parseSettings(runningVars ?? {}), parseSettings(config.vars)];
-  const { refusals, warnings } = freedOperators(before, after, facts, title);
-  warnings.push(...freedApps(before, after, facts), ...newlyBound(before, after, facts));
+  const { refusals, warnings } = raisedOperators(before, after, facts, title);
+  warnings.push(...droppedAppRules(before, after, facts), ...newlyBound(before, after, facts));
   const isCertain = Boolean(listing) || !runningVars;
   // A list of hashes may also be a variable.
   const listed = [...(listing?.items ?? []), ...((after.tokens as Listing | null)?.items ?? [])];
@@ -86,10 +86,10 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
       const meant = nearestName(name, [...lost, ...unnamed]) ?? (hasSecret ? undefined : lost[0]);
       const lacks = `${setting} names ${name}, which has no token${isCertain ? '' : ' as far as the names of the secrets tell'}`;
       const add = `\`npx sealpost token add ${name} ${kind === 'app' ? '--app' : '--role ROLE'} --env ${title}\``;
-      const cure = `Correct the name, or run ${add}${runningVars ? '' : ' after a deployment without that entry'}${isCertain ? '' : `. ${HOW_TO_LOOK}`}`;
+      const remedy = `Correct the name, or run ${add}${runningVars ? '' : ' after a deployment without that entry'}${isCertain ? '' : `. ${HOW_TO_LOOK}`}`;
       if (isNew && (meant || listing))
-        refusals.push(`${lacks}${meant ? `, and ${meant} would have no entry there` : ''}. ${cure}`);
-      else warnings.push(`${lacks}. Until it has one, ${meanwhile}, and /health reports it. ${cure}`);
+        refusals.push(`${lacks}${meant ? `, and ${meant} would have no entry there` : ''}. ${remedy}`);
+      else warnings.push(`${lacks}. Until it has one, ${meanwhile}, and /health reports it. ${remedy}`);
     }
   }
   return { refusals, warnings };
@@ -110,12 +110,12 @@ function newlyBound(before: Parsed, after: Parsed, { runningVars, secretNames, l
 }
 
 /** Names each restriction of a token or of the running `PRODUCER_RULES` that will not hold. */
-function freedApps(before: Parsed, after: Parsed, { secretNames, listing }: TokenFacts): string[] {
+function droppedAppRules(before: Parsed, after: Parsed, { secretNames, listing }: TokenFacts): string[] {
   return [...new Set([...before.apps, ...after.apps].map(({ name }) => name))].flatMap((name) => {
     const [former, entry] = [before, after].map(({ apps }) => apps.find((app) => app.name === name)?.rules);
     const tokens =
       listing?.items.filter(
-        (token) => token.kind === 'app' && token.name === name && (isReal(token) || after.boundApps.includes(name)),
+        (token) => token.kind === 'app' && token.name === name && (isUsable(token) || after.boundApps.includes(name)),
       ) ?? [];
     const own = tokens.flatMap(
       ({ ownRules, namedIn, rules }) => ownRules ?? (namedIn.includes('PRODUCER_RULES') ? [] : rules),
@@ -136,7 +136,7 @@ function freedApps(before: Parsed, after: Parsed, { secretNames, listing }: Toke
 }
 
 /** Names everybody whose role rises, and refuses where a token is known to rise only because its rule is gone. */
-function freedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts, title: string): Findings {
+function raisedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts, title: string): Findings {
   const { refusals, warnings }: Findings = { refusals: [], warnings: [] };
   const entryOf = (name: string) => after.operators.find((other) => other.name === name);
   const operators = listing?.items.filter(({ kind }) => kind === 'operator') ?? [];
@@ -144,7 +144,9 @@ function freedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts, 
   const first = operators.find(({ secret }) => secret === 'OPERATOR_TOKENS');
   const roleless = operators
     .filter((token) => token !== first || token.name !== idOf(token.hash))
-    .filter((token) => isReal(token) && ownRulesOf(token) === '' && token.namedIn.length === 0 && !entryOf(token.name));
+    .filter(
+      (token) => isUsable(token) && ownRulesOf(token) === '' && token.namedIn.length === 0 && !entryOf(token.name),
+    );
   for (const { name, role, rank, isToken } of before.operators) {
     const entry = entryOf(name) ?? entryOf(name.replace(/^.*@/, '@'));
     if (entry && entry.rank > rank) {
@@ -163,7 +165,7 @@ function freedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts, 
         );
       continue;
     }
-    const own = tokens.filter(isReal).map(ownRulesOf);
+    const own = tokens.filter(isUsable).map(ownRulesOf);
     const roles = own.flatMap((rules) =>
       rules === undefined ? [] : parseSettings({ OPERATOR_RULES: `${name}: ${rules || 'role=admin'}` }).operators,
     );

@@ -7,9 +7,9 @@ import { Failure } from '../../lib/say.mjs';
 import { loadSecrets, loadTokens, tokensFolder } from '../../lib/secrets.mjs';
 import { devVariablesPath } from '../../lib/wrangler.mjs';
 import { Environment } from '../environment.ts';
-import { isList, listingFrom, type Place, sha256 } from './token.ts';
+import { isList, listingFrom, sha256, type TokenStore } from './token.ts';
 
-export function localPlace(): Place {
+export function localStore(): TokenStore {
   const { vars } = new Environment('').config;
   mkdirSync(tokensFolder(stackHome), { recursive: true, mode: 0o700 });
   const { producerToken, operatorToken } = loadSecrets(stackHome);

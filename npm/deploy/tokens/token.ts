@@ -30,7 +30,7 @@ export interface Listing {
 }
 
 /** Where tokens are: at a deployment, or in the local stack's folder. */
-export interface Place {
+export interface TokenStore {
   title: string;
   /** The Worker's address, if it is known. */
   url: string | undefined;
@@ -54,7 +54,7 @@ export interface Place {
 }
 
 /** Marks a hash for which no token exists. */
-const NOBODYS = '0'.repeat(32);
+const PLACEHOLDER_MARK = '0'.repeat(32);
 
 /** How the Worker's settings and the tokens of each kind begin. */
 export const PREFIX = { app: 'PRODUCER', operator: 'OPERATOR' } as const;
@@ -69,12 +69,12 @@ export const isList = (secret: string): boolean => /^(PRODUCER|OPERATOR)_TOKENS$
 export const isBound = ({ namedIn }: Token): boolean => namedIn.includes('BINDING_APPS');
 
 /** Whether somebody has it. */
-export const isReal = ({ hash }: Token): boolean => !hash.includes(NOBODYS);
+export const isUsable = ({ hash }: Token): boolean => !hash.includes(PLACEHOLDER_MARK);
 
 /** What keeps the name, the id and the rules of a removed token, and admits nobody. Its end is random, because a hash signs sessions. */
 export const placeholderOf = (token: Token): Token => ({
   ...token,
-  hash: (idOf(token.hash) + NOBODYS + randomBytes(32).toString('hex')).slice(0, token.hash.length),
+  hash: (idOf(token.hash) + PLACEHOLDER_MARK + randomBytes(32).toString('hex')).slice(0, token.hash.length),
 });
 
 /** The rules in a token's own secret, as far as the Worker tells. */
@@ -103,7 +103,7 @@ export const droppedFromToken = (name: string, dropped: string[]): string =>
   `the app ${name} loses ${dropped.join(' ')} of its token: an entry in PRODUCER_RULES replaces all of a token's rules. If you did not mean to raise or drop that limit, write it into that entry`;
 
 /** Rules in one spelling, so that they can be compared. */
-export function plainRules(rules: string): string {
+export function normalizeRules(rules: string): string {
   const sorted = (rule: string): string => rule.replace(/(?<==).*/, (list) => list.split(',').sort().join(','));
   const words = rules.replace(/\s*,\s*/g, ',').match(/\S+/g) ?? [];
   return words.map(sorted).sort().join(' ');

@@ -1,6 +1,6 @@
 // What is said about the mails that a removed token leaves behind.
-import { askAsAdmin } from '../worker.ts';
-import type { Place } from './token.ts';
+import { requestWithTokens } from '../worker.ts';
+import type { TokenStore } from './token.ts';
 
 /** How far a purge counts. */
 const COUNTED_MAILS_MAX = 10_000;
@@ -8,16 +8,16 @@ const COUNTED_MAILS_MAX = 10_000;
 type Purged = Record<'purged' | 'remaining' | 'passedOver', number>;
 
 /** Counts an app's waiting mails with the dry run of a purge. `areHeld` if `per_day` keeps them all back now. */
-export async function aboutWaitingMails(place: Place, app: string, areHeld: boolean): Promise<string> {
+export async function aboutWaitingMails(store: TokenStore, app: string, areHeld: boolean): Promise<string> {
   const trial = { app, scope: 'all', limit: 1, dryRun: true, note: 'token removed' };
-  const answer = place.url
-    ? await askAsAdmin<Purged>(`${place.url}/v1/queues/main/purge`, place.admins, trial)
+  const response = store.url
+    ? await requestWithTokens<Purged>(`${store.url}/v1/queues/main/purge`, store.admins, trial)
     : undefined;
-  const { purged, remaining = 0, passedOver = 0, code } = answer?.body ?? {};
+  const { purged, remaining = 0, passedOver = 0, code } = response?.body ?? {};
   const advice = `${areHeld ? 'Its per_day holds them back until it has a token again' : 'Removing a token does not stop them'}. If the token has leaked, cancel them before you add another or change the app's rules, and repeat that until none remains. --recorded-from spares those from before the leak:
-  ${place.command(`purge --app=${app} --scope all --note "leaked token"`)}`;
+  ${store.command(`purge --app=${app} --scope all --note "leaked token"`)}`;
   if (purged === undefined)
-    return `Mails of ${app} may still wait: the Worker did not say how many (${code ?? answer?.error ?? answer?.status ?? 'it does not run'}). ${advice}`;
+    return `Mails of ${app} may still wait: the Worker did not say how many (${code ?? response?.error ?? response?.status ?? 'it does not run'}). ${advice}`;
   const mails = purged + remaining + passedOver;
   if (mails === 0) return `No mail of ${app} waits.`;
   const count = mails >= COUNTED_MAILS_MAX ? `at least ${COUNTED_MAILS_MAX}` : mails;
