@@ -60,7 +60,7 @@ export type OpenStatus =
   | 'processing'
   | 'retry';
 
-/** States in which nothing is owed any more. */
+/** States in which a mail has ended. */
 export type SettledStatus =
   | 'sent'
   | 'failed'
@@ -75,7 +75,7 @@ export type AskingStatus =
   | 'dead_letter'
   | 'unknown';
 
-/** What the provider said of a mail after it took it. */
+/** What the provider reported about a mail after accepting it. */
 export type Delivery =
   | 'scheduled'
   | 'sent'

@@ -1,5 +1,5 @@
-//! What the client for TypeScript knows of the Worker is written out from the Worker's own tables: a family, a word of a
-//! template or an error code that changes here changes the types of every app.
+//! Generates `client/src/schema.ts`, the TypeScript types for families, states and error codes, from the Worker's own
+//! definitions. Also checks that the client and the manual cover every field of a request for a mail.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -14,7 +14,7 @@ use crate::text::{read, renewed};
 
 const SCHEMA: &str = "client/src/schema.ts";
 
-/// The command that writes the file anew.
+/// The command that regenerates the file.
 const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs client::";
 
 #[test]
@@ -66,12 +66,7 @@ fn schema() -> String {
         "States in which a mail is still under way.",
         open,
     );
-    union(
-        &mut text,
-        "SettledStatus",
-        "States in which nothing is owed any more.",
-        settled,
-    );
+    union(&mut text, "SettledStatus", "States in which a mail has ended.", settled);
     union(
         &mut text,
         "AskingStatus",
@@ -81,7 +76,7 @@ fn schema() -> String {
     union(
         &mut text,
         "Delivery",
-        "What the provider said of a mail after it took it.",
+        "What the provider reported about a mail after accepting it.",
         delivery,
     );
     let mut causes = [sorted(Cause::ALL), sorted(ProviderCode::ALL)].concat();

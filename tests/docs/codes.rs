@@ -1,4 +1,5 @@
-//! The tables of codes in the docs, and the list that the contract tests go through, are written from the enums.
+//! Generates the manual's tables of codes from the enums in `src/mail/codes/`. Also generates `codes.json`, from which
+//! the contract tests learn which errors they must provoke.
 
 use std::collections::BTreeMap;
 
@@ -24,7 +25,7 @@ fn some_rows<C: Codes>(belongs: impl Fn(C) -> bool, middle: impl Fn(C) -> Option
     C::ROWS.iter().filter(|(_, codes)| belongs(codes[0])).map(row).collect()
 }
 
-/// Holds a document against these rows, each for the first table below its heading.
+/// Checks a page's generated tables. Each pair has a heading, and the expected rows of the first table below it.
 fn assert_tables(name: &str, tables: &[(&str, String)]) {
     let path = format!("docs/{name}");
     let mut document = read(&path);

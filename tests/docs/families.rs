@@ -1,4 +1,4 @@
-//! `docs/api.md` lists each family with its key and the data that its template takes.
+//! Checks that `docs/api.md` lists each family (kind of mail) of this repository with its key fields and template data.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +20,7 @@ fn data_members(family: &str) -> BTreeSet<String> {
 
 #[test]
 fn every_family_and_its_fields_are_described() {
-    let rows = table(&read("docs/api.md"), "## Families");
+    let rows = table(&read("docs/api.md"), "## Sample families");
     for family in families() {
         let name = format!("`{}`", family.name);
         let row = rows.iter().find(|row| row[0] == name);

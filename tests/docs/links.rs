@@ -1,10 +1,11 @@
-//! Links inside the repository lead somewhere.
+//! Checks that the links and file paths in the Markdown files exist, and that every page and reference section is
+//! linked.
 
 use std::path::Path;
 
 use crate::text::{files, read, root};
 
-/// Every Markdown file of ours: of the root, of docs and of the client.
+/// Returns the Markdown files of the repository's root, of `docs/` and of the client.
 fn documents() -> Vec<String> {
     let mut list = files("docs", "md");
     list.push("client/README.md".to_owned());
@@ -86,7 +87,23 @@ fn every_document_can_be_reached_from_the_readme() {
 }
 
 #[test]
-fn every_room_and_file_that_a_document_names_exists() {
+fn each_reference_page_lists_all_its_sections() {
+    for reader in ["app", "operator", "deployment"] {
+        let name = format!("docs/reference-{reader}.md");
+        let page = read(&name);
+        let (contents, sections) = page.split_at(page.find("\n## ").unwrap());
+        let listed = targets(contents);
+        for anchor in anchors(sections) {
+            assert!(
+                listed.contains(&format!("#{anchor}")),
+                "{name}: add #{anchor} to the contents"
+            );
+        }
+    }
+}
+
+#[test]
+fn every_folder_and_file_that_a_document_names_exists() {
     for name in documents() {
         for word in crate::text::ticked(&read(&name)) {
             let is_path = ["src/", "tests/", "scripts/", "docs/", "migrations/", "templates/"]

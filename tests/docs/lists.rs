@@ -1,4 +1,4 @@
-//! Lists that a document must keep complete: dependencies, faults of the provider model, tables.
+//! Checks that the manual's hand-written lists are complete: dependencies, the mock provider's faults, and table names.
 
 use std::collections::BTreeSet;
 
@@ -33,7 +33,7 @@ fn every_direct_dependency_says_why_it_is_there() {
 
 #[test]
 fn every_fault_of_the_provider_model_is_described_and_no_other() {
-    // serde's refusal of an unknown word names all that it knows.
+    // serde's error for an unknown variant lists all valid ones, which saves keeping a second list here.
     let refusal = serde_json::from_str::<FaultKind>("\"\"").unwrap_err().to_string();
     let (_, known) = refusal.split_once("expected one of").unwrap();
     let rows = table(&read("docs/local-stack.md"), "## Faults of the provider model");

@@ -1,5 +1,7 @@
-//! The documents against the code: what the code can do or say and a document leaves out is a failure here, and so is
-//! what a document promises and the code does not have.
+//! Checks that the manual agrees with the code: its lists are complete, its links work, and its generated parts are up
+//! to date.
+//!
+//! With `SEALPOST_RENEW=1`, these tests rewrite the generated files before they compare them.
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,
@@ -11,6 +13,7 @@
 
 mod client;
 mod codes;
+mod commands;
 mod families;
 mod links;
 mod lists;

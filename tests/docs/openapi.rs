@@ -17,7 +17,7 @@ const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs openapi::";
 const JSON: &str = "application/json";
 const FORM: &str = "application/x-www-form-urlencoded";
 
-/// The optional arguments that may not be null, with their operations.
+/// The optional arguments that may be left out but not be null, as (operation, argument).
 const NEVER_NULL: [(&str, &str); 4] = [
     ("suppress", "reason"),
     ("forget", "keepPledges"),
@@ -102,7 +102,8 @@ impl Types {
     }
 }
 
-/// Removes what only Rust needs: the widths of numbers, a schema for each word of an enum, and the line breaks of comments.
+/// Removes details that only matter in Rust: integer widths, a separate schema for each enum variant, and the line
+/// breaks of doc comments.
 fn simplify(schema: &mut Schema) {
     if schema.get("format").is_some_and(|format| format != "date-time") {
         schema.remove("format");
@@ -127,9 +128,11 @@ fn simplify(schema: &mut Schema) {
 
 fn bodies_of(method: Method, path: &str) -> Bodies {
     let name = format!("{} {path}", method.as_str());
-    bodies(&name).unwrap_or_else(|| panic!("name the type that {name} answers in src/api/schemas.rs"))
+    bodies(&name).unwrap_or_else(|| panic!("name the type that {name} returns in src/api/schemas.rs"))
 }
 
+/// Builds a route's `responses`: `schema` for `status` and the route's other statuses, and a problem document by
+/// default.
 fn responses(status: u16, bodies: &Bodies, schema: &Value, types: &mut Types) -> Value {
     let problem = json!({ "application/problem+json": { "schema": PROBLEM(&mut types.responses) } });
     let mut responses = json!({ "default": { "description": "Refused or failed", "content": problem } });
@@ -144,6 +147,7 @@ fn responses(status: u16, bodies: &Bodies, schema: &Value, types: &mut Types) ->
     responses
 }
 
+/// Describes a route that is not an operator's operation, such as `/v1/intents` or a dashboard page.
 fn described_route(route: &Route, types: &mut Types) -> Value {
     let placeholder = route.path.split(['{', '}']).nth(1).filter(|name| *name != "provider");
     let in_path = placeholder.map(|name| (name, "path", true));
@@ -206,6 +210,7 @@ fn described_route(route: &Route, types: &mut Types) -> Value {
     described
 }
 
+/// Describes an operator's operation from its entry in the catalogue.
 fn described(operation: &Operation, types: &mut Types) -> Value {
     let mut parameters = Vec::new();
     let mut schema = operation.schema();
@@ -223,7 +228,7 @@ fn described(operation: &Operation, types: &mut Types) -> Value {
             "required": in_path || argument.need == Need::Required,
             "schema": argument.schema(),
         }));
-        // What stands in the address does not stand in the body.
+        // An argument in the path or the query string is not part of the body.
         schema["properties"].as_object_mut().unwrap().remove(argument.name);
         schema["required"]
             .as_array_mut()
@@ -234,7 +239,7 @@ fn described(operation: &Operation, types: &mut Types) -> Value {
     let mut response: Value = (bodies.response)(&mut types.responses).into();
     if operation.effect == Effect::Changes {
         allow_null(&mut schema["properties"][ORDER_ID]);
-        let mark = json!({ "const": true, "description": "Only in the answer to a dry run." });
+        let mark = json!({ "const": true, "description": "Only in the response to a dry run." });
         response = json!({ "allOf": [response, { "type": "object", "properties": { DRY_RUN: mark } }] });
     }
     let mut described = json!({

@@ -1,4 +1,4 @@
-//! `docs/states.md` explains every state.
+//! Checks that `docs/states.md` explains every state of a mail, and that its diagram shows only transitions that exist.
 
 use std::collections::BTreeSet;
 

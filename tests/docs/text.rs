@@ -1,4 +1,4 @@
-//! Files of the repository, and the few ways in which the tests look into them.
+//! Helpers for the tests of the manual: they read files of the repository, and extract tables and names from Markdown.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -11,13 +11,14 @@ pub(crate) fn read(path: &str) -> String {
     std::fs::read_to_string(root().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
-/// Holds a file against what it is made from; with `SEALPOST_RENEW` in the environment, writes it first.
+/// Asserts that a generated file has the `wanted` text. With `SEALPOST_RENEW` set, writes the file first. `renew` is
+/// the command that the failure message suggests.
 pub(crate) fn renewed(path: &str, wanted: &str, renew: &str) {
     if std::env::var_os("SEALPOST_RENEW").is_some() {
         std::fs::write(root().join(path), wanted).unwrap();
     }
     let written = read(path);
-    // Not by assert_eq, whose message would be both files in one line.
+    // `assert_eq` would print both files in one line, so only the first difference is reported.
     let first = wanted.lines().zip(written.lines()).find(|(new, old)| new != old);
     assert!(
         wanted == written,
@@ -78,7 +79,7 @@ pub(crate) fn table(document: &str, heading: &str) -> Vec<Vec<String>> {
         .collect()
 }
 
-/// What stands in backticks.
+/// Returns every piece of the text that is in backticks.
 pub(crate) fn ticked(text: &str) -> BTreeSet<&str> {
     text.split('`').skip(1).step_by(2).collect()
 }

@@ -4,10 +4,12 @@ use core::fmt::Write as _;
 
 use clap::Command;
 
-/// Each group's heading and its verbs with their summaries, everyday ones first. A summary fits one line and tells the verb from
-/// those like it; the verb's own help has the full description.
+/// Each group's heading and its verbs with their summaries, everyday ones first.
+///
+/// A summary fits one line and distinguishes the verb from similar ones; the verb's own help has the full description.
+/// `docs/commands.md` is generated from this list.
 #[rustfmt::skip]
-const GROUPS: &[(&str, &[(&str, &str)])] = &[
+pub const GROUPS: &[(&str, &[(&str, &str)])] = &[
     ("Develop and deploy", &[
         ("init", "Creates a project in this folder"),
         ("dev", "Runs the project locally, with an inbox and a preview"),
@@ -94,7 +96,7 @@ const GROUPS: &[(&str, &[(&str, &str)])] = &[
     ]),
 ];
 
-/// Gives a command with all its verbs the grouped help.
+/// Replaces the flat list of verbs in the help of `command` with the grouped one.
 pub(super) fn grouped(command: Command) -> Command {
     let styles = command.get_styles();
     let (header, literal) = (styles.get_header(), styles.get_literal());

@@ -1,4 +1,4 @@
-//! The command `sealpost`: parses its arguments, asks the Worker or the database, and shows the response. It reaches the machine
+//! The command `sealpost`: parses its arguments, calls the Worker or the database, and shows the response. It reaches the machine
 //! only through [`Host`], which `crates/node` implements for Node.js.
 
 mod audit;
@@ -24,6 +24,7 @@ mod views;
 use clap::error::Error;
 use clap::{ArgMatches, Command};
 use exit::{DONE, FAILED};
+pub use groups::GROUPS;
 pub use host::{Host, NoReply, Reply, Request, Stream};
 use serde_json::Map;
 
@@ -63,7 +64,7 @@ async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) ->
             Ok(DONE)
         }
         _ => {
-            // The host knows `token add` by both words.
+            // A nested command is passed to the host with both words, as in `token add`.
             let (words, given) = match given.subcommand() {
                 Some((second, given)) => (format!("{verb} {second}"), given),
                 None => (verb.to_owned(), given),

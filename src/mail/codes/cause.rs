@@ -1,4 +1,7 @@
-//! Why a mail is in its state.
+//! The causes: codes that are stored beside a mail's state and give the reason for it, such as `paused` for a mail in
+//! `retry`.
+//!
+//! The doc comment of each row is printed in `docs/states.md`. In those texts, "it" is the mail.
 
 use super::codes;
 
@@ -32,15 +35,15 @@ codes! {
             Released = "released";
         /// Its provider is paused. It goes out through the [fallback](providers.md#a-fallback) with its next attempt, or waits if that is paused too or cannot carry it.
         CauseGroup::General => ProviderDown = "provider_down";
-        /// The provider has [refused several mails in a row](reference.md#a-partial-pause), so bulk mails and retries take turns at trying again.
+        /// The provider has [refused several mails in a row](reference-operator.md#a-partial-pause), so bulk mails and retries take turns at trying again.
         CauseGroup::General => ProviderRefuses = "provider_refuses";
         /// The fallback has refused it, so it waits for its own provider.
         CauseGroup::General => FallbackRefused = "fallback_refused";
-        /// Its provider may have taken it, and its family has [`at_least_once`](providers.md#a-second-copy). It goes out once more.
+        /// Its provider may have accepted it, and its family has [`at_least_once`](providers.md#a-second-copy). It goes out once more.
         CauseGroup::General => SecondCopy = "second_copy";
         /// Its family is on hold or in shadow mode, or the deployed version does not have that family.
         CauseGroup::General => Held = "held";
-        /// It waits because its app has no room for it under its [`per_day`](team.md#a-daily-limit-for-an-app). This uses up no retry.
+        /// It waits because its app has reached its [`per_day`](team.md#a-daily-limit-for-an-app). This uses up no retry.
         CauseGroup::General => AppLimit = "app_limit";
         /// It waits for the [rate limit](families.md#rate-limits-and-bulk-mails).
         CauseGroup::General => RateLimited = "paced";
@@ -123,7 +126,7 @@ codes! {
             ContentTooLarge = "letter_too_large",
             HeaderInvalid = "header_invalid",
             TagsInvalid = "tags_invalid";
-        /// After the mail was recorded, its family got a provider that [cannot carry it](reference.md#what-a-provider-cannot-carry), or got an unsubscribe link although the mail has several recipients. Undo that change, and retry the mail.
+        /// After the mail was recorded, its family got a provider that [cannot carry it](reference-app.md#what-a-provider-cannot-carry), or got an unsubscribe link although the mail has several recipients. Undo that change, and retry the mail.
         CauseGroup::Unreadable => NotCarried = "not_carried";
         /// Correct the mail's `timeZone` in the table `letters`, and retry it.
         CauseGroup::Unreadable => TimeZoneUnknown = "time_zone_unknown";

@@ -1,4 +1,6 @@
-//! Why one field of a request was refused.
+//! The codes for an invalid field of a request, such as an address without an `@`.
+//!
+//! The doc comment of each row names the topic of its codes, and is printed in `docs/errors.md`.
 
 use super::codes;
 
@@ -42,7 +44,7 @@ codes! {
         /// [The rules for this token](security.md#isolating-apps) do not allow the family or the sender
         FamilyNotAllowed = "family_not_allowed",
         SenderNotAllowed = "sender_not_allowed";
-        /// The family's [provider would refuse](reference.md#what-a-provider-cannot-carry) this part of the mail
+        /// The family's [provider would refuse](reference-app.md#what-a-provider-cannot-carry) this part of the mail
         NotCarried = "not_carried";
         /// The [family, key, revision and `id`](api.md#one-fact-one-mail) that identify the mail
         FamilyUnknown = "family_unknown",
@@ -65,7 +67,7 @@ codes! {
         TemplateDataInvalid = "template_data_invalid",
         SubjectInvalid = "subject_invalid",
         ContentTooLarge = "letter_too_large";
-        /// [Headers](reference.md#headers-and-tags-of-an-intent) and tags; `header_not_taken` means that [the provider would refuse](reference.md#headers-at-cloudflare) the header
+        /// [Headers](reference-app.md#headers-and-tags-of-an-intent) and tags; `header_not_taken` means that [the provider would refuse](reference-app.md#what-a-provider-cannot-carry) the header
         HeaderNameInvalid = "header_name_invalid",
         HeaderReserved = "header_reserved",
         HeaderTwice = "header_twice",
@@ -94,7 +96,7 @@ codes! {
         SecretInvalid = "secret_invalid",
         SecretNameInvalid = "secret_name_invalid",
         SecretInData = "secret_in_data",
-        // Only releases up to 0.4.0 give it. Apps may still name it in their code.
+        // Only releases up to 0.4.0 return the next code. It stays because apps may still name it in their source.
         SecretNeedsTemplate = "secret_needs_template",
         SecretNotPrinted = "secret_not_printed";
         /// The times that say [when the mail goes out](api.md#when-a-mail-goes-out)

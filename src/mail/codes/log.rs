@@ -1,4 +1,7 @@
-//! What a line of the log is about.
+//! The codes that identify the lines of the Worker's JSON log.
+//!
+//! The doc comment of each row is printed in `docs/monitoring.md`. Its words in backticks are mostly fields of the log
+//! line.
 
 use super::codes;
 
@@ -31,9 +34,9 @@ codes! {
         "alarm" => DecisionNotTaken = "decision_not_taken", MessageWithoutDecision = "message_without_decision";
         /// An [alarm](monitoring.md#alarms) has begun or ended. `alarm` is its name, and `figure` its size.
         "alarm, warn, info" => AlarmRaised = "alarm_raised", AlarmOver = "alarm_over";
-        /// A request found [no room](runbook.md#a-full-database) in the database.
+        /// A request found [no free space](runbook.md#a-full-database) in the database.
         "warn" => DatabaseFull = "database_full";
-        /// A number of finished `mails` have lost their content before `RETENTION_MS`, to [make room](runbook.md#a-full-database).
+        /// A number of finished `mails` have lost their content before `RETENTION_MS`, to [free space](runbook.md#a-full-database).
         "warn" => PrunedEarly = "pruned_early";
         /// The Durable Object has more requests than it can take. The caller gets `database_ambiguous`, and this instance of the Worker waits one to two seconds before it asks again.
         "warn" => DatabaseOverloaded = "database_overloaded";
@@ -61,7 +64,7 @@ codes! {
         "warn" => CopiesLeftOut = "copies_left_out";
         /// Resend's key may not read mails. Set `RESEND_READ_KEY` to a key with full access.
         "warn" => LookUpRefused = "look_up_refused";
-        /// A [large request](reference.md#large-requests) of `app` was refused, because it arrived too slowly, or because other large requests held the memory.
+        /// A [large request](reference-app.md#large-requests) of `app` was refused, because it arrived too slowly, or because other large requests held the memory.
         "warn" => UploadTooSlow = "upload_too_slow", WorkerBusy = "worker_busy";
         /// Sealpost has refused `count` mails or requests of `app`, and `error` has the code. They show [among the causes](monitoring.md#refused-requests).
         "warn" => AppRefused = "app_refused";

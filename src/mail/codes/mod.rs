@@ -1,5 +1,7 @@
-//! The stable codes that Sealpost answers and logs. The tables of the docs, the OpenAPI document and the client's types are written
-//! from these enums: after a change, run `SEALPOST_RENEW=1 cargo test --test docs`.
+//! The stable codes that Sealpost returns in responses, stores with mails and writes to its log.
+//!
+//! The manual's tables, the OpenAPI document and the client's types are generated from these enums. After a change, run
+//! `SEALPOST_RENEW=1 cargo test --test docs`.
 
 mod cause;
 mod field;
@@ -14,17 +16,20 @@ pub use log::LogCode;
 pub use refusal::{PASSED_ON, RefusalCode};
 pub use trouble::Trouble;
 
-/// An enum of codes, as the docs list it.
+/// An enum of codes from which a table of the manual is generated.
 pub trait Codes: Copy + 'static {
-    /// The rows of its table: the text, in Markdown, and the codes that share it.
+    /// The rows of the table: an explanation in Markdown, and the codes that share it.
     const ROWS: &'static [(&'static str, &'static [Self])];
 
-    /// The code as it is answered, logged or stored.
+    /// Returns the code as it appears in responses, the log and the database.
     fn code(self) -> &'static str;
 }
 
-/// Declares an enum of codes. Each row has one line of documentation, which is also its text in the docs, and one or more codes. With
-/// `pub enum Name, fn column() -> Type`, each row begins with a value that this function returns.
+/// Declares an enum of codes, in rows that end with a semicolon.
+///
+/// A row has one or more codes and exactly one line of documentation, which is also its text in the manual. With `pub
+/// enum Name, fn column() -> Type`, each row begins with `value =>`, and the generated function returns that value.
+/// `RefusalCode` declares the HTTP status of its codes in this way.
 macro_rules! codes {
     ($(#[$meta:meta])* pub enum $name:ident, fn $column:ident() -> $type:ty {
         $(#[doc = $text:literal] $value:expr => $($variant:ident = $code:literal),+;)+
@@ -51,7 +56,8 @@ macro_rules! codes {
             /// Every code, in the order of the list.
             pub const ALL: &'static [Self] = &[$($(Self::$variant,)+)+];
 
-            /// The code as it is answered, logged or stored. It is released: never change one.
+            /// Returns the code as it appears in responses, the log and the database. Users rely on it, so never change
+            /// one.
             pub const fn as_str(self) -> &'static str {
                 match self {
                     $($(Self::$variant => $code,)+)+

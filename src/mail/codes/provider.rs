@@ -1,10 +1,13 @@
-//! The names under which answers of the provider are recorded, counted and shown.
+//! The codes under which a provider's error responses are stored, counted and shown. Every provider maps its own errors
+//! to this one list.
+//!
+//! The `///` comment of each row is printed in `docs/states.md`, and the `//` comments explain single codes.
 
 use super::{Cause, codes};
 
 codes! {
-    /// What a response of the provider was about. The list is closed, so that no text from outside gets into a row, a log or a
-    /// metric label. The text of each row says what happens to the mail.
+    /// The kind of error in a provider's response. The list is closed, so that no text from outside gets into the
+    /// database, the log or a metric label.
     pub enum ProviderCode {
         /// Something is wrong with the provider account or the [set-up](providers.md#mistakes-in-the-set-up). Sending is paused, and no retry is used up. `sealpost causes` says what to do.
         // The API key is absent.
@@ -33,13 +36,12 @@ codes! {
         EndpointWrong = "endpoint_wrong";
 
         /// The provider accepts mail only for certain recipients, and this is not one of them. The mail [waits](providers.md#mistakes-in-the-set-up), and no retry is used up.
-        // As it is set up, the account or the binding may write to some addresses only, and not to this one.
         TestingRecipient = "testing_recipient";
 
         /// The provider refused the mail, which ends as `failed`. The mails of a batch are first retried separately.
         // Our idempotency key was not accepted: a defect of ours.
         InvalidIdempotencyKey = "invalid_idempotency_key",
-        // A field was refused, without a closer name.
+        // A field was refused, and the provider gave no more specific error.
         ValidationError = "validation_error",
         // A required field was absent.
         MissingRequiredField = "missing_required_field",
@@ -61,18 +63,18 @@ codes! {
         Unprocessable = "unprocessable",
         // Another 4xx status with an error of the provider.
         RequestRefused = "request_refused",
-        // A mail server answered with a 5xx.
+        // A mail server replied with a 5xx.
         RefusedByServer = "refused_by_server",
         // A mail server knows none of the recipients.
         RecipientUnknown = "recipient_unknown",
-        // The provider sends nothing to this recipient: it is on its own list.
+        // The recipient is on the provider's own suppression list.
         SuppressedByProvider = "suppressed_by_provider";
 
-        /// The provider's refusal does not show whose fault it is. The mail's page quotes it. The mail is kept and [retried](reference.md#what-a-providers-response-leads-to).
+        /// The provider's refusal does not show whose fault it is. The mail's page quotes it. The mail is kept and [retried](reference-operator.md#what-a-providers-response-leads-to).
         RefusalUnexplained = "refusal_unexplained";
 
         /// The provider sees a security problem in this mail. It is retried, and becomes a dead letter when its retries are used up.
-        // The provider sees a security problem in this mail (status 451); perhaps not for ever.
+        // Status 451, which may be temporary.
         SecurityError = "security_error";
 
         /// The mail server has returned a 4xx about the mail or one of its recipients, so nobody got it. It is retried, and becomes a dead letter when its retries are used up.
@@ -85,21 +87,21 @@ codes! {
         UnclearDelivery = "unclear_delivery";
 
         /// The call got an [unclear response](states.md#unclear-responses), so the provider may have accepted the mail. Resend's call is repeated while that is safe; otherwise the mail becomes `unknown`. From a mail server, `service_unavailable` means that nothing went out.
-        // A 2xx answer without a usable message id.
+        // A 2xx response without a usable message id.
         ResponseWithoutId = "answer_without_id",
-        // A 4xx answer that the provider's application did not write, or that did not arrive whole.
+        // A 4xx response that is truncated or not in the provider's error format, so it may come from a proxy.
         ResponseUnreadable = "answer_unreadable",
-        // A status that means nothing here.
+        // An HTTP status for which Sealpost has no rule.
         StatusUnexpected = "status_unexpected",
         // The provider gave up waiting (408), will not take early data (425), or a proxy broke off (421, 499).
         RequestInterrupted = "request_interrupted",
-        // A conflict that is neither of the two the provider documents.
+        // Status 409 with an error that the provider does not document.
         ConflictUnknown = "conflict_unknown",
-        // An error of the provider, by its own name.
+        // The provider reported an internal error with this name.
         ApplicationError = "application_error",
-        // An error of the provider, by its own name.
+        // The provider reported an internal error with this name.
         InternalServerError = "internal_server_error",
-        // The provider is not available, by its own name or with status 503.
+        // The provider reported an error with this name, or returned status 503.
         ServiceUnavailable = "service_unavailable",
         // Status 502 or 504, or one that a proxy makes for a server it cannot reach.
         GatewayError = "gateway_error",
@@ -127,7 +129,7 @@ pub const OUTAGE_CODES: [&str; 11] = [
     ProviderCode::Disconnected.as_str(),
 ];
 
-/// The codes that mean a fault of our account or set-up, which a person must mend.
+/// The codes that mean a fault of the provider account or its set-up, which a person must fix.
 pub const ACCOUNT_CODES: [&str; 13] = [
     ProviderCode::TlsFailed.as_str(),
     ProviderCode::MissingApiKey.as_str(),
@@ -145,8 +147,8 @@ pub const ACCOUNT_CODES: [&str; 13] = [
 ];
 
 impl ProviderCode {
-    /// Whether a pause for this reason is partial, because the fault may lie with a few recipients. Statements use the fragment
-    /// `is_partial`.
+    /// Whether a pause for this reason is partial: it holds only bulk mails and retries, because the fault may lie with
+    /// a few recipients. The SQL fragment `is_partial` has the same rule.
     pub fn pauses_in_part(reason: &str) -> bool {
         Self::RefusalUnexplained == reason || Self::TestingRecipient == reason || Cause::ProviderRefuses == reason
     }
@@ -162,7 +164,7 @@ impl ProviderCode {
     }
 }
 
-/// Whether a pause for this reason ends without a person. If it lasts, the alarm about late mails reports it.
+/// Whether a pause for this reason ends without an operator's help, as after an outage or a rate limit.
 pub fn ends_by_itself(reason: &str) -> bool {
     let left_open = [
         ProviderCode::ResponseWithoutId,
@@ -173,8 +175,9 @@ pub fn ends_by_itself(reason: &str) -> bool {
     Cause::ProviderRateLimited == reason || OUTAGE_CODES.contains(&reason) || left_open.contains(&reason)
 }
 
-/// Whether a pause for this reason raises its alarm at once. Any other does when it has lasted. Refused retries alone may be those of
-/// junk addresses.
+/// Whether a pause for this reason raises its alarm at once, rather than after it has lasted a while.
+///
+/// `ProviderRefuses` waits too, because the refusals behind it may only be retries to invalid addresses.
 pub fn alarms_at_once(reason: &str) -> bool {
     !ends_by_itself(reason) && Cause::ProviderRefuses != reason
 }

@@ -1,8 +1,10 @@
-//! Why a request was refused, or failed.
+//! The error codes of HTTP requests that Sealpost refused or could not complete.
+//!
+//! The doc comment of each row is advice for the caller, and is printed in `docs/errors.md`.
 
 use super::codes;
 
-/// How the codes of requests begin that are to be passed on to Resend.
+/// The prefix of the codes for requests that Sealpost only forwards to Resend, such as those for contacts.
 pub const PASSED_ON: &str = "resend_";
 
 codes! {
@@ -62,7 +64,7 @@ codes! {
         409 => NoLetterbox = "no_letterbox";
         /// A step of a [backup or restore](backups.md) does not fit the state of the database. `detail` says what to do.
         409 => BackupReplaced = "backup_replaced", DatabaseInUse = "database_in_use", RestoreIncomplete = "restore_incomplete";
-        /// The mails have moved to another database, and a version from before the move has responded. Wait for the new version, or after a [rollback](reference.md#a-rollback-past-a-move) deploy again.
+        /// The mails have moved to another database, and a version from before the move has responded. Wait for the new version, or after a [rollback](reference-deployment.md#a-rollback-past-a-move) deploy again.
         409 => DatabaseMoved = "database_moved";
         /// The mail is being sent at this moment. Ask again in a few minutes.
         409 => BeingSent = "being_sent";
@@ -130,7 +132,7 @@ codes! {
         429 => ResendRateLimitFull = "resend_pace_full";
         /// The request was passed on, and Resend did not respond. It may have been carried out.
         503 => ResendUnreachable = "resend_unreachable";
-        /// The provider's event is [for your app](reference.md#events-about-other-mail), which has not accepted it, or it may be about a mail whose response Sealpost still waits for. The provider sends it again.
+        /// The provider's event is [for your app](reference-app.md#events-about-other-mail), which has not accepted it, or it may be about a mail whose response Sealpost still waits for. The provider sends it again.
         503 => EventNotForwarded = "event_not_forwarded";
         /// The Worker could not get the certificate of an SNS message, or confirm a subscription. SNS sends the message again.
         503 => ProviderNotReached = "provider_not_reached";
@@ -143,7 +145,7 @@ codes! {
             WorkerBusy = "worker_busy";
         /// The request may have been recorded. Send exactly the same request again.
         503 => DatabaseAmbiguous = "database_ambiguous";
-        /// Nothing was written. The database [has no room](runbook.md#a-full-database) for these mails. Repeat the request later.
+        /// Nothing was written. The database [has no space](runbook.md#a-full-database) for these mails. Repeat the request later.
         503 => DatabaseFull = "database_full";
         /// Nothing was written. The database is [closed](backups.md#a-closed-database) if `detail` says so; otherwise its schema does not fit the Worker. Repeat the request later.
         503 => SchemaMismatch = "schema_mismatch";
@@ -163,7 +165,7 @@ codes! {
 }
 
 impl RefusalCode {
-    /// Whether the request may have had its effect all the same. The client's `mayHaveHappened` follows from this.
+    /// Whether the request may have taken effect despite this error. The client's `mayHaveHappened` is derived from it.
     pub const fn may_have_written(self) -> bool {
         matches!(
             self,

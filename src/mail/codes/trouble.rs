@@ -1,4 +1,6 @@
-//! What `/health` reports.
+//! The problems that `GET /health` can report in its list `troubles`.
+//!
+//! The doc comment of each row is advice for the operator, and is printed in `docs/monitoring.md`.
 
 use super::codes;
 
@@ -19,7 +21,7 @@ codes! {
         SendingPaused = "sending_paused";
         /// A pause, a limit or a family's mode holds an [urgent mail](families.md#urgent-mails) until more than 30 seconds after it was due. Run `sealpost causes`.
         UrgentMailHeld = "urgent_mail_held";
-        /// A [large request](reference.md#large-requests) or mail has waited more than ten seconds for the memory of the instance that responds, or was refused with `worker_busy` in the last minute. Send fewer large attachments at once.
+        /// A [large request](reference-app.md#large-requests) or mail has waited more than ten seconds for the memory of the instance that responds, or was refused with `worker_busy` in the last minute. Send fewer large attachments at once.
         MemoryShort = "memory_short";
         /// Sealpost got input that it could not read. Look at the [unreadable input](runbook.md#unreadable-input).
         InputQuarantined = "input_parked";
