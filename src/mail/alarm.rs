@@ -5,31 +5,32 @@ use core::time::Duration;
 
 use serde::Serialize;
 
-/// How late the pipeline may be before it raises an alarm: longer than every intended wait.
+/// How long mail may be overdue before an alarm is raised. It is longer than every intended wait.
 pub const LATE_MAX: Duration = Duration::from_secs(600);
 
-/// The trouble that posting to `ALARM_URL` fails. It is no alarm itself, because it could not be posted either.
+/// The code that `/health` reports when posting to `ALARM_URL` fails. It is not an alarm, which could not be posted
+/// either.
 pub const UNHEARD: &str = Trouble::AlarmsUnheard.as_str();
-/// The advice for that trouble.
+/// The advice for a failing `ALARM_URL`.
 pub const UNHEARD_TEXT: &str = "An alarm has reached nobody: ALARM_URL refused it, or did not respond within five seconds. It is posted again each minute. Check that address; a Worker of the same zone needs the flag global_fetch_strictly_public.";
 
-/// The dashboard's page of a mail; only its path without `PUBLIC_URL`. An alarm links to a provider's words, because they may
-/// quote a mail.
+/// Returns the link to a mail in the dashboard, or only its path without `PUBLIC_URL`. Alarms link there instead of
+/// including the provider's response, which may quote the mail.
 pub fn mail_page(public_url: Option<&str>, id: &str) -> String {
     format!("{}/dashboard/mail/{id}", public_url.unwrap_or_default())
 }
 
-/// A reason to call somebody. The codes appear in the database, in the log and in answers.
+/// A condition that needs an operator. The codes appear in the database, the log and responses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Alarm {
-    /// Mails have been owed for too long.
+    /// Mails have been overdue for too long.
     RowsLate,
-    /// Letters have waited in the letterbox for too long.
+    /// Rows have waited in the letterbox table for too long.
     #[serde(rename = "letters_late")]
     LetterboxLate,
-    /// The queue holds messages that nobody takes.
+    /// The queue holds messages that no consumer receives.
     QueueStuck,
     /// The queue has refused messages for too long.
     QueueRefuses,
@@ -41,22 +42,22 @@ pub enum Alarm {
     ProviderDown,
     /// Nobody knows whether these mails went out.
     OutcomesUnknown,
-    /// Unreadable input is parked.
+    /// Unreadable input is in quarantine.
     #[serde(rename = "input_parked")]
     InputQuarantined,
-    /// Some mails are dead letters: no deployed version can send them, or the provider refused them until their tries were used up.
+    /// Some mails are dead letters: no deployed version can send them, or the provider refused all their attempts.
     DeadLetters,
     /// The provider accepted these mails and then did not send them.
     MailsDropped,
-    /// Mails reached their deadline after a failed try. With a short one, they never count as late.
+    /// Mails expired after a failed attempt. With a short deadline, that happens before they count as late.
     MailsExpired,
-    /// In so many families, the provider has refused most of the latest mails for good.
+    /// The provider has permanently refused most of a family's latest mails. Counts families.
     MailsFailing,
-    /// In so many families, `max_per_recipient` has kept a mail from somebody.
+    /// `max_per_recipient` has withheld a mail. Counts families.
     RecipientLimit,
-    /// So many apps have used four fifths of their `per_day`.
+    /// An app has used 80% of its `per_day`. Counts apps.
     AppLimitNear,
-    /// The mails of so many apps wait because of `per_day`.
+    /// An app's mails wait because of `per_day`. Counts apps.
     AppLimit,
     /// Fewer rows exist than were recorded.
     RowsMissing,
@@ -64,11 +65,11 @@ pub enum Alarm {
     WebhookFails,
     /// So many mails bounce that the provider may soon stop the account.
     BouncesHigh,
-    /// The same for complaints.
+    /// So many mails are marked as spam that the provider may soon stop the account.
     ComplaintsHigh,
-    /// The Durable Object has grown to so many megabytes.
+    /// The Durable Object's database is getting large. Counts megabytes.
     DatabaseLarge,
-    /// It refuses new mails.
+    /// The database is full, and refuses new mails.
     DatabaseFull,
 }
 
@@ -132,7 +133,7 @@ impl Alarm {
         }
     }
 
-    /// What to do, for a person.
+    /// The description and advice that an operator receives.
     pub const fn text(self) -> &'static str {
         match self {
             Self::RowsLate => {

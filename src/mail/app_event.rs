@@ -1,4 +1,5 @@
-//! An event for the app, in the shape of Resend's, and the rule by which the webhook tries it again.
+//! The events that notify an app about its mails, such as `email.delivered`, and their retry schedule. An app receives
+//! them by webhook or polls them from the feed. The JSON matches Resend's events, so existing handlers keep working.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -14,9 +15,9 @@ use super::time::backoff::backoff;
 
 /// The longest wait after the first failure. It doubles up to an hour.
 const FIRST_WAIT: Duration = Duration::from_secs(10);
-/// How long an event is tried: a whole day, with room for the last wait.
+/// How long the webhook retries an event: a whole day, plus a margin for the last wait.
 pub const TRIED_FOR: Duration = Duration::from_secs(26 * 3_600);
-/// How long an event that fails counts for the alarm: while it is tried, and for a day after that.
+/// How long an undelivered event counts for the alarm: while it is retried, and for a day after that.
 pub const FAILING_FOR: Duration = TRIED_FOR.saturating_add(Duration::from_secs(24 * 3_600));
 
 codes! {
@@ -54,14 +55,15 @@ codes! {
 }
 
 impl AppEventType {
-    /// The type for a row of `events`: `word` is its `news` if it has one, and otherwise the mail's new state.
+    /// Maps a row of `events` to its type; `None` if apps are not notified of it. `word` is the event type (column
+    /// `news`) if `is_provider_event`, and otherwise the mail's new state.
     pub fn of(word: &str, is_provider_event: bool) -> Option<Self> {
         if !is_provider_event {
             return Self::of_status(Status::of(word)?);
         }
         Some(match EventKind::of(word) {
             None if word == "unsubscribed" => Self::Unsubscribed,
-            // The app has heard of these from the mail's state.
+            // The app already gets `email.sent` when the mail's state changes.
             None | Some(EventKind::Scheduled | EventKind::Sent) => return None,
             Some(EventKind::Delayed) => Self::DeliveryDelayed,
             Some(EventKind::Delivered) => Self::Delivered,
@@ -97,7 +99,7 @@ impl AppEventType {
 #[derive(Clone, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct AppEvent {
-    /// The same for every repetition, and in the feed.
+    /// The event's id, which is the same in every retry and in the feed.
     pub id: String,
     /// What became of the mail.
     #[serde(rename = "type")]
@@ -109,7 +111,8 @@ pub struct AppEvent {
 }
 
 impl AppEvent {
-    /// The body of its post. That of a mail with a UUID has no `id`, as Resend's have none: its SDK for .NET refuses any other member.
+    /// Returns the webhook's request body. A mail whose id is a UUID came through the Resend-compatible API. Its events
+    /// omit `id`, as Resend's do, because Resend's SDK for .NET rejects unknown members.
     pub fn body(&self) -> String {
         let body = serde_json::to_string(self).unwrap_or_default();
         // The id is the first member, and has no character that JSON escapes.
@@ -120,11 +123,11 @@ impl AppEvent {
     }
 }
 
-/// The mail that an event is about. Its addresses, texts, tags and headers are empty once its letter is gone.
+/// The mail that an event is about. Its addresses, texts, tags and headers are empty once its content is deleted.
 #[derive(Clone, Default, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct EventData {
-    /// The id that Sealpost answered.
+    /// The mail's id, as Sealpost returned it.
     pub email_id: String,
     /// The `Message-ID` that the provider was given; empty if it was given none.
     pub message_id: String,
@@ -140,7 +143,7 @@ pub struct EventData {
     pub tags: BTreeMap<String, String>,
     /// The app's own headers, without the values of `secret`.
     pub headers: Vec<EventHeader>,
-    /// What only Sealpost knows.
+    /// Sealpost's additions to Resend's format.
     pub sealpost: OwnData,
     /// The member that this type of event adds, if any.
     #[serde(flatten)]
@@ -163,7 +166,7 @@ pub struct EventHeader {
 pub struct OwnData {
     /// The mail's family.
     pub family: String,
-    /// The cause of the mail's new state, or the word of the provider's event.
+    /// The cause of the mail's new state, or the type of the provider's event.
     pub cause: String,
     /// `true` if the provider's event may be about any of the mail's recipients, whoever is in `to`. Otherwise it is left out.
     #[serde(rename = "recipientUnclear", skip_serializing_if = "Option::is_none")]
@@ -188,9 +191,9 @@ pub enum Detail {
     Open {
         /// When it was opened.
         timestamp: String,
-        /// From where.
+        /// The reader's IP address.
         ip_address: String,
-        /// With which program.
+        /// The reader's mail program.
         user_agent: String,
     },
     /// Of `email.clicked`.
@@ -199,9 +202,9 @@ pub enum Detail {
         link: String,
         /// When it was followed.
         timestamp: String,
-        /// From where.
+        /// The reader's IP address.
         ip_address: String,
-        /// With which program.
+        /// The reader's browser.
         user_agent: String,
     },
     /// Of `email.failed`.
@@ -211,25 +214,26 @@ pub enum Detail {
     },
     /// Of `email.suppressed`.
     Suppressed {
-        /// `OnSealpostSuppressionList`, `RecipientLimit`, or the provider's word.
+        /// `OnSealpostSuppressionList`, `RecipientLimit`, or the provider's code.
         r#type: String,
-        /// The same for a person.
+        /// The reason as a sentence.
         message: String,
     },
 }
 
-/// The id of the event in this row of `events`. It names the mail, so a restored database cannot give an old id to another event.
+/// Builds an event's id from its row number in `events`. The mail's id is included, because a restored database can
+/// reuse row numbers for other events.
 pub fn event_id(outbox_id: &str, seq: i64) -> String {
     format!("evt_{outbox_id}_{seq}")
 }
 
-/// The mail and the row that an event's id names.
+/// Splits an event's id into the mail's id and the row number.
 pub fn parse_event_id(id: &str) -> Option<(&str, i64)> {
     let (outbox_id, seq) = id.strip_prefix("evt_")?.rsplit_once('_')?;
     is_outbox_id(outbox_id).then_some((outbox_id, seq.parse().ok()?))
 }
 
-/// When an event is tried again after its `tries`-th failure; `None` if it is given up.
+/// Returns when to retry an event that has failed `tries` times since `since`; `None` if it is given up.
 pub fn next_try(since: Millis, tries: u32, now: Millis, random: u64) -> Option<Millis> {
     (now.since(since) < TRIED_FOR).then(|| now.plus(backoff(FIRST_WAIT, tries, random)))
 }

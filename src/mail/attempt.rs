@@ -1,8 +1,9 @@
-//! One call to the provider, as it is recorded.
+//! The values that are recorded about an *attempt*, one call to the provider for one mail: its outcome, and the
+//! refusals that decide which provider the mail uses next.
 
 use serde::{Deserialize, Serialize};
 
-/// How a closed attempt ended. The words are those of the database column.
+/// How an attempt ended. The names are the values of the database column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(
     feature = "schemas",
@@ -19,11 +20,11 @@ pub enum Outcome {
     Throttled,
     /// The call was not made, or the provider refused our set-up (key, domain).
     NotSent,
-    /// Nobody can know: timeout, reset, 5xx, a success without a usable id.
+    /// The provider may have accepted the mail: timeout, reset, 5xx, or a success without a usable id.
     Ambiguous,
-    /// The provider says that another request under the key is still running.
+    /// The provider is still processing another request with the same idempotency key.
     InProgress,
-    /// The provider knows the key with other bytes.
+    /// The provider has seen the idempotency key with a different body.
     PayloadConflict,
 }
 
@@ -57,8 +58,8 @@ impl Outcome {
         }
     }
 
-    /// Whether a mail may have gone out through this attempt (or, for the last two, through
-    /// another request under its key). The triggers on `attempts` keep the same list.
+    /// Whether the mail may have gone out, through this attempt or another request with its idempotency key. The
+    /// triggers on `attempts` have the same list.
     pub const fn is_ambiguous(self) -> bool {
         match self {
             Self::Ambiguous | Self::InProgress | Self::PayloadConflict => true,
@@ -67,50 +68,51 @@ impl Outcome {
     }
 }
 
-/// Why a frozen request is given up.
+/// Why a mail's frozen (stored) provider request is discarded, so that the next attempt builds a new one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum GivesUp {
-    /// Its provider, its account, its sender, its recipients or one of its mails may be another next time.
+    /// The provider, account, sender, recipients or set of mails may be different next time.
     Outdated,
     /// The provider refused a batch request because of some mail in it, so each mail goes out by itself.
     Refused,
-    /// The next request leaves out those in `cc` and `bcc`.
+    /// The next request leaves out the recipients in `cc` and `bcc`.
     Copies,
-    /// It may have been accepted, unlike the others, and its family prefers a second copy to none.
+    /// The request may have been accepted, but the family has `at_least_once` and prefers a duplicate to a lost mail.
+    /// In all other cases, the request was certainly not accepted.
     FirstCopy,
 }
 
-/// So many short rate limits weigh as much as one refusal.
+/// When choosing a mail's provider, this many short rate-limit responses count as one refusal.
 pub const RATE_LIMITS_PER_REFUSAL: u32 = 3;
 
-/// How a provider has refused a mail that goes on.
+/// How a provider refused a mail that will be retried, there or at another provider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
-    /// By a short rate limit.
+    /// A rate limit with a short wait.
     RateLimit,
-    /// It may take the mail later.
+    /// A temporary refusal.
     ForNow,
-    /// The same, for the sake of a recipient.
+    /// A temporary refusal that concerns a recipient, such as greylisting.
     Deferral,
-    /// It never will.
+    /// A permanent refusal by this provider.
     ForGood,
 }
 
 /// The refusals of one mail by one provider, as `outbox.refusals` lists them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refusals {
-    /// Its name.
+    /// The provider's name.
     pub provider: String,
-    /// How many short rate limits there were.
+    /// The number of short rate-limit responses.
     pub rate_limits: u32,
-    /// How many others.
+    /// The number of refusals other than rate limits.
     pub count: u32,
-    /// When the last of those came (Unix ms).
+    /// The time of the latest refusal in `count` (Unix ms).
     pub last_at: Option<i64>,
-    /// Whether that one was for good.
+    /// Whether that latest refusal was permanent.
     pub for_good: bool,
-    /// How many of the last in a row were deferrals, and when the first of them came (Unix ms).
+    /// If the latest refusals were deferrals: how many in a row, and the time of the first (Unix ms).
     pub deferrals: Option<(u32, i64)>,
 }
 

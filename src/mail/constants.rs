@@ -1,18 +1,19 @@
-//! Deserializers that leak their values as `'static`. Families are read once at start-up and used like constants afterwards.
+//! Deserializers that leak their values as `'static`. Families are read once at start-up and used like constants
+//! afterwards.
 
 use serde::{Deserialize, Deserializer};
 
-/// A text.
+/// Deserializes a string.
 pub(crate) fn text<'de, D: Deserializer<'de>>(from: D) -> Result<&'static str, D::Error> {
     String::deserialize(from).map(|text| &*text.leak())
 }
 
-/// A text, or none.
+/// Deserializes an optional string.
 pub(crate) fn maybe_text<'de, D: Deserializer<'de>>(from: D) -> Result<Option<&'static str>, D::Error> {
     Option::<String>::deserialize(from).map(|text| text.map(|text| &*text.leak()))
 }
 
-/// Texts.
+/// Deserializes a list of strings.
 pub(crate) fn texts<'de, D: Deserializer<'de>>(from: D) -> Result<&'static [&'static str], D::Error> {
     let texts = Vec::<String>::deserialize(from)?;
     let texts: Vec<&'static str> = texts.into_iter().map(|text| &*text.leak()).collect();

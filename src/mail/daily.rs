@@ -1,12 +1,15 @@
-//! `per_day`: how many mails an app may send on one day.
+//! Types for `per_day`, the quota of mails that an app may send on one UTC day. Each recipient counts as one mail.
+//! Mails over the quota wait; the counting itself happens in SQL.
 
 use serde::Serialize;
 
 use super::rates::DAY_MS;
 use super::time::Millis;
 
-/// When a held mail without a deadline is due: in the year 9999. Only the relay's release brings it back before, so neither a stray
-/// queue message nor a version without the limit sends it.
+/// The due time, in the year 9999, of a mail that waits for quota and has no deadline.
+///
+/// Only the relay (the job that runs every minute) makes the mail due again. So neither a stray queue message nor an
+/// older release without quotas can send it.
 pub const NEVER: Millis = Millis::new(253_370_764_800_000);
 
 /// The limit of one app.
@@ -14,20 +17,20 @@ pub const NEVER: Millis = Millis::new(253_370_764_800_000);
 pub struct DailyLimit {
     /// The app's name, and then the ids of its tokens.
     pub names: Vec<String>,
-    /// A mail goes out only while fewer recipients are counted.
+    /// The quota. A mail is sent only while the day's count of recipients is below it.
     pub per_day: u32,
-    /// The urgent families that the app may send. Other mail leaves room for them (`daily_ceiling.sql`).
+    /// The urgent families that the app may send. Part of the quota is reserved for them (`daily_ceiling.sql`).
     pub urgent: Vec<&'static str>,
 }
 
-/// A claimed mail's place in its app's count.
+/// The share of an app's quota that a consumer has reserved for one mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Place {
-    /// The position of its app among the limits.
+    /// The app's index in the list of limits.
     pub app: usize,
-    /// The day of the count. No call begins on another.
+    /// The day whose quota is used. The provider call must begin on that day.
     pub day: i64,
-    /// How much was used before it.
+    /// How much of the quota was used before this mail.
     pub used_before: i64,
 }
 

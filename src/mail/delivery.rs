@@ -1,4 +1,5 @@
-//! What an event of a provider says: which mail it is about, what happened, when, and to whom.
+//! The provider-independent form of a *provider event*, such as a delivery or a bounce, which a provider reports after
+//! accepting a mail. Each provider's parser produces these types.
 
 use std::collections::BTreeMap;
 
@@ -8,28 +9,28 @@ use super::time::Millis;
 use crate::mail::message::address::Address;
 use crate::mail::sorting::Gather;
 
-/// What an event says about a mail. The words are those of the database column.
+/// The type of a provider event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
-    /// The provider keeps it for later.
+    /// The provider will send the mail later.
     Scheduled,
-    /// The provider took it and will try to deliver it.
+    /// The provider accepted the mail and will try to deliver it.
     Sent,
     /// The receiving server asked to wait.
     Delayed,
-    /// The receiving server took it.
+    /// The receiving server accepted the mail.
     Delivered,
-    /// Somebody, or their mail program, loaded a picture of it.
+    /// The mail's tracking image was loaded.
     Opened,
     /// Somebody followed a link in it.
     Clicked,
-    /// The provider took it and could not send it.
+    /// The provider accepted the mail but could not send it.
     Failed,
-    /// The provider took it and did not send it: the recipient is on its own list.
+    /// The provider dropped the mail, because the recipient is on the provider's own suppression list.
     Suppressed,
     /// The receiving server sent it back.
     Bounced,
-    /// The recipient called it unwanted.
+    /// The recipient marked the mail as spam.
     Complained,
 }
 
@@ -56,7 +57,7 @@ impl EventKind {
         Self::ALL.into_iter().find(|event_type| event_type.as_str() == text)
     }
 
-    /// The word of `receipts.news`.
+    /// The event type as it is stored in `receipts.news`.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Scheduled => "scheduled",
@@ -72,7 +73,7 @@ impl EventKind {
         }
     }
 
-    /// The word of `outbox.delivery`. An opened or clicked mail counts as delivered.
+    /// The value for `outbox.delivery`. An opened or clicked mail counts as delivered.
     pub const fn delivery(self) -> &'static str {
         match self {
             Self::Delivered | Self::Opened | Self::Clicked => Self::Delivered.as_str(),
@@ -86,7 +87,7 @@ impl EventKind {
         }
     }
 
-    /// Its precedence over other events of the same time; equal for all types that share a word in `outbox.delivery`.
+    /// The precedence among events with the same timestamp. Types with the same `outbox.delivery` have the same rank.
     pub const fn rank(self) -> u8 {
         match self {
             Self::Scheduled => 0,
@@ -100,19 +101,19 @@ impl EventKind {
         }
     }
 
-    /// Whether it is a failure, which outranks even later successes. Only a bounce that is not permanent may give way
-    /// (`provider_events/delivery.sql`).
+    /// Whether the event is a failure. A failure overrides even later successes, except that a non-permanent bounce can
+    /// be superseded (`provider_events/delivery.sql`).
     pub const fn is_worse(self) -> bool {
         self.rank() >= WORSE_FROM
     }
 }
 
-/// Of which kind a bounce is.
+/// The kind of a bounce.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BounceKind {
     /// The address will not take mail.
     Permanent,
-    /// Another mail may get through, or this one did and an absence note came back.
+    /// A temporary failure, or an out-of-office reply to a mail that was delivered.
     Transient,
     /// The provider does not know.
     Undetermined,
@@ -127,7 +128,7 @@ impl BounceKind {
         Self::ALL.into_iter().find(|kind| kind.as_str() == text)
     }
 
-    /// The word of `receipts.detail`.
+    /// The value that is stored in `receipts.detail`.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Permanent => "permanent",
@@ -137,7 +138,7 @@ impl BounceKind {
     }
 }
 
-/// Whom an event names.
+/// The recipients that an event lists.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Named {
     /// Exactly one recipient.
@@ -155,9 +156,9 @@ pub enum Named {
 pub struct DeliveryEvent {
     /// The event type, which the column `receipts.news` stores.
     pub event_type: EventKind,
-    /// Of a bounce: its kind.
+    /// The kind of bounce, if the event is one.
     pub bounce: Option<BounceKind>,
-    /// Of a bounce: whether the provider says that the mail was refused, so that it is no out-of-office reply.
+    /// For a bounce: whether the receiving server refused the mail, which rules out an out-of-office reply.
     pub is_refusal: bool,
     /// When it happened, by the provider's clock.
     pub at: Millis,
@@ -165,18 +166,19 @@ pub struct DeliveryEvent {
     pub message_id: String,
     /// The outbox id that the mail carries, in its tag or in its Message-ID.
     pub tagged_id: Option<String>,
-    /// Whom it names.
+    /// The recipients that the event lists.
     pub named: Named,
     /// The mail's subject, if the event carries no id of ours and has to be matched by it.
     pub subject: Option<String>,
-    /// The event's own id, where it stands in the body.
+    /// The event's own id, if the body has one.
     pub event_id: Option<String>,
 }
 
-/// Personal data: what a provider says of an event beyond its type, under the names that the app's event has for it.
+/// An event's details, such as a bounce message or a clicked link, keyed by their names in events for the app. They are
+/// personal data.
 pub type Details = BTreeMap<String, String>;
 
-/// Characters of one detail that are kept: a link of any usual length fits.
+/// A detail is truncated to this length, which fits any usual link.
 const DETAIL_CHARS_MAX: usize = 4_096;
 
 /// Reads details from an event's body: for each name the text at its JSON pointer, if there is one.
@@ -192,15 +194,14 @@ pub fn details_in(body: &[u8], pointers: &[(&str, &str)]) -> Details {
     found.gather()
 }
 
-/// What an event's body turned out to be.
+/// The result of parsing an event's body.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reading {
     /// An event about a mail that is, or may be, ours.
     About(DeliveryEvent),
     /// About a mail that another environment sent.
     OtherEnvironment,
-    /// Not about a mail that we sent: contacts, domains, received mail, or an unknown event type without a sign of
-    /// ours.
+    /// Not about a mail that we sent: contacts, domains, inbound mail, or an unknown event type with no id of ours.
     NotAboutAMail,
     /// It cannot be understood, and this code says why.
     NotUnderstood(&'static str),

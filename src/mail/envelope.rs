@@ -1,4 +1,5 @@
-//! The queue message. It holds a mail's id and no personal data.
+//! The *envelope*: the queue message that tells a consumer to process a mail. It holds the mail's id and no personal
+//! data.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +12,7 @@ pub const VERSION: u32 = 1;
 /// The longest body that is read. An envelope has about 100 bytes; trace ids may add some.
 pub const BODY_BYTES_MAX: usize = 4_096;
 
-/// The prefix of the text that is parked in place of a binary body. No JSON begins with it.
+/// The prefix of the text that is quarantined in place of a binary body. No JSON begins with it.
 pub const NOT_TEXT_MARK: &str = "(not a text) ";
 
 /// A queue message as it is written and read, always as JSON text.
@@ -22,17 +23,17 @@ pub struct Envelope {
     pub kind: String,
     /// [`VERSION`].
     pub version: u32,
-    /// The row it points to.
+    /// The mail's id.
     pub outbox_id: String,
 }
 
-/// Why a body is no envelope of ours. The body is parked under this code.
+/// Why a queue message is not a valid envelope. The message is quarantined under this code, for an operator to inspect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum EnvelopeError {
-    /// Not a text: another producer, or another content type.
+    /// The body is not text, so another program wrote it or used another content type.
     #[error("envelope_not_text")]
     NotText,
-    /// Too long to be one.
+    /// The body exceeds the size limit.
     #[error("envelope_too_long")]
     TooLong,
     /// Not JSON, or not of our shape.
@@ -50,7 +51,7 @@ pub enum EnvelopeError {
 }
 
 impl Envelope {
-    /// The envelope of a row.
+    /// Creates the envelope for a mail.
     pub fn to_row(outbox_id: &str) -> Self {
         Self {
             kind: KIND.to_owned(),

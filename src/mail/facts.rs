@@ -1,4 +1,9 @@
-//! The facts from which [`next_step`](super::next_step::next_step) decides: a mail's row, and what surrounds it.
+//! The inputs from which [`next_step`](super::next_step::next_step) decides whether to send a mail: its database row
+//! (`Mail`), and the pauses, suppressions and configuration (`Conditions`).
+//!
+//! A *claim* is a queue consumer's lease on a mail. Before the first attempt, the consumer *freezes* the provider
+//! request by storing its exact bytes. If an attempt is *ambiguous*, as after a timeout, the provider may have accepted
+//! the mail, and only repeating that same request avoids a duplicate.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -28,32 +33,33 @@ pub struct Mail {
     pub template: Option<String>,
     pub recipient_hash: String,
     pub domain_hash: Option<String>,
-    /// All its recipients, by position, if it has several; otherwise none.
+    /// All recipients in order, if the mail has several; otherwise empty.
     pub recipients: Vec<Recipient>,
     /// The positions of the recipients that its frozen request leaves out, or that its next request is to leave out.
     pub left_out: Vec<usize>,
-    /// The first mail of the batch that it came in.
+    /// The id of the first mail of the batch in which the app submitted this one.
     pub batch_of: Option<String>,
-    /// The key of a request that carries this mail alone.
+    /// The idempotency key, and so the `request_id`, of a provider request that carries only this mail.
     pub idempotency_key: String,
     pub status: Status,
     pub cause: String,
     pub last_error: Option<String>,
     pub delivery: Option<EventKind>,
-    /// When the claim of another worker ends; `None` where nobody else holds it.
+    /// When another consumer's claim expires; `None` if no other consumer holds the mail.
     pub claim_expires_at: Option<i64>,
     pub next_attempt_at: Option<i64>,
     pub not_before: Option<i64>,
     pub not_after: Option<i64>,
+    /// When the mail's cancellation was requested.
     pub called_off_at: Option<i64>,
     pub resolved_at: Option<i64>,
     pub bulk: bool,
     /// Whether it must not be batched, because a batch request with it was refused.
     pub goes_alone: bool,
-    /// Crashes in isolation: how often a Worker died while it ran only this mail.
+    /// How often a Worker crashed while it was processing only this mail.
     pub isolated_crashes: u32,
     pub attempt_count: u32,
-    /// Earlier claims that counted no try, since the mail last got new tries.
+    /// The number of earlier claims that did not count as an attempt, since the attempts were last reset.
     pub idle_claims: u32,
     /// How often it was claimed, a running claim included.
     pub claim_count: u32,
@@ -62,6 +68,7 @@ pub struct Mail {
     /// The provider that may have accepted an earlier request, in a family with `at_least_once`.
     pub first_copy_provider: Option<String>,
     pub refusals: Vec<Refusals>,
+    /// The time from which the lifetime of the provider's idempotency key is counted.
     pub window_anchor_at: Option<i64>,
     pub request_id: Option<String>,
     pub request_position: Option<usize>,
@@ -72,8 +79,8 @@ pub struct Mail {
     pub provider_scope: Option<String>,
     /// Whether it is an operator's resend of an unknown mail, and that mail or an earlier one proved to be sent.
     pub earlier_was_sent: bool,
-    /// To how many of its recipients an operator has sent it again, as a mail that went out or still may. Earlier
-    /// versions did not end a dead letter then.
+    /// The number of recipients to whom an operator has sent a copy that went out or still may. Older releases left the
+    /// original as a dead letter, so retrying it could reach them twice.
     pub copied_recipients: usize,
 }
 
@@ -88,27 +95,30 @@ pub struct Recipient {
     pub is_to: bool,
 }
 
-/// A circuit breaker: unless it is partial, no mail in its scope is sent until it ends.
+/// A circuit breaker that blocks the mails in its scope. When it expires, one mail or health check, the *probe*, tests
+/// whether the fault is gone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pause {
     /// A family, a provider's scope, or `*` for everything.
     pub scope: String,
-    /// What it is for.
+    /// The code of the reason for pausing.
     pub reason: String,
     /// When it began (Unix ms).
     pub created_at: i64,
-    /// When a mail last met its fault (Unix ms).
+    /// When a real mail, as opposed to a health check, last failed with this fault (Unix ms).
     pub mail_failed_at: i64,
     /// When it ends (Unix ms).
     pub until: i64,
     /// Whether a probe is running, so that the pause may end at any moment.
     pub probing: bool,
-    /// Set if a health check may not show its fault. From then on (Unix ms) a mail probes, even one that has another provider.
+    /// Set if a health check may miss the fault. From this time on (Unix ms), a real mail is used as the probe, even
+    /// one that could use another provider. 0 means that an operator lifted the pause.
     pub mail_probes_at: Option<i64>,
 }
 
 impl Pause {
-    /// Whether it holds only bulk mail and retries. Its evidence may be no more than a few junk addresses.
+    /// Whether the pause blocks only bulk mail and retries. Such a pause follows refusals that a few bad addresses
+    /// could explain, which is too little evidence to stop all mail.
     pub fn is_partial(&self) -> bool {
         ProviderCode::pauses_in_part(&self.reason)
     }
@@ -124,10 +134,10 @@ impl Pause {
     }
 }
 
-/// A recipient who must not be written to.
+/// An entry of the suppression list: a recipient who must not be mailed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Suppression {
-    /// Who, by hash.
+    /// The hash of the address.
     pub recipient_hash: String,
     /// The family that they must not get, or `*` for all.
     pub family: String,
@@ -135,19 +145,20 @@ pub struct Suppression {
     pub until: Option<i64>,
     /// When a person lifted it (Unix ms).
     pub lifted_at: Option<i64>,
-    /// From when on only complaints are behind it, so that it spares requested families (Unix ms); `None` for never.
+    /// The time from which the suppression rests only on spam complaints (Unix ms); `None` for never. From then on, it
+    /// exempts `requested` families, such as password resets.
     pub spares_from: Option<i64>,
-    /// The families of those complaints, separated by commas. It does not spare these.
+    /// The comma-separated families that the recipient complained about. These are never exempt.
     pub complained_about: Option<String>,
 }
 
 impl Suppression {
-    /// Whether a suppression with these columns applies now. Statements use the fragment `suppression_in_force`.
+    /// Whether a suppression with these columns applies now. The SQL equivalent is the fragment `suppression_in_force`.
     pub fn is_in_force(lifted_at: Option<i64>, until: Option<i64>, now: Millis) -> bool {
         lifted_at.is_none() && until.is_none_or(|until| until > now.get())
     }
 
-    /// Whether it keeps mails of this family back now. Statements use the fragment `suppression_stops_intent`.
+    /// Whether the suppression blocks this family now. The SQL equivalent is the fragment `suppression_stops_intent`.
     fn stops(&self, family: &str, is_requested: bool, now: Millis) -> bool {
         let was_complained_about = self
             .complained_about
@@ -158,44 +169,46 @@ impl Suppression {
     }
 }
 
-/// The parts of this version's configuration that decide about mails.
+/// The parts of the deployed configuration that affect whether a mail is sent.
 #[derive(Clone, Copy, Debug)]
 pub struct Program<'a> {
     /// The families and templates of this version.
     pub kinds: &'a [FamilyVersion],
-    /// The providers that it sends through.
+    /// The providers, and which family uses which.
     pub providers: &'a Providers,
-    /// Its account there.
+    /// `PROVIDER_SCOPE`: the name of the provider account in use.
     pub provider_scope: &'a str,
     /// How many crashes in isolation make a mail a dead letter.
     pub isolated_crashes_max: u32,
-    /// `PAUSE_MS`.
+    /// `PAUSE_MS`: the base length of an automatic pause.
     pub pause: Duration,
 }
 
-/// What decides about a mail beside its own row.
+/// Everything besides a mail's own row that affects whether it is sent.
 #[derive(Clone, Debug)]
 pub struct Conditions<'a> {
     /// All pauses, including those that have run out.
     pub pauses: Vec<Pause>,
     /// The suppressions of the recipients.
     pub suppressions: Vec<Suppression>,
-    /// The program that asks.
+    /// The deployed configuration.
     pub program: Program<'a>,
-    /// Whether the mail's queue message has arrived. A bulk mail only gets one when the relay admits it.
+    /// Whether the mail was received from the queue. For a bulk mail, this proves that its turn under the rate limit
+    /// has come.
     pub is_dequeued: bool,
 }
 
 impl Mail {
-    /// Whether it is in a shared call that the provider may have accepted. Only a repetition can tell, and stopping that would leave
-    /// the other mails unknown, and perhaps unsent. So it is too late to cancel or suppress this one. Bulk mails are stopped all the
-    /// same: there an unsubscribe counts for more.
+    /// Whether it is too late to cancel or suppress this mail, because the provider may have accepted its batch.
+    ///
+    /// Only repeating the whole batch reveals the result. Stopping it would leave the other mails unknown, and perhaps
+    /// unsent. Bulk mails are stopped anyway, because honouring an unsubscribe matters more for them.
     pub fn must_be_repeated_for_others(&self) -> bool {
         let is_shared = self.request_id.as_ref().is_some_and(|id| *id != self.idempotency_key);
         is_shared && !self.bulk && self.may_have_been_accepted()
     }
 
-    /// Whether its present request may have been accepted: then nothing may say that the mail did not go out.
+    /// Whether the provider may have accepted the current request. If so, the mail must never be reported as unsent.
     pub fn may_have_been_accepted(&self) -> bool {
         self.ambiguous_attempts > 0
     }
@@ -205,12 +218,12 @@ impl Mail {
         self.request_id.as_ref().is_some_and(|id| *id != self.idempotency_key)
     }
 
-    /// How this provider has refused it.
+    /// Returns this provider's refusals of the mail.
     pub fn refusals_by(&self, provider: &str) -> Option<&Refusals> {
         self.refusals.iter().find(|refusals| refusals.provider == provider)
     }
 
-    /// How often this provider has refused it; 0 if it was last only deferred, as by greylisting.
+    /// Counts this provider's refusals of the mail. Returns 0 if the latest was only a deferral, such as greylisting.
     pub fn plain_refusals_by(&self, provider: &str) -> u32 {
         let plain = self
             .refusals_by(provider)
@@ -218,7 +231,8 @@ impl Mail {
         plain.map_or(0, |refusals| refusals.count)
     }
 
-    /// Its refusals with one more. The list is in the order in which the providers take their next turns.
+    /// Returns the mail's refusals with one added. The refusing provider moves to the end of the list, so that routing
+    /// prefers the other provider next time.
     pub fn refusals_with(&self, refusal: Refusal, provider: &str, now: Millis) -> Vec<Refusals> {
         let mut own = self.refusals_by(provider).cloned().unwrap_or_default();
         provider.clone_into(&mut own.provider);
@@ -240,43 +254,46 @@ impl Mail {
         others.chain(self.domain_hash.as_deref()).gather()
     }
 
-    /// Not to be sent before (Unix ms).
+    /// The earliest time at which the mail may be sent (Unix ms).
     pub(super) fn due_at(&self) -> Option<i64> {
         self.next_attempt_at.max(self.not_before)
     }
 
-    /// Whether the pace has to admit it before it gets a message.
+    /// Whether this is a bulk mail that is queued only when the rate limit has capacity for it.
     pub(super) fn needs_admission(&self) -> bool {
         self.bulk && !self.may_have_been_accepted() && matches!(self.status, Status::Pending | Status::Retry)
     }
 }
 
 impl Program<'_> {
+    /// Returns the family's mode; `None` if the deployed version does not have the family.
     pub(super) fn mode_of(&self, family: &str) -> Option<Mode> {
         let kind = self.kinds.iter().find(|kind| kind.family.name == family);
         kind.map(|kind| kind.family.mode)
     }
 
+    /// Whether the deployed version has the family and the template to render this mail.
     pub(super) fn can_write(&self, mail: &Mail) -> bool {
         self.kinds.iter().any(|kind| {
             kind.family.name == mail.family && kind.family.template == mail.template.as_deref() && kind.can_be_written()
         })
     }
 
+    /// Whether the provider and the account of the mail's frozen request are still configured.
     pub(super) fn has_account_of(&self, mail: &Mail) -> bool {
         let is_open = self.providers.open().any(|open| mail.provider.as_deref() == Some(open));
         is_open && mail.provider_scope.as_deref() == Some(self.provider_scope)
     }
 
-    /// Whether a partial pause lets this mail through. A first attempt risks nothing and is the best probe, and somebody is waiting
-    /// for an urgent mail.
+    /// Whether a partial pause lets this mail through. A first attempt passes, because it risks nothing and is the best
+    /// test of the provider. An urgent mail passes, because somebody is waiting for it. Bulk mail never passes.
     pub fn passes_partial_pause(&self, mail: &Mail, provider: &str) -> bool {
         let is_urgent = |kind: &FamilyVersion| kind.family.name == mail.family && kind.family.urgent;
         !mail.bulk && (mail.plain_refusals_by(provider) == 0 || self.kinds.iter().any(is_urgent))
     }
 
-    /// Whether the mail goes out with its frozen request. It gets a new one if that was frozen for another account or for a
-    /// former provider of its family, but never after an ambiguous attempt.
+    /// Whether the mail's frozen request is reused. A request for an account or provider that the family has stopped
+    /// using is replaced, unless it may have been accepted.
     pub(super) fn keeps_request_of(&self, mail: &Mail) -> bool {
         let fits = || self.has_account_of(mail) && self.sends_through(mail);
         mail.request_sha256.is_some() && (mail.may_have_been_accepted() || fits())
@@ -292,15 +309,15 @@ impl Program<'_> {
                 .any(|way| mail.provider.as_deref() == Some(way))
     }
 
-    /// Whether a mail gets a new request although its present one may have been accepted. That needs `at_least_once` and a fallback,
-    /// and happens once.
+    /// Whether the mail may get a new request although the current one may have been accepted. This requires
+    /// `at_least_once` and a fallback provider, and is allowed only once.
     pub fn may_go_twice(&self, mail: &Mail) -> bool {
         let allows_it = |kind: &FamilyVersion| kind.family.name == mail.family && kind.family.at_least_once;
         let has_fallback = self.providers.ways_of(&mail.family).count() > 1;
         has_fallback && self.kinds.iter().any(allows_it) && mail.first_copy_provider.is_none() && !mail.is_in_a_batch()
     }
 
-    /// Until when a mail that may have been accepted can be repeated without becoming a second one.
+    /// For an unfinished mail that may have been accepted, returns until when the provider still deduplicates a retry.
     pub fn repeated_until(&self, mail: &Mail) -> Option<Millis> {
         let is_repeated = mail.may_have_been_accepted() && mail.status.phase() == Phase::Open;
         let anchor = mail.window_anchor_at.filter(|_| is_repeated)?;
@@ -315,10 +332,12 @@ impl Conditions<'_> {
         self.pauses.iter().find(|pause| pause.scope == scope)
     }
 
-    /// The suppression that stops this mail. One with several recipients is stopped if nobody in `to` is left, or if a request that
-    /// cannot be changed any more names somebody who is suppressed.
+    /// Returns the suppression that stops the whole mail. A mail with several recipients is stopped if everybody in
+    /// `to` is suppressed, or if its request includes a suppressed recipient and cannot be changed because it may have
+    /// been accepted.
     pub fn suppression_of(&self, mail: &Mail, now: Millis) -> Option<&Suppression> {
         let of = |recipient: &Recipient| self.suppression_of_one(&recipient.hash, mail, now);
+        // For a single recipient the list is empty, so this condition is true.
         if mail
             .recipients
             .iter()
@@ -331,14 +350,14 @@ impl Conditions<'_> {
             .filter(|_| mail.may_have_been_accepted())
     }
 
-    /// The positions of the suppressed ones among a mail's several recipients.
+    /// Returns the positions of the suppressed recipients, for a mail that has several.
     pub fn suppressed_positions(&self, mail: &Mail, now: Millis) -> Vec<usize> {
         let all = mail.recipients.iter().enumerate();
         let suppressed = all.filter(|(_, recipient)| self.suppression_of_one(&recipient.hash, mail, now).is_some());
         suppressed.map(|(position, _)| position).collect()
     }
 
-    /// The suppression of one of several recipients whom the mail's frozen request does not leave out.
+    /// Returns a suppression of any recipient that the frozen request includes, for a mail that has several.
     pub(super) fn suppression_in_request(&self, mail: &Mail, now: Millis) -> Option<&Suppression> {
         let mut named = mail
             .recipients
@@ -348,7 +367,7 @@ impl Conditions<'_> {
         named.find_map(|(_, recipient)| self.suppression_of_one(&recipient.hash, mail, now))
     }
 
-    /// The widest suppression that keeps this mail from this recipient.
+    /// Returns the suppression that blocks this mail for one recipient, preferring one that covers all families.
     pub fn suppression_of_one(&self, hash: &str, mail: &Mail, now: Millis) -> Option<&Suppression> {
         let is_requested = || {
             self.program

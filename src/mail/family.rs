@@ -1,5 +1,6 @@
-//! Families: the kinds of mail, each with its policy. They are compiled from a `families.toml`: a project installs its own at
-//! start-up, and otherwise the built-in ones apply.
+//! A *family* is a kind of mail, such as a password reset, with its template and sending rules. Families are declared
+//! in a project's `families.toml`, compiled to JSON, and installed here once at start-up. Without that, the built-in
+//! families apply.
 
 use core::time::Duration;
 use std::sync::OnceLock;
@@ -36,7 +37,7 @@ impl Mode {
 /// A family's `max_per_recipient`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub struct RecipientLimit {
-    /// The most mails to one person that are due within any such window.
+    /// The maximum number of mails to one person that may be due within the sliding window.
     pub mails: u32,
     /// The length of the sliding window, in seconds.
     pub window_s: u32,
@@ -54,33 +55,33 @@ pub struct Family {
     /// The folder of the template; `None` where callers bring ready content.
     #[serde(deserialize_with = "constants::maybe_text")]
     pub template: Option<&'static str>,
-    /// The fields of the business key, in the order in which they are encoded.
+    /// The fields, such as `orderId`, by which a repeated request is recognised, in the order in which they are hashed.
     #[serde(deserialize_with = "constants::texts")]
     pub key_fields: &'static [&'static str],
-    /// How many tries a mail may use before it becomes a dead letter, 1 to 100.
+    /// How many attempts a mail gets before it becomes a dead letter, 1 to 100.
     pub retry_limit: u32,
     /// 0 (first) to 9 (last).
     pub priority: u8,
-    /// Whether its mails enter the queue only as fast as the pace lets them out.
+    /// Whether its mails enter the queue only as fast as the rate limit lets them out.
     pub bulk: bool,
     /// What happens to a mail that is due.
     pub mode: Mode,
     /// Whether the mail carries `List-Unsubscribe` headers.
     pub unsubscribe: bool,
-    /// When nothing is sent, as minutes since midnight in the recipient's time zone: from (included) and until (excluded). If
-    /// `from` is later, they run over midnight. The two are never equal.
+    /// The start (inclusive) and end (exclusive) of the time in which nothing is sent, in minutes since midnight in the
+    /// recipient's time zone. A start after the end spans midnight. The two are never equal.
     pub quiet_hours: Option<(u16, u16)>,
     /// The IANA name of the zone for recipients whose own is unknown.
     #[serde(deserialize_with = "constants::text")]
     pub time_zone: &'static str,
-    /// Hours from an intent's business instant to the opening and to the closing of its window; negative is before.
+    /// The start and end of the period in which a mail may be sent, in hours relative to the request's `businessAt`.
     pub window_hours: Option<(i32, i32)>,
     /// For how many seconds a mail without a deadline of its own may still go out once it is due.
     pub expires_after_s: Option<u32>,
-    /// Mails a minute at most; 0 for no limit of the family's own.
+    /// The family's rate limit in mails per minute; 0 for none.
     #[serde(rename = "pace_per_minute")]
     pub rate_per_minute: u32,
-    /// The most mails that one person gets in some time.
+    /// The limit on mails to one person within a period.
     #[serde(default)]
     pub max_per_recipient: Option<RecipientLimit>,
     /// Whether it is paused when too many of its mails bounce or are complained about.
@@ -99,19 +100,21 @@ pub struct Family {
     /// Whether people ask for its mails, as for a password reset. A complaint about another family does not stop them.
     #[serde(default)]
     pub requested: bool,
-    /// Whether its mails leave at once, in slots of the pace that no other mail takes.
+    /// Whether its mails are sent at once, using a reserved share of the rate limit.
     #[serde(default)]
     pub urgent: bool,
-    /// Whether a mail that its provider may have taken goes through the fallback too, once.
+    /// Whether a mail that the provider may have accepted is also sent through the fallback, once, at the risk of a
+    /// duplicate.
     #[serde(default)]
     pub at_least_once: bool,
-    /// Whether all that its mails say is secret. Ask `Policy::is_sensitive`, which also answers for a family that is gone.
+    /// Whether the whole content is hidden from operators. Use `Policy::is_sensitive`, which also covers removed
+    /// families.
     #[serde(default)]
     pub sensitive: bool,
     /// The language of its mails where an intent names none, or one that the template lacks.
     #[serde(default, deserialize_with = "constants::maybe_text")]
     pub locale: Option<&'static str>,
-    /// What the unsubscribe page calls its mails.
+    /// The name of these mails on the unsubscribe page.
     #[serde(default, deserialize_with = "constants::maybe_text")]
     pub title: Option<&'static str>,
     /// The schemes that its links may have beside `http`, `https`, `mailto` and `tel`.
@@ -126,7 +129,8 @@ impl Family {
     }
 }
 
-/// The family of mails that come through Resend's API and name none. A project may declare its own of this name.
+/// The default family for mails from the Resend-compatible API. A project may override it by declaring one with this
+/// name.
 pub const EMAILS: Family = Family {
     name: "emails",
     // A project's own prefixes have at least three letters.
@@ -158,7 +162,7 @@ pub const EMAILS: Family = Family {
     link_schemes: &[],
 };
 
-/// One kind of mail with the version of the template that a program has for it.
+/// A family together with the deployed version of its template.
 #[derive(Clone, Copy, Debug)]
 pub struct FamilyVersion {
     /// The family.
@@ -185,7 +189,7 @@ static FAMILIES: OnceLock<Vec<Family>> = OnceLock::new();
 /// Installs a project's families. Call it before the first look-up.
 ///
 /// # Errors
-/// What is wrong with the text, or that families are installed already.
+/// A message if the JSON is invalid, or if families are already installed.
 pub fn install(text: &str) -> Result<(), String> {
     FAMILIES
         .set(parse(text)?)
@@ -195,7 +199,7 @@ pub fn install(text: &str) -> Result<(), String> {
 /// Reads a project's compiled families, and adds [`EMAILS`].
 ///
 /// # Errors
-/// What is wrong with the text, or with an address in it.
+/// A message if the JSON, or an address or locale in it, is invalid.
 pub fn parse(text: &str) -> Result<Vec<Family>, String> {
     let mut families: Vec<Family> = serde_json::from_str(text.to_owned().leak()).map_err(|error| error.to_string())?;
     for family in &mut families {
@@ -236,8 +240,8 @@ pub fn by_prefix(prefix: &str) -> Option<&'static Family> {
     families().iter().find(|family| family.prefix == prefix)
 }
 
-/// Finds the family of an outbox id by its prefix alone, because old rows may have ids of another shape. A row whose id has no
-/// family here becomes a dead letter and is never dropped.
+/// Finds the family of an outbox id by its prefix alone, because old rows may have ids of another shape. A row whose id
+/// has no family here becomes a dead letter and is never dropped.
 pub fn of_outbox_id(outbox_id: &str) -> Option<&'static Family> {
     let (prefix, _random) = outbox_id.split_once('_')?;
     by_prefix(prefix)

@@ -1,42 +1,45 @@
-//! What calls have shown about the providers. The circuit breaker gathers it, and the next transaction writes it.
+//! The changes that the circuit breaker derives from providers' responses, which the next transaction writes.
+//!
+//! A *pause* stops sending in a *scope*: a family, a provider, or all mail. When it expires, one call, the *probe*,
+//! tests whether the fault is gone.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::codes::provider::alarms_at_once;
 
-/// The findings of one round of calls.
+/// The changes that result from one round of provider calls.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Findings {
-    /// The scopes that it has probed. A pause that is neither ended nor renewed is left to the next probe.
+    /// The scopes that were probed. If such a pause is neither ended nor renewed, another probe may test it.
     pub probed: Vec<String>,
     /// The scopes whose pause is over.
     pub ended: BTreeSet<String>,
     /// The pauses to begin or renew.
     pub pauses: Vec<NewPause>,
-    /// The streaks that have changed or ended, by provider.
+    /// The changed streaks of refusals, by provider. `None` ends the provider's streak.
     pub streaks: BTreeMap<&'static str, Option<Streak>>,
 }
 
-/// A reason not to send for a while.
+/// A pause to begin or renew.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewPause {
     /// Families, a provider's scope, or `*` for everything.
     pub scopes: Vec<String>,
-    /// A code of ours.
+    /// The code of the reason for pausing.
     pub reason: &'static str,
-    /// Its first length, which doubles with each strike.
+    /// The initial length, which doubles each time the pause is renewed.
     pub first: Duration,
-    /// No pause is longer.
+    /// The maximum length.
     pub max: Duration,
-    /// The mail that got the response.
+    /// The id of the mail whose failure caused the pause.
     pub mail: Option<String>,
     /// See [`Pause::mail_probes_at`](super::facts::Pause::mail_probes_at).
     pub mail_probes_at: Option<i64>,
 }
 
 impl NewPause {
-    /// Whether it is an alarm at once.
+    /// Whether the reason needs an operator, so that an alarm is raised at once.
     pub fn needs_a_person(&self) -> bool {
         alarms_at_once(self.reason)
     }
@@ -45,12 +48,12 @@ impl NewPause {
 /// A provider's unexplained refusals since it last accepted a mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Streak {
-    /// Its name.
+    /// The provider's name.
     pub provider: String,
-    /// When the first came (Unix ms).
+    /// The time of the first refusal (Unix ms).
     pub since: i64,
     /// How many different mails it has refused.
     pub mails: u32,
-    /// The hashes of the first few people to whom it has refused a new mail.
+    /// The hashes of the first few recipients whose new mails were refused.
     pub recipients: Vec<String>,
 }

@@ -1,4 +1,4 @@
-//! Generates and checks the ids of mails, attempts and claims.
+//! Generates and validates the ids of mails (*outbox ids*), attempts and claims (a consumer's lease on mails).
 
 use az::SaturatingAs;
 
@@ -10,11 +10,11 @@ pub trait Random {
     fn fill(&self, buffer: &mut [u8]);
 }
 
-/// Bytes of an outbox id. 88 bits are random, so ids do not collide and none can be guessed from another.
+/// The size of an outbox id before encoding. 88 bits are random, so ids neither collide nor can be guessed.
 const OUTBOX_BYTES: usize = 15;
 /// Bytes of a claim token or an attempt id.
 const TOKEN_RANDOM_BYTES: usize = 16;
-/// The longest outbox id of any version. It bounds what an envelope may hold.
+/// The maximum length of an outbox id in any release. It also bounds the id in a queue message.
 pub const OUTBOX_ID_BYTES_MAX: usize = 64;
 
 /// The longest provider message id that is accepted, in characters. The provider's own are UUIDs of 36.
@@ -23,7 +23,7 @@ pub const MESSAGE_ID_CHARS_MAX: usize = 128;
 /// Lower-case Crockford-like digits: legal in a provider tag, in a URL and in an e-mail header, and no two look alike.
 const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
-/// Stands for the prefix of an id that is a UUID, as Resend's are. No family has it.
+/// Pass this as the prefix to get a UUID, as Resend's API returns. No family has an empty prefix.
 pub const UUID: &str = "";
 
 /// The digits in each group of a UUID.
@@ -50,7 +50,7 @@ pub fn has_our_shape(id: &str) -> bool {
     id.rsplit_once('_').is_some_and(is_ours) || (is_uuid(id) && has_version)
 }
 
-/// An id as it is stored. Some databases and languages write a UUID in upper case.
+/// Normalises an id for a look-up. UUIDs are stored in lower case, but some databases and languages print upper case.
 pub fn as_stored(id: &str) -> String {
     if is_uuid(id) {
         id.to_ascii_lowercase()
@@ -84,12 +84,12 @@ pub fn batch_id(random: &impl Random) -> String {
     named::<TOKEN_RANDOM_BYTES>("bat", random)
 }
 
-/// A new id for a database request, by which it finds what it wrote if its response was lost.
+/// A new id for a database request. If the response is lost, a retry finds the rows already written by this id.
 pub fn request_id(random: &impl Random) -> String {
     named::<TOKEN_RANDOM_BYTES>("req", random)
 }
 
-/// Whether a text from outside can be an outbox id at all. It says nothing about whether there is such a row.
+/// Whether untrusted text has the syntax of an outbox id. The mail need not exist.
 pub fn is_outbox_id(text: &str) -> bool {
     text.len() >= 8
         && text.len() <= OUTBOX_ID_BYTES_MAX
@@ -106,7 +106,8 @@ pub fn is_message_id(text: &str) -> bool {
     (1..=MESSAGE_ID_CHARS_MAX).contains(&text.len()) && text.bytes().all(legal) && leads_somewhere
 }
 
-/// A provider's id as the database keeps it. Cloudflare's is the mail's `Message-ID`, so `<a@b.example>` becomes `a_b.example`.
+/// A provider's id as the database keeps it. Cloudflare's is the mail's `Message-ID`, so `<a@b.example>` becomes
+/// `a_b.example`.
 pub fn stored_message_id(text: &str) -> Option<String> {
     let text = text.trim().trim_start_matches('<').trim_end_matches('>');
     let legal = |found: char| found.is_ascii_alphanumeric() || matches!(found, '.' | '_' | '-');
@@ -117,8 +118,9 @@ pub fn stored_message_id(text: &str) -> Option<String> {
     is_message_id(&id).then_some(id)
 }
 
-/// Parses the outbox id and the environment from a `Message-ID` of ours, `<{outbox id}.{environment}@{host}>`. The header alone
-/// proves nothing: a copy of a database has the same ids, and a recipient can write the same header.
+/// Parses the outbox id and the environment from a `Message-ID` of ours, `<{outbox id}.{environment}@{host}>`.
+///
+/// The header alone proves nothing: a copy of a database has the same ids, and a recipient can write the same header.
 ///
 /// `None` for a header that is not of this form. The angle brackets may be left out; the host is not looked at.
 pub fn message_id_names(header: &str) -> Option<(&str, &str)> {
@@ -136,8 +138,8 @@ pub fn message_id_names(header: &str) -> Option<(&str, &str)> {
     (named && !host.is_empty() && !host.contains('@')).then_some((id, environment))
 }
 
-/// Makes an id that begins with the current second. Ids of the same time are then neighbours in an index, so a batch of mails
-/// changes a few pages instead of one for each mail.
+/// Makes an id that begins with the current second. Ids of the same time are then neighbours in an index, so a batch of
+/// mails changes a few pages instead of one for each mail.
 fn named_in_order<const BYTES: usize>(prefix: &str, now: Millis, random: &impl Random) -> String {
     let mut bytes = [0; BYTES];
     random.fill(&mut bytes);
@@ -154,7 +156,7 @@ fn named<const BYTES: usize>(prefix: &str, random: &impl Random) -> String {
     format!("{prefix}_{}", digits(&bytes))
 }
 
-/// Five bits a digit; the last digit is filled up with zero bits.
+/// Encodes bytes in base 32, padding the last digit with zero bits.
 fn digits(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len().saturating_mul(8).div_ceil(5));
     let (mut pending, mut bits) = (0u16, 0u8);

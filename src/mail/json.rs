@@ -1,4 +1,5 @@
-//! Parses outside JSON strictly: it refuses repeated names, and depths, sizes and numbers that could cause harm later.
+//! Parses untrusted JSON strictly. It rejects duplicate member names, excessive depth or size, and numbers that would
+//! lose precision.
 
 use core::cell::{Cell, RefCell};
 use core::fmt;
@@ -10,17 +11,17 @@ use serde_json::{Map, Number, Value};
 use super::problem::{Fault, FieldError, Pointer};
 use crate::mail::codes::FieldCode;
 
-/// Nesting that template data may have; deeper data is a mistake, and every later reader walks it by recursion.
+/// The maximum nesting of template data. Later code walks the data recursively, so the depth must be bounded.
 pub const DATA_DEPTH_MAX: usize = 32;
 
-/// Values (members and elements) of one request: small values cost far more memory parsed than as text,
-/// and a Worker has 128 MB.
+/// The maximum number of members and elements in a request. Small values take far more memory parsed than as text, and
+/// a Worker has 128 MB.
 pub const VALUES_MAX: usize = 50_000;
 
-/// Levels around the data of an intent: the document, the list, the intent.
+/// The nesting levels above a mail's data in `{"intents": [{"data": …}]}`: the document, the list and the entry.
 const LEVELS_AROUND_DATA: usize = 3;
 
-/// Levels that an error's path names (`/intents/3/data`). Deeper names are the caller's own data.
+/// An error's path stops at this depth (`/intents/3/data`), because deeper names are the caller's own data.
 const PATH_LEVELS_MAX: usize = LEVELS_AROUND_DATA;
 
 /// 2^53: from here on a floating-point number cannot hold every integer.
@@ -68,8 +69,8 @@ pub fn advice(bytes: &[u8], line: usize, column: usize) -> String {
     }
 }
 
-/// Parses one whole JSON document, skipping a byte order mark. An unpaired surrogate, which programs leave when they truncate a
-/// text, is read as U+FFFD, as browsers do.
+/// Parses one whole JSON document, skipping a byte order mark. An unpaired surrogate, which programs leave when they
+/// truncate a text, is read as U+FFFD, as browsers do.
 ///
 /// # Errors
 /// [`ReadError`]: not JSON, or a name twice in one object (RFC 8259 leaves its meaning open), more than
@@ -134,7 +135,7 @@ fn read_as_written(bytes: &[u8]) -> Result<Value, ReadError> {
     })
 }
 
-/// What is shared by all values of one document.
+/// The parser's state for one document: the number of values so far, and the violated limit, if any.
 #[derive(Default)]
 struct State {
     values: Cell<usize>,

@@ -1,11 +1,12 @@
-//! Guesses which of our names a caller meant, so that a refusal can name it.
+//! Finds "did you mean" suggestions for a misspelled field or family name in a request.
 
 use super::message::fields::camel_case;
 
-/// Bytes of a caller's name that are compared; none of ours is longer.
+/// Longer names get no suggestion, because no valid name is that long.
 const NAME_BYTES_MAX: usize = 64;
 
-/// Names that other mail APIs have for members of an intent: theirs, our member in snake case, and the place within it.
+/// Field names of other mail APIs. Each entry has the foreign name, our field in snake case, and a suffix for the
+/// suggestion, so that `html` suggests `content.html`.
 const OTHER_NAMES: [(&str, &str, &str); 12] = [
     ("html", "content", ".html"),
     ("text", "content", ".text"),
@@ -25,7 +26,8 @@ fn letters(name: &str) -> String {
     name.replace(['_', '-'], "").to_ascii_lowercase()
 }
 
-/// The one of `names` that is at most a third of its letters away from `sent`, or has it as a part.
+/// Returns the name closest to `sent`. A name qualifies if the edit distance is at most a third of its length, or if
+/// one contains the other and both have at least five letters.
 pub(crate) fn nearest<'a>(sent: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let sent = letters(Some(sent).filter(|sent| sent.len() <= NAME_BYTES_MAX)?);
     let near = names.filter_map(|name| {
@@ -37,7 +39,7 @@ pub(crate) fn nearest<'a>(sent: &str, names: impl Iterator<Item = &'a str>) -> O
     near.min().map(|(_, name)| name)
 }
 
-/// What an unknown member should be called in an object whose members are `declared`, in snake case.
+/// Suggests a replacement for the unknown field `sent`. `declared` has the valid fields in snake case.
 pub(super) fn field(sent: &str, declared: &[&str]) -> Option<String> {
     let plain = letters(sent);
     match OTHER_NAMES

@@ -1,4 +1,4 @@
-//! The minor units of currencies, and how a flow writes an amount of money.
+//! Formats amounts of money for mails, with the right number of decimals for each currency.
 
 /// The currencies that do not have two digits after the point, by how many they have (ISO 4217, "minor unit").
 const FRACTION_DIGITS: [(usize, &str); 3] = [
@@ -6,18 +6,20 @@ const FRACTION_DIGITS: [(usize, &str); 3] = [
     (3, "BHD IQD JOD KWD LYD OMR TND"),
     (4, "CLF UYW"),
 ];
-/// The digits of all other currencies.
+/// The number of decimals of all other currencies.
 const FRACTION_DIGITS_USUAL: usize = 2;
 
-/// The digits of a currency's minor unit. Its code may be in any case.
+/// Returns a currency's number of decimals. The code is case-insensitive.
 pub(crate) fn fraction_digits(currency: &str) -> usize {
     let is_listed = |codes: &str| codes.split(' ').any(|code| code.eq_ignore_ascii_case(currency));
     let row = FRACTION_DIGITS.iter().find(|(_, codes)| is_listed(codes));
     row.map_or(FRACTION_DIGITS_USUAL, |(digits, _)| *digits)
 }
 
-/// Formats an amount as `EUR 1,250.50`: in groups, so that it is not taken for a telephone number, and with the currency's own
-/// number of decimals. Further decimals are kept, never rounded. `amount` is digits with an optional decimal point.
+/// Formats an amount as `EUR 1,250.50`: in groups, so that it is not taken for a telephone number, and with the
+/// currency's own number of decimals.
+///
+/// Further decimals are kept, never rounded. `amount` is digits with an optional decimal point.
 pub(crate) fn written(currency: &str, amount: &str) -> String {
     let (whole, fraction) = amount.split_once('.').unwrap_or((amount, ""));
     let digits = fraction_digits(currency);

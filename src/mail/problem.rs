@@ -1,14 +1,15 @@
-//! Describes what is wrong with a request, field by field, without repeating its values.
+//! Collects the validation errors of a request, field by field. Errors never repeat the submitted values, which may be
+//! personal data.
 
 use crate::mail::codes::{FieldCode, RefusalCode};
 use std::borrow::Cow;
 
 use serde::Serialize;
 
-/// Field errors in one answer. More would help nobody, and would let a caller cause more work.
+/// The maximum number of field errors in one response. It also bounds the work that an invalid request can cause.
 pub const FIELD_ERRORS_MAX: usize = 20;
 
-/// Characters of a caller's own field name that a path repeats; enough to find the field again.
+/// Field names in an error's path are truncated to this length, which is enough to find the field.
 const PATH_NAME_CHARS_MAX: usize = 64;
 
 /// A refused request, ready to be rendered as RFC 9457 problem details.
@@ -30,7 +31,7 @@ impl Problem {
         }
     }
 
-    /// A problem with these fields. One that breaks a rule of the caller's token makes it `not_allowed`, in place of `code`.
+    /// Creates a problem from field errors. If one violates a rule of the app's token, `not_allowed` replaces `code`.
     pub(crate) fn of_fields(code: RefusalCode, errors: Vec<FieldError>) -> Self {
         let is_forbidden =
             |error: &FieldError| matches!(error.code, FieldCode::FamilyNotAllowed | FieldCode::SenderNotAllowed);
@@ -135,7 +136,7 @@ impl Problems {
         }
     }
 
-    /// Adds the errors that were collected apart.
+    /// Merges the errors of another collector.
     pub(crate) fn append(&mut self, other: Self) {
         self.found = self.found.saturating_add(other.found);
         other.errors.into_iter().for_each(|error| self.mention(error));
@@ -152,7 +153,7 @@ impl Problems {
         }
     }
 
-    /// How many fields were refused so far, with those that are not kept.
+    /// The number of errors so far, including those beyond the reporting limit.
     pub(crate) const fn found(&self) -> usize {
         self.found
     }
@@ -162,7 +163,7 @@ impl Problems {
         self.found >= FIELD_ERRORS_MAX
     }
 
-    /// The problem that these errors make, if there are any.
+    /// Returns the collected errors as a problem with this code, or `Ok` if there are none.
     pub(crate) fn into_result(self, code: RefusalCode) -> Result<(), Problem> {
         if self.found == 0 {
             return Ok(());
@@ -170,7 +171,7 @@ impl Problems {
         Err(Problem::of_fields(code, self.errors))
     }
 
-    /// The value that was checked, or else the problem. A check that gives no value has added an error.
+    /// Returns the validated value, or the collected errors. `value` should be `None` only if an error was added.
     pub(crate) fn into_value<T>(self, value: Option<T>, code: RefusalCode) -> Result<T, Problem> {
         self.into_result(code)?;
         value.ok_or_else(|| Problem::new(code))

@@ -1,4 +1,5 @@
-//! Which provider a mail goes out through, and how long each recognises a repeated request.
+//! The mail providers as the sending rules see them: each one's capabilities, which family (kind of mail) uses which
+//! provider, and the fallback for outages.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +8,8 @@ use super::codes::provider::{ProviderCode, ends_by_itself};
 use super::facts::Pause;
 use super::time::window::ProviderWindow;
 
-/// How the scope of a provider's own pause begins. Only a deployment with a fallback has such pauses.
+/// The prefix of the scope under which one provider is paused, as in `provider:resend`. Only a deployment with a
+/// fallback pauses single providers.
 pub const PAUSE_PREFIX: &str = "provider:";
 
 /// The scope of a provider's own pause.
@@ -15,7 +17,7 @@ pub fn pause_scope(provider: &str) -> String {
     format!("{PAUSE_PREFIX}{provider}")
 }
 
-/// A provider as the program may use it.
+/// One provider's configuration and capabilities.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Account {
     /// Its name, as the database has it.
@@ -26,20 +28,21 @@ pub struct Account {
     pub window: ProviderWindow,
     /// Whether it takes batch requests of up to a hundred mails.
     pub takes_batches: bool,
-    /// Whether it has events about deliveries.
+    /// Whether it reports deliveries and bounces as events.
     pub reports_delivery: bool,
-    /// Whether it is a mail server, which shows an outage before it has the mail.
+    /// Whether it is an SMTP server. An outage then shows before the mail is transmitted, so the mail was certainly not
+    /// sent.
     pub has_dialogue: bool,
-    /// Its calls a second, if it has a pace of its own.
+    /// Its own rate limit, if it has one.
     pub calls_per_second: Option<u32>,
 }
 
-/// Every provider that the program knows, and which of them sends what.
+/// All supported providers, and their assignment to families.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Providers {
-    /// All of them, each once.
+    /// One entry for each provider.
     pub accounts: Vec<Account>,
-    /// The provider of every family that has none of its own.
+    /// The default provider, for families without their own.
     pub usual: &'static str,
     /// The families that have a provider of their own.
     pub of_families: BTreeMap<String, &'static str>,
@@ -53,7 +56,7 @@ impl Providers {
         self.of_families.get(family).copied().unwrap_or(self.usual)
     }
 
-    /// The provider of this family, and then the fallback if that is another one.
+    /// Returns the providers that a family can use: its own, and then the fallback if that is a different one.
     pub fn ways_of(&self, family: &str) -> impl Iterator<Item = &'static str> + use<> {
         let own = self.of_family(family);
         core::iter::once(own).chain(self.fallback.filter(|fallback| *fallback != own))
@@ -69,13 +72,14 @@ impl Providers {
         self.account(provider).is_none_or(|account| account.reports_delivery)
     }
 
-    /// Returns a mail's provider: the one that its request is frozen for, configured or not, or else its family's.
+    /// Returns `frozen_for`, the provider of the mail's stored request, even if it is not configured. Without one,
+    /// returns the family's provider.
     pub fn of_mail(&self, family: &str, frozen_for: Option<&str>) -> &'static str {
         let known = frozen_for.and_then(|provider| self.account(provider));
         known.map_or_else(|| self.of_family(family), |account| account.provider)
     }
 
-    /// The providers of the families and the fallback; one may come twice.
+    /// Returns the families' providers and the fallback, possibly with duplicates.
     pub fn in_use(&self) -> impl Iterator<Item = &'static str> {
         self.of_families
             .values()
@@ -95,7 +99,7 @@ impl Providers {
             .filter(|fallback| self.in_use().filter(|used| used == fallback).count() == 1)
     }
 
-    /// The scopes of those that can have a pause of their own.
+    /// Returns the pause scopes of all providers in use; empty without a fallback.
     pub fn pause_scopes(&self) -> Vec<String> {
         self.in_use()
             .filter(|_| self.fallback.is_some())
@@ -122,7 +126,8 @@ impl Providers {
             .is_some_and(|account| account.takes_batches)
     }
 
-    /// Whether a provider's own pause is for a response that left a mail in doubt, or would have.
+    /// Whether a provider was paused for an ambiguous failure, such as a timeout, after which a mail may or may not
+    /// have been accepted. A rate limit and an unavailable SMTP server are not ambiguous.
     pub fn is_unclear(&self, pause: &Pause) -> bool {
         let reason = pause.reason.as_str();
         let account = pause

@@ -1,4 +1,5 @@
-//! How many mails were sent, delivered, bounced and complained about, and when that is too many.
+//! Delivery statistics, and the bounce and complaint rates at which Sealpost raises an alarm or pauses a family.
+//! Providers suspend accounts with high rates, so these thresholds lie below theirs. Rates are per 10,000 sent mails.
 
 use serde::Serialize;
 
@@ -8,19 +9,20 @@ use super::time::Millis;
 /// Milliseconds of a day.
 pub const DAY_MS: i64 = 86_400_000;
 
-/// The upper bounds by which the times until acceptance are counted, in ms. The table `outbox_rates` has a column for each.
+/// The histogram buckets for the time until the provider accepts a mail, as upper bounds in ms. `outbox_rates` has a
+/// column for each.
 pub const WAIT_BOUNDS_MS: [i64; 10] = [
     250, 500, 1_000, 2_000, 5_000, 15_000, 60_000, 300_000, 3_600_000, DAY_MS,
 ];
 
-/// From so many of 10,000 mails on, a provider acts against an account.
+/// The rates at which a provider takes action against an account.
 #[derive(Clone, Copy, Debug)]
 pub struct Tolerance {
-    /// The provider's name, for a person.
+    /// The provider's display name.
     pub provider: &'static str,
-    /// Bounces.
+    /// Bounces per 10,000 mails.
     pub bounces: i64,
-    /// Complaints.
+    /// Spam complaints per 10,000 mails.
     pub complaints: i64,
 }
 
@@ -33,23 +35,24 @@ impl Tolerance {
     }
 }
 
-/// So many of 10,000, in percent.
+/// Converts a rate per 10,000 to percent.
 pub fn as_percent(per_10000: i64) -> f64 {
     f64::from(u32::try_from(per_10000).unwrap_or_default()) / 100.0
 }
 
-/// A limit on a share of the sent mails, and our alarm before it.
+/// The thresholds for either bounces or complaints.
 #[derive(Clone, Copy, Debug)]
 pub struct Limit {
     /// The alarm.
     pub alarm: Alarm,
-    /// So many of 10,000 mails are too many, where no provider's [`Tolerance`] is known.
+    /// The assumed limit of a provider whose [`Tolerance`] is unknown.
     pub per_10000: i64,
-    /// The alarm comes from so many of 10,000 mails on.
+    /// The rate at which the alarm is raised.
     pub alarm_per_10000: i64,
-    /// Fewer such mails raise no alarm: they may be chance.
+    /// The minimum number of affected mails for an alarm, because fewer may be chance.
     mails_min: i64,
-    /// Fewer in a week pause no family. A needless pause costs more than a needless alarm.
+    /// The minimum number in a week for pausing a family. It is higher, because a needless pause costs more than a
+    /// needless alarm.
     pause_mails_min: i64,
 }
 
@@ -73,11 +76,11 @@ pub const COMPLAINTS: Limit = Limit {
 
 /// A period with fewer sent mails raises no alarm.
 const SENT_MIN: i64 = 50;
-/// The periods that alarms look at, in days with today. The short one sees a bad campaign that a good week would hide, and the
-/// long one has enough mails of a small sender.
+/// The periods that alarms cover, in days including today. The short one catches a bad campaign that a good week would
+/// hide, and the long one collects enough mails from a small sender.
 const PERIODS_DAYS: [i64; 2] = [2, 7];
 
-/// The shortest period that can pause a family, in ms. A good day does not hide a bad hour.
+/// The shortest period that can pause a family, so that a good day does not hide a bad hour.
 const HOUR_MS: i64 = 3_600_000;
 
 /// What to do about a family that `pause_on_bounces` has paused.
@@ -88,7 +91,8 @@ pub fn is_rate_reason(reason: &str) -> bool {
     [BOUNCES, COMPLAINTS].iter().any(|limit| limit.alarm.as_str() == reason)
 }
 
-/// When the mails since some time raise one alarm, or pause their family.
+/// A threshold that SQL evaluates. It is met if, since `since`, at least `sent_min` mails were sent, at least
+/// `mails_min` were affected, and their rate reaches `per_10000`.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct RateRule {
     code: Alarm,
@@ -112,7 +116,8 @@ pub fn alarm_rules(now: Millis) -> Vec<RateRule> {
     [BOUNCES, COMPLAINTS].map(of_limit).concat()
 }
 
-/// The rules of `pause_on_bounces`. Short periods are many, so chance fills one sooner, and each needs more bad mails.
+/// The rules of `pause_on_bounces`. A short period exceeds the rate by chance more often, so two days need twice as
+/// many affected mails as a week, and an hour four times as many.
 pub fn pause_rules(now: Millis) -> Vec<RateRule> {
     let [days, week] = PERIODS_DAYS.map(|days| first_day(now, days).saturating_mul(DAY_MS));
     let periods = [(week, 1), (days, 2), (now.get().saturating_sub(HOUR_MS), 4)];
@@ -128,13 +133,13 @@ pub fn pause_rules(now: Millis) -> Vec<RateRule> {
     [BOUNCES, COMPLAINTS].map(of_limit).concat()
 }
 
-/// The first of so many UTC days that end today, in days since 1970.
+/// Returns the first day of a period of `days` UTC days that ends today, in days since 1970.
 pub fn first_day(now: Millis, days: i64) -> i64 {
     let today = now.get().div_euclid(DAY_MS);
     today.saturating_sub(days.saturating_sub(1)).max(0)
 }
 
-/// What became of the mails that the provider accepted in some time.
+/// The delivery statistics of the mails that the provider accepted in one period.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns of outbox_rates")]
 pub struct Counts {
@@ -142,6 +147,7 @@ pub struct Counts {
     pub delivered: i64,
     pub bounced: i64,
     pub complained: i64,
+    /// The number of mails whose time until acceptance was measured. `waited_ms` is the sum of those times.
     pub timed: i64,
     pub waited_ms: i64,
     /// How many were accepted within each of [`WAIT_BOUNDS_MS`].
@@ -164,7 +170,8 @@ impl Counts {
         }
     }
 
-    /// The lowest bound within which so many percent of the mails were accepted; `None` without mails, or above the last bound.
+    /// Returns a percentile of the time until acceptance, as a bucket's upper bound; `None` without mails or above the
+    /// last bucket.
     pub fn accepted_within_ms(&self, percent: i64) -> Option<i64> {
         let is_enough = |mails: i64| mails > 0 && mails.saturating_mul(100) >= self.timed.saturating_mul(percent);
         let mut bounds = WAIT_BOUNDS_MS.into_iter().zip(self.within);

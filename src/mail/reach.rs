@@ -1,4 +1,8 @@
-//! What is known of each recipient of a mail: whether it was sent to them, and what the provider has said of them.
+//! Derives the result for each recipient of a mail that has several.
+//!
+//! A mail's row stores one status and one delivery result, the worst among its recipients. If Ada's copy bounced and
+//! Bob's arrived, the row says `bounced`. This module uses the provider's events to report `bounced` for Ada and
+//! `delivered` for Bob.
 
 use serde::Deserialize;
 
@@ -6,37 +10,39 @@ use super::codes::Cause;
 use super::delivery::{BounceKind, EventKind};
 use super::status::Status;
 
-/// A mail's recipients by their hashes, and the events that are about one of them.
+/// The stored data from which the recipients' results are derived.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reach {
     /// The mail's status.
     pub status: Status,
-    /// The mail's delivery, which is the worst of all.
+    /// The worst delivery result among the recipients.
     pub delivery: Option<EventKind>,
-    /// Its recipients, by position.
+    /// The hashes of the recipients' addresses, in order.
     pub hashes: Vec<String>,
-    /// The positions of those that its frozen request leaves out, or that the mail server refused.
+    /// The positions of the recipients that were omitted from the provider request, or that the mail server refused.
     pub left_out: Vec<usize>,
-    /// The hashes of those among them who were over `max_per_recipient`.
+    /// The hashes of the recipients that were omitted because of `max_per_recipient`.
     pub limited: Vec<String>,
-    /// Whether its provider has no events, so that a bounce is that of somebody who was left out. Lists do not read it.
+    /// Whether the mail went by SMTP, which has no events, so that a bounce can only concern a recipient in `left_out`.
+    /// It is `None` in lists of mails, which do not load it.
     pub has_only_refusals: Option<bool>,
     /// The newest event of each kind for each recipient. A mail with one recipient needs none.
     pub provider_events: Vec<RecipientEvent>,
 }
 
-/// An event that can only be about one recipient.
+/// A provider event that is attributed to exactly one recipient.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct RecipientEvent {
     hash: String,
     #[serde(rename = "news")]
     event_type: String,
     detail: Option<String>,
+    /// For a bounce: 1 if the mail was refused, and 0 if the bounce may be an out-of-office reply.
     is_refusal: u8,
     at: i64,
 }
 
-/// What is known of one recipient.
+/// The result for one recipient.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reached<'a> {
     /// The recipient.
@@ -54,16 +60,17 @@ pub struct Reached<'a> {
 }
 
 impl Reach {
-    /// What is known of each recipient, by position.
+    /// Returns each recipient's result, in order.
     pub fn each(&self) -> impl Iterator<Item = Reached<'_>> {
         let is_left_out = |position: &usize| self.left_out.contains(position);
         let sent_to = (0..self.hashes.len()).filter(|position| !is_left_out(position)).count();
-        // The mail's delivery, unless it is known whose it is.
+        // The mail's overall result is the default for all recipients, unless it can be traced to a particular one.
         let common = self.delivery.filter(|delivery| {
             let mut own = self.hashes.iter().filter_map(|hash| self.delivery_to(hash));
             self.has_only_refusals != Some(true) && !own.any(|own| own.rank() == delivery.rank())
         });
-        // A mail fails as a whole. The other failures are one person's.
+        // `failed` concerns the whole mail. Any other failure, such as a bounce, concerns one unidentified recipient,
+        // so it is reported as unclear instead of being applied to all.
         let is_personal = |delivery: &EventKind| sent_to > 1 && delivery.is_worse() && *delivery != EventKind::Failed;
         let (is_unclear, common) = (common.iter().any(is_personal), common.filter(|one| !is_personal(one)));
         self.hashes.iter().enumerate().map(move |(position, hash)| {
@@ -80,7 +87,7 @@ impl Reach {
         })
     }
 
-    /// What is known of this person; the whole mail's result if it does not name them.
+    /// Returns the result for this recipient, or the whole mail's result if `hash` is not a recipient.
     pub fn of(&self, hash: Option<&str>) -> Reached<'_> {
         self.each().find(|one| Some(one.hash) == hash).unwrap_or(Reached {
             hash: "",
@@ -92,18 +99,20 @@ impl Reach {
         })
     }
 
-    /// Whether the mail's own state does not tell all.
+    /// Whether a recipient's result can differ from the mail's.
     pub fn differs_by_recipient(&self) -> bool {
         self.hashes.len() > 1 || !self.left_out.is_empty()
     }
 
-    /// Weighs one recipient's events as `provider_events/delivery.sql` weighs those of a mail.
+    /// Reduces one recipient's events to a result, by the rules of `provider_events/delivery.sql`: the worst failure
+    /// wins, and otherwise the latest event.
     fn delivery_to(&self, hash: &str) -> Option<EventKind> {
         let own = self.provider_events.iter().filter(|one| one.hash == hash);
         let own = own.filter_map(|one| Some((EventKind::of(&one.event_type)?, one)));
         let has = |kind| own.clone().any(|(other, _)| other == kind);
         let was_read = has(EventKind::Opened) || has(EventKind::Clicked);
-        // The mail's delivery is the worst that counts, also by events that are about everybody.
+        // A non-permanent bounce is ignored if other events show that the mail arrived. If the mail's overall result is
+        // not a failure, SQL has already found that, perhaps from events that name no single recipient.
         let none_counts = self.delivery.is_some_and(|delivery| !delivery.is_worse());
         let is_void = |one: &RecipientEvent| match one.detail.as_deref().and_then(BounceKind::of) {
             Some(BounceKind::Transient | BounceKind::Undetermined) if none_counts => true,
@@ -114,7 +123,7 @@ impl Reach {
         let counted = own.clone().filter(|(_, one)| !is_void(one));
         let (kind, _) =
             counted.max_by_key(|(kind, one)| (kind.is_worse().then_some(kind.rank()), one.at, kind.rank()))?;
-        // These two say no more than the mail's status.
+        // `scheduled` and `sent` add nothing to the mail's status.
         EventKind::of(kind.delivery()).filter(|kind| ![EventKind::Scheduled, EventKind::Sent].contains(kind))
     }
 }
@@ -125,7 +134,8 @@ impl Reached<'_> {
         state_of(self.status.as_str(), self.delivery.map_or("", EventKind::as_str))
     }
 
-    /// The mail's cause for this recipient. Of the reasons to leave somebody out, only the limit is stored.
+    /// Returns the cause to show for this recipient. `max_per_recipient` is the only stored reason for omitting
+    /// somebody, so all other reasons get a general cause.
     pub fn cause<'a>(&self, of_mail: &'a str) -> &'a str {
         if self.is_limited {
             Cause::RecipientLimit.as_str()
@@ -137,7 +147,7 @@ impl Reached<'_> {
     }
 }
 
-/// The state of a mail with this status and delivery.
+/// Combines a mail's status and delivery result into the single state that operators see.
 pub fn state_of<'a>(status: &'a str, delivery: &'a str) -> &'a str {
     match (status, delivery) {
         ("pending" | "enqueued" | "processing" | "retry", _) => "waiting",

@@ -1,4 +1,4 @@
-//! Sorting that is in the Worker once.
+//! Replacements for `sort_by` and `collect` that keep the Worker's Wasm binary small.
 //!
 //! The standard library's stable sort is compiled again for each place that calls it, at about 4 kB each. Collecting
 //! into a `BTreeMap`, a `BTreeSet` or a JSON object calls it, too.
@@ -28,14 +28,15 @@ impl<T> StableSort<T> for [T] {
     }
 }
 
-/// For each place in turn, the position with which to swap it.
+/// Returns the swaps that sort a slice: for each index in turn, swap it with the index stored there. This function is
+/// not generic, so the sort is compiled only once.
 #[inline(never)]
 fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut sorted = Vec::from_iter(0..length);
     sorted.sort_by(|one, other| compare(*one, *other));
     let mut swaps = Vec::with_capacity(length);
     for mut from in sorted {
-        // An earlier swap has moved the item from there.
+        // If an earlier swap has moved the wanted item, follow it to its current index.
         while let Some(moved_to) = swaps.get(from) {
             from = *moved_to;
         }
@@ -46,7 +47,7 @@ fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize
 
 /// Collecting into a map or a set.
 pub(crate) trait Gather: Iterator + Sized {
-    /// As `collect`, by inserting one item after the other.
+    /// Like `collect`, but inserts the items one by one, which needs no sort.
     fn gather<C: Default + Extend<Self::Item>>(self) -> C {
         let mut all = C::default();
         all.extend(self);

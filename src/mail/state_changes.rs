@@ -1,5 +1,7 @@
-//! Every change of state that there is: [`ALL`]. `docs/states.md` prints this table, and the simulation holds every event of
-//! every mail to it.
+//! The mail's state machine as a table, [`ALL`]. It is a specification, and does not drive the Worker: `docs/states.md`
+//! is generated from it, and the simulation checks every observed transition against it.
+//!
+//! Each entry has the event, the states before, the state after, and the *causes* (reason codes) that may be stored.
 
 use super::codes::Cause;
 use super::status::Status::{
@@ -10,13 +12,13 @@ use super::status::Status::{
 /// One kind of event that changes a mail's state or its cause.
 #[derive(Clone, Copy, Debug)]
 pub struct StateChange {
-    /// What happens.
+    /// The description in the manual.
     pub event: &'static str,
     /// The states in which it can happen; none for a new mail.
     pub from: &'static [Status],
     /// The state after it.
     pub to: Status,
-    /// What the mail and the log of its events say about it.
+    /// The causes that may be stored with the mail and in its history.
     pub causes: Causes,
 }
 
@@ -25,25 +27,25 @@ pub struct StateChange {
 pub enum Causes {
     /// One of these.
     Of(&'static [Cause]),
-    /// One of these, or the code of an attempt.
+    /// One of these, or the error code of a provider call.
     Attempt(&'static [Cause]),
-    /// One of these, or the code of a mail that cannot be read.
+    /// One of these, or an error code for stored data that cannot be read.
     Unreadable(&'static [Cause]),
     /// One of these, or any code.
     Code(&'static [Cause]),
 }
 
-/// The states in which nobody holds a mail that is still to be sent.
+/// The states of an unfinished mail that no consumer is processing.
 const WAITING: &[Status] = &[Pending, Enqueued, Retry];
 /// The states of a mail that is still to be sent.
 const OPEN: &[Status] = &[Pending, Enqueued, Processing, Retry];
-/// Those, and the state in which a person has to decide although nothing went out.
+/// The unfinished states and `dead_letter`, in which an unsent mail waits for an operator.
 const OPEN_OR_DEAD: &[Status] = &[Pending, Enqueued, Processing, Retry, DeadLetter];
-/// The states of a mail that the provider has given no message id.
+/// The states in which a mail has no message id from the provider.
 const WITHOUT_ID: &[Status] = &[
     Pending, Enqueued, Processing, Retry, Failed, Suppressed, Expired, Canceled, External, DeadLetter, Unknown,
 ];
-/// Why a mail that was called off ends.
+/// The causes of a cancellation.
 const CALLED_OFF: &[Cause] = &[Cause::CanceledByProducer, Cause::CanceledByOperator];
 /// Why a mail must not be sent any more.
 const STOPPED: &[Cause] = &[
@@ -58,7 +60,7 @@ const STOPPED: &[Cause] = &[
     Cause::BatchStopped,
 ];
 
-/// Every change of state, in the order of a mail's way.
+/// Every allowed transition, in the order of a mail's life cycle.
 pub const ALL: &[StateChange] = &[
     change(
         "A mail is recorded",

@@ -1,18 +1,18 @@
-//! The states of a mail. The changes between them stand in [`super::state_changes`].
+//! The states of a mail. [`super::state_changes`] lists the transitions between them.
 
 use serde::Serialize;
 
-/// An intent's state. The names are the values of the database column.
+/// A mail's state. The names are the values of the database column.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Status {
-    /// Committed; its publication is not recorded.
+    /// Recorded, and not yet marked as queued.
     #[default]
     Pending,
-    /// The queue took its envelope.
+    /// In the queue.
     Enqueued,
-    /// Claimed by a consumer until the claim's end.
+    /// A consumer holds a lease on it.
     Processing,
     /// Waits for its next attempt.
     Retry,
@@ -20,11 +20,11 @@ pub enum Status {
     Sent,
     /// The provider refused it for good, and every attempt is known not to have been accepted.
     Failed,
-    /// The recipient must not be written to.
+    /// The recipient must not be mailed.
     Suppressed,
-    /// Its window closed before it could leave.
+    /// Its deadline passed before it could be sent.
     Expired,
-    /// Canceled by its producer or an operator.
+    /// Canceled by its app or an operator.
     Canceled,
     /// Another system sent it.
     External,
@@ -36,7 +36,8 @@ pub enum Status {
     Unknown,
 }
 
-/// The words for a mail's state and its delivery together, as people look for mails. All open states are `waiting`.
+/// The states by which operators filter mails. They combine status and delivery result, and all unfinished states are
+/// `waiting`.
 pub const STATES: &[&str] = &[
     "waiting",
     "sent",
@@ -54,12 +55,12 @@ pub const STATES: &[&str] = &[
     "shadowed",
 ];
 
-/// What a state means for the work that is left.
+/// A grouping of states by who has to act next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
-    /// The pipeline still owes something.
+    /// Sealpost is still working on the mail.
     Open,
-    /// Nothing is owed any more.
+    /// The mail is finished.
     Settled,
     /// A person has to decide.
     AsksForAPerson,

@@ -1,37 +1,39 @@
-//! The causes for which a guard holds back a mail that is due, each with one entry that describes it.
+//! The table of reasons why a mail that is due is held back, such as a pause or a rate limit. Each entry defines the
+//! stored cause, what ends the wait, whether the mail counts as late, and the texts for operators.
 //!
-//! Statements take their lists of causes from here. The schema cannot, so a test compares its list with this table.
+//! SQL queries receive their lists of causes from this table. The schema has to repeat the causes that do not count as
+//! late, so a test compares the two.
 
 use super::codes::Cause;
 use super::explain::Why;
 use super::facts::Pause;
 use super::time::Millis;
 
-/// What ends a wait before the time that the mail was given.
+/// The event that can end a wait before the mail's scheduled next attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ends {
-    /// Nothing does.
+    /// None: the mail waits until its scheduled time.
     Time,
-    /// An operator's `try-now`.
+    /// An operator runs `sealpost try-now`.
     TryNow,
     /// `try-now`, or the end of a pause (`operate/wake_for_provider.sql`).
     Provider,
-    /// The end of the pauses that hold it (`operate/wake.sql`).
+    /// The pauses that block the mail end (`operate/wake.sql`).
     Pause,
-    /// A tick that finds its reason gone (`relay/release.sql`, `daily/release.sql`).
+    /// The relay, which runs every minute, finds that the reason is gone (`relay/release.sql`, `daily/release.sql`).
     Relay,
 }
 
-/// All that the rest of the program knows about one cause of waiting.
+/// The properties of one reason for waiting.
 #[derive(Clone, Copy, Debug)]
 pub struct Entry {
-    /// What is stored with the mail.
+    /// The code that is stored in `outbox.cause`.
     pub cause: Cause,
-    /// What `explain` says.
+    /// The reason that `sealpost explain` reports.
     pub why: Why,
-    /// What ends the wait.
+    /// The event that ends the wait early.
     pub ends: Ends,
-    /// Whether the time counts towards `rows_late`. A wait that a person or a setting has asked for does not.
+    /// Whether the wait counts towards the alarm `rows_late`. A wait that an operator or a setting intends does not.
     pub is_late: bool,
     /// Whether each such wait makes the mail's next back-off longer.
     pub backs_off: bool,
@@ -53,7 +55,7 @@ macro_rules! waits {
         impl Wait {
             const ALL: &[Self] = &[$(Self::$variant),+];
 
-            /// Its description.
+            /// Returns this reason's entry in the table.
             pub const fn entry(self) -> Entry {
                 match self {
                     $(Self::$variant => Entry { $($field: $value),+ },)+
@@ -64,52 +66,52 @@ macro_rules! waits {
 }
 
 waits! {
-    /// Everything or its family is paused.
+    /// All mail, or the mail's family, is paused.
     Paused {
         cause: Cause::Paused, why: Why::Paused, ends: Ends::Pause, is_late: false, backs_off: false,
         label: "Paused", history: "It waited, because sending was paused.",
     }
-    /// Every provider that could take it is paused.
+    /// Every provider that could send the mail is paused.
     ProviderDown {
         cause: Cause::ProviderDown, why: Why::Paused, ends: Ends::Provider, is_late: true, backs_off: false,
         label: "Its provider is paused", history: "It waited, because its provider was paused.",
     }
-    /// Its provider has refused several mails in a row, and it is a bulk mail or one of those.
+    /// The provider refused several mails in a row, so bulk mails and retries of refused mails wait.
     ProviderRefuses {
         cause: Cause::ProviderRefuses, why: Why::Paused, ends: Ends::Provider, is_late: true, backs_off: false,
         label: "The provider refuses mails", history: "It waited, because the provider had refused several mails.",
     }
-    /// Its family is not live in this version, or not known.
+    /// The mail's family is not live in the deployed version, or does not exist there.
     OnHold {
         cause: Cause::Held, why: Why::OnHold, ends: Ends::Relay, is_late: false, backs_off: true,
         label: "Its family is on hold", history: "It waited, because its family was on hold.",
     }
-    /// Its frozen request is for another account, which may have accepted it.
+    /// The provider account was changed, and the previous account may have accepted the mail.
     OtherAccount {
         cause: Cause::ProviderScopeChanged, why: Why::OtherAccount, ends: Ends::Relay, is_late: true, backs_off: true,
         label: "Waits for a former provider account", history: "It waited for a former provider account.",
     }
-    /// Its app has no room for it under `per_day`.
+    /// The mail's app has used up its daily quota, `per_day`.
     AppLimit {
         cause: Cause::AppLimit, why: Why::AppLimit, ends: Ends::Relay, is_late: false, backs_off: false,
         label: "Its app has reached its daily limit", history: "It waited, because its app had reached its daily limit.",
     }
-    /// Its recipient is in the quiet hours of its family.
+    /// The family's quiet hours apply in the recipient's time zone.
     OutsideHours {
         cause: Cause::OutsideHours, why: Why::WaitsForTry, ends: Ends::Time, is_late: false, backs_off: true,
         label: "Quiet hours of the recipient", history: "It waited for the end of the recipient's quiet hours.",
     }
-    /// The rate limit has no slot for it.
+    /// A rate limit allows no further call yet.
     RateLimited {
         cause: Cause::RateLimited, why: Why::WaitsForTry, ends: Ends::Time, is_late: true, backs_off: true,
         label: "Waits for the rate limit", history: "It waited for its turn under the rate limit.",
     }
-    /// Other large files hold the Worker's memory.
+    /// Other mails' large attachments occupy the Worker's memory.
     WorkerBusy {
         cause: Cause::WorkerBusy, why: Why::WaitsForTry, ends: Ends::TryNow, is_late: true, backs_off: false,
         label: "Waits for memory for its files", history: "It waited, because other large files held the memory.",
     }
-    /// The file store fails.
+    /// The mail's attachments could not be read from the file store.
     FilesUnavailable {
         cause: Cause::FilesUnavailable, why: Why::WaitsForTry, ends: Ends::TryNow, is_late: true, backs_off: true,
         label: "Files unavailable", history: "It waited, because its files could not be read.",
@@ -117,7 +119,7 @@ waits! {
 }
 
 impl Wait {
-    /// The entry of a stored cause, if it is one of waiting.
+    /// Returns the entry for a stored cause; `None` if the cause is not in this table.
     pub fn entry_of(cause: &str) -> Option<Entry> {
         Self::ALL
             .iter()
@@ -133,30 +135,30 @@ impl Wait {
 }
 
 impl Entry {
-    /// Whether trying the mail at once would change nothing.
+    /// Whether `try-now` skips such a mail, because an immediate attempt would only meet the same wait.
     pub const fn ignores_try_now(&self) -> bool {
         !matches!(self.ends, Ends::TryNow | Ends::Provider)
     }
 }
 
-/// Whether `try-now` moves a mail with this stored cause.
+/// Whether `try-now` makes a mail with this stored cause due at once.
 pub fn can_be_tried_now(cause: &str) -> bool {
     Wait::entry_of(cause).is_none_or(|entry| !entry.ignores_try_now())
 }
 
-/// The wait of one mail.
+/// Why one particular mail waits, and until when.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Waiting<'a> {
-    /// Its cause.
+    /// The reason.
     pub wait: Wait,
-    /// When it ends by itself, if it does.
+    /// When to check the mail again; `None` if the wait has no end time.
     pub until: Option<Millis>,
-    /// The pause that is behind it.
+    /// The pause that causes the wait, if any.
     pub pause: Option<&'a Pause>,
 }
 
 impl<'a> Waiting<'a> {
-    /// A wait until the relay finds its reason gone.
+    /// A wait without an end time. The relay releases the mail when the reason is gone.
     pub const fn open_ended(wait: Wait) -> Self {
         Self {
             wait,

@@ -1,4 +1,5 @@
-//! Explains why an intent is in its state, what happens next, and what an operator may do about it.
+//! Explains to an operator why a mail is in its state, what happens next, and which operations apply. For an unfinished
+//! mail it calls `next_step`, as the queue consumer does, so the explanation matches what will happen.
 
 mod why;
 
@@ -23,15 +24,15 @@ pub use why::Why;
 pub enum May {
     /// Cancel the mail.
     Cancel,
-    /// Skip the wait for its next try.
+    /// Skip the wait for the next attempt.
     TryNow,
     /// Lift the pause that holds it.
     LiftPause,
-    /// Try it once more.
+    /// Retry the dead letter.
     RetryDead,
-    /// Ask the provider.
+    /// Query the provider for the mail's status.
     LookUp,
-    /// Give a verdict on the unknown outcome.
+    /// Resolve the unknown outcome by hand.
     Resolve,
     /// Let mails to this recipient go out again.
     LiftSuppression,
@@ -48,21 +49,21 @@ pub struct Explanation<'a> {
     pub until: Option<Millis>,
     /// Why the consumer will stop the mail instead of sending it.
     pub stop: Option<StopCause>,
-    /// The pause that keeps it back.
+    /// The pause that blocks the mail.
     pub pause: Option<&'a Pause>,
-    /// What may be done.
+    /// The operations that apply to the mail.
     pub may: Vec<May>,
 }
 
-/// The advice for a pause after refusals that do not show whose fault they are.
+/// The advice for a pause after refusals that do not show whether the mails or the account are at fault.
 pub const REFUSES_ALL: &str = "The provider refused mails to several people, in words that Sealpost cannot place. Read its response: the addresses may be mistyped, a sending limit reached, the server in trouble, or the account blocked. Only bulk mails and retries wait, and the pause ends by itself when their family gets a mail through. If the account is at fault, fix that at the provider, and then lift the pause.";
-/// The advice for a mail that waits after such a refusal.
+/// The advice for a single mail that waits after an unexplained refusal.
 pub const REFUSES_ONE: &str = "The provider's refusal does not show whether the mail or the account is at fault, so the mail is kept and tried again. Read the response on the mail's page, or with sealpost message. If it is about the account, fix that and try the mail now; if it is about the mail, cancel it.";
 /// The advice for a mail that goes out without some of its recipients.
 pub const SOME_LIMITED: &str = "Some of its recipients had reached the family's max_per_recipient, and are left out. If one of them needs the mail, send it again to that person once it has gone out.";
 
 impl Explanation<'_> {
-    /// What to do about high rates, or a refusal that Sealpost cannot place, while it keeps this mail.
+    /// Returns advice if the mail waits because of a high bounce or complaint rate, or an unexplained refusal.
     pub fn advice(&self, mail: &Mail) -> Option<&'static str> {
         let (code, advice) = match self.pause {
             Some(pause) if is_rate_reason(&pause.reason) => return Some(PAUSED_FOR_RATE),
@@ -74,7 +75,7 @@ impl Explanation<'_> {
     }
 }
 
-/// Causes of a dead letter whose producer sent invalid data. A retry cannot help.
+/// The causes of dead letters whose app sent invalid data. A retry cannot help them.
 pub const INVALID_DATA_CAUSES: [&str; 7] = [
     "template_data_incomplete",
     "template_data_invalid",
@@ -133,7 +134,7 @@ pub fn explain<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> 
     }
 }
 
-/// Explains an open mail by its next step.
+/// Explains an unfinished mail by its next step.
 fn open<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explanation<'a> {
     let (mut stop, mut pause) = (None, None);
     let (why, until) = match outlook(mail, conditions, now) {
@@ -160,10 +161,11 @@ fn open<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explana
     if why == Why::Stopped && conditions.suppression_of(mail, now).is_some() {
         may.push(May::LiftSuppression);
     }
+    // A batch that the provider may have accepted must be retried unchanged, so no single mail can leave it.
     if why != Why::BeingSent && !(mail.is_in_a_batch() && mail.may_have_been_accepted()) {
         may.push(May::Cancel);
     }
-    // The wait may last beyond the end of the mail's window.
+    // If the wait outlasts the mail's deadline, report that the mail will expire.
     let (why, until) = match later(mail.not_after, now) {
         Some(end) if why != Why::BeingSent && until.is_some_and(|until| until >= end) => (Why::WillExpire, Some(end)),
         _ => (why, until),
@@ -183,7 +185,8 @@ fn outlook<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Next
     let NextStep::NotDue(Why::TooEarly | Why::WaitsForTry, _) = step else {
         return step;
     };
-    // A mail that waits for a pause becomes due when the pause ends.
+    // A paused mail's next attempt is set to the end of the pause. Ignore that time, or the pause would look expired
+    // and not be reported as the reason.
     let waits_for_a_pause = Wait::entry_of(&mail.cause).is_some_and(|entry| entry.why == Why::Paused);
     let due = if waits_for_a_pause {
         mail.not_before

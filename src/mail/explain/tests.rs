@@ -1,4 +1,4 @@
-//! The explanation of every kind of row.
+//! Tests the explanation that operators get for a mail in each state: the reason, its end, and the offered operations.
 
 use super::super::next_step::tests::mail;
 use super::super::next_step::tests::{NOW, conditions, frozen, maybe_accepted, pause, suppression};
@@ -15,11 +15,13 @@ fn paused_until(until: i64) -> Conditions<'static> {
     }
 }
 
+/// Returns the reported reason, and the time at which it ends.
 fn why(mail: &Mail, conditions: &Conditions<'_>) -> (Why, Option<i64>) {
     let explanation = explain(mail, conditions, Millis::new(NOW));
     (explanation.why, explanation.until.map(Millis::get))
 }
 
+/// Returns the operations that are offered for the mail.
 fn may(mail: &Mail, conditions: &Conditions<'_>) -> Vec<May> {
     explain(mail, conditions, Millis::new(NOW)).may
 }
@@ -36,7 +38,7 @@ fn of_all_that_keeps_a_mail_back_the_weightiest_is_named() {
     assert_eq!(why(&row, &conditions()), (Why::OtherAccount, None));
     row.family = "held".to_owned();
     assert_eq!(why(&row, &conditions()), (Why::OnHold, None));
-    // The pause lasts as long as the mail waits by itself.
+    // The pause lasts until the mail is due, so it is reported as the reason.
     assert_eq!(why(&row, &paused_until(NOW + 9)), (Why::Paused, Some(NOW + 9)));
     row.not_after = Some(NOW);
     assert_eq!(why(&row, &paused_until(NOW + 9)), (Why::Stopped, None));
@@ -58,7 +60,7 @@ fn a_pause_that_ends_before_the_next_try_keeps_nobody_back() {
         ..in_state(Status::Retry)
     };
     assert_eq!(why(&row, &paused_until(NOW + 1)), (Why::WaitsForTry, Some(NOW + 5)));
-    // The exception is a next try that the pause itself set.
+    // If the pause itself postponed the attempt, the pause is reported.
     row.cause = "paused".to_owned();
     assert_eq!(why(&row, &paused_until(NOW + 1)), (Why::Paused, Some(NOW + 1)));
 }

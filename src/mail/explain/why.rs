@@ -1,33 +1,33 @@
-//! The reasons, and what each means for a person.
+//! The reasons that `sealpost explain` and the dashboard give for a mail's state, with their texts for operators.
 
 use serde::Serialize;
 
-/// Why a mail has not gone out, or how it ended. The codes appear in answers.
+/// Why a mail has not gone out, or how it ended. The codes appear in responses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Why {
-    /// A worker holds it.
+    /// A Worker is sending the mail.
     BeingSent,
-    /// Its claim expired before the worker settled it.
+    /// A Worker's lease on the mail expired before it recorded a result.
     ClaimLost,
-    /// It must not be sent any more, and the next claim will stop it.
+    /// The mail must not be sent any more, and is stopped when it is next processed.
     Stopped,
-    /// Its window has not opened.
+    /// The mail is scheduled for later.
     TooEarly,
-    /// It waits for its next try.
+    /// The mail waits for its next attempt.
     WaitsForTry,
-    /// What keeps it back lasts longer than its window.
+    /// The mail's wait lasts beyond its deadline.
     WillExpire,
-    /// It, or everything, is paused.
+    /// Its family, its provider or all mail is paused.
     Paused,
     /// Its family is not live.
     OnHold,
     /// Its app has used up its `per_day`.
     AppLimit,
-    /// It was frozen for another account.
+    /// Its stored request is for another provider account.
     OtherAccount,
-    /// It waits for the pace to admit it.
+    /// It is a bulk mail, and waits for the rate limit.
     #[serde(rename = "waits_for_pace")]
     WaitsForRateLimit,
     /// It is due, and on its way to the queue.
@@ -42,15 +42,15 @@ pub enum Why {
     Delivered,
     /// It arrived, and the recipient complained.
     Unwanted,
-    /// The provider took it, and it did not arrive.
+    /// The provider accepted it, but it did not arrive.
     NotDelivered,
     /// Nothing went out: the provider refused it, or an operator gave that verdict.
     Refused,
-    /// Its recipient must not be written to.
+    /// Its recipient is suppressed or not allowed.
     Suppressed,
     /// Its recipient had reached its family's `max_per_recipient`.
     RecipientLimit,
-    /// Its window closed.
+    /// Its deadline passed.
     Expired,
     /// It was canceled.
     Canceled,
@@ -58,7 +58,7 @@ pub enum Why {
     FirstWasSent,
     /// It was a dead letter, and an operator sent it again as a new mail.
     Replaced,
-    /// Another system sends it, or it was only counted.
+    /// Another system sent it, or its family is in shadow mode.
     NotOurs,
     /// It is a dead letter, and nothing went out.
     Dead,
@@ -105,7 +105,8 @@ impl Why {
         Self::SentAgain,
     ];
 
-    /// What is said instead of a waiting mail that the provider may have accepted already.
+    /// Returns the text for a waiting mail that the provider may already have accepted; `None` if the usual text
+    /// applies.
     pub const fn text_in_doubt(self) -> Option<&'static str> {
         Some(match self {
             Self::ClaimLost
@@ -147,7 +148,7 @@ impl Why {
         })
     }
 
-    /// As [`Self::text`], for a mail with so many recipients. Its delivery is the worst of theirs.
+    /// Like [`Self::text`], but allows for several recipients, where a failure may concern only one of them.
     pub const fn text_for(self, recipients: usize) -> &'static str {
         match (self, recipients) {
             (Self::NotDelivered, 2..) => {
@@ -160,7 +161,7 @@ impl Why {
         }
     }
 
-    /// Where it stands and what happens next, for a person.
+    /// Returns the text that describes the mail's state and what happens next.
     pub const fn text(self) -> &'static str {
         match self {
             Self::BeingSent => {

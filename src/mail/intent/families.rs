@@ -1,4 +1,5 @@
-//! What the intake needs to know of families, their templates and time zones.
+//! The interface through which request validation reads the configuration: the families (kinds of mail), their
+//! templates, the time zones and the rules for the app's token. An *intent* is an app's request for one mail.
 
 use serde_json::Value;
 
@@ -9,24 +10,24 @@ use crate::mail::message::head::Head;
 use crate::mail::problem::FieldError;
 use crate::mail::sorting::StableSort;
 
-/// Bytes of a family's name.
+/// The maximum length of a family's name.
 const NAME_BYTES_MAX: usize = 40;
-/// Fields of a family's key.
+/// The maximum number of fields in a family's key.
 const KEY_FIELDS_MAX: usize = 8;
 
-/// What intake has to know of a family.
+/// The properties of a family that validation needs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FamilyShape {
     /// The name that intents use.
     pub name: String,
     /// The prefix of its intents' ids.
     pub prefix: String,
-    /// The fields of its business key. Their names and order are part of every key: after a change of either, a repeated intent
-    /// is recorded as a new one.
+    /// The fields of its business key. Their names and order are part of every key: after a change of either, a
+    /// repeated intent is recorded as a new one.
     pub key_fields: Vec<String>,
     /// Whether a template writes the mail from data; otherwise the caller sends ready content.
     pub has_template: bool,
-    /// Hours from the business instant to the opening and to the closing of the family's window.
+    /// The start and end of the period in which a mail may be sent, in hours relative to the request's `businessAt`.
     pub window_hours: Option<(i32, i32)>,
     /// Whether its mails may carry attachments.
     pub attachments: bool,
@@ -52,8 +53,8 @@ pub trait FamilyLookup {
     /// Whether the family's template prints a secret of this name.
     fn prints_secret(&self, family: &FamilyShape, name: &str) -> bool;
 
-    /// Returns the field of this mail that the family's template cannot render, or that its provider cannot carry. The path
-    /// starts at the intent. The default finds nothing.
+    /// Returns the field of this mail that the family's template cannot render, or that its provider cannot carry. The
+    /// path starts at the intent. The default finds nothing.
     fn invalid_data(
         &self,
         _family: &FamilyShape,
@@ -63,7 +64,7 @@ pub trait FamilyLookup {
         None
     }
 
-    /// Whether the caller's token may send a mail with this head. The default has no rules.
+    /// Whether the app's token may use the sender in `head`. By default every sender is allowed.
     fn allows_sender(&self, _family: &FamilyShape, _head: &Head) -> bool {
         true
     }
@@ -74,18 +75,21 @@ pub trait FamilyLookup {
     }
 }
 
-/// Settings that accept one intent if any settings could: its family is as the intent needs it, and there are no rules. What they
-/// refuse was never recorded.
+/// The most permissive configuration for one intent: a family made up to match it, and no rules.
+///
+/// An intent that the real configuration rejects is validated again with this one. If it passes, it may repeat a mail
+/// that was accepted before the configuration changed. If it fails, it cannot ever have been recorded.
 pub(super) struct AnySettings(FamilyShape);
 
 impl AnySettings {
-    /// `None` if the intent names nothing that a family could be called.
+    /// Derives the family from the intent; `None` if the intent has no valid family name.
     pub(super) fn of(intent: &IntentRequest<'_>, families: &dyn FamilyLookup) -> Option<Self> {
         let name = intent.fact.family.get()?.as_str()?;
         let is_legal = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
         let sent = intent.fact.identity.key.get().and_then(Value::as_object);
         let names = sent.into_iter().flat_map(|key| key.keys().cloned());
         let mut key_fields: Vec<String> = names.take(KEY_FIELDS_MAX).collect();
+        // A key's hash depends on the order of its fields, so use the declared order if the family still exists.
         if let Some(family) = families.shape(name) {
             key_fields.order_by_key(|field| family.key_fields.iter().position(|declared| declared == field));
         }

@@ -1,4 +1,8 @@
-//! Parses and validates a request's body into intents that can be recorded. All checks of the intake happen here, once.
+//! Parses and validates a request body into *intents*. An intent is an app's request for one mail. All validation
+//! happens here, once, before anything is recorded.
+//!
+//! A repeated request is recognised by its key. Its *fingerprint*, a hash of the content, then shows whether it is a
+//! harmless duplicate or conflicts with the recorded mail.
 
 use core::fmt;
 use core::time::Duration;
@@ -29,10 +33,11 @@ pub use schedule::{DELAY_MS_MAX, Window};
 pub(crate) use send::SendRequest;
 pub use send::{SECRET_BYTES_MAX, SECRET_NAME_BYTES_MAX, SECRETS_MAX, SEND_ID_BYTES_MAX};
 
-/// Bytes of a request without its files (4 MiB): 100 usual letters fit with room to spare, and a Worker has 128 MB for everything.
+/// The maximum size of a request without its files (4 MiB). It easily fits 100 typical mails, and a Worker has only 128
+/// MB.
 pub const BODY_BYTES_MAX: usize = 4 * 1024 * 1024;
 
-/// Intents of one request: they are recorded in one transaction and published in one chunk of the queue.
+/// The maximum number of intents in a request. They are recorded in one transaction and queued in one batch.
 pub const INTENTS_MAX: usize = 100;
 
 const JSON_INVALID: Fault = Fault::new(FieldCode::JsonInvalid, "Send one JSON document in UTF-8.");
@@ -55,42 +60,44 @@ fn example() -> Value {
     })
 }
 
-/// The obligation to send one mail, checked and normalised. Its `Debug` shows no personal data.
+/// A validated and normalised request for one mail. Its `Debug` shows no personal data.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Intent {
     /// The family's name.
     pub family: String,
-    /// How the id of this intent begins.
+    /// The prefix of the mail's id.
     pub prefix: String,
     /// The business key or the caller's key. Intents of a family with equal identity and revision are duplicates.
     pub identity: Identity,
-    /// Counted by the producer: a higher one is a new mail about the same thing.
+    /// The app raises this number to send another mail under the same key.
     pub revision: u32,
-    /// What is stored in the table of letters.
+    /// The recipients and the content.
     pub content: MailContent,
-    /// The body to fingerprint instead of the letter's, where the letter has values local to the recipient, such as a date in
-    /// their time zone.
+    /// A substitute for the body in the fingerprint. It is set if the real body has values that depend on the
+    /// recipient, such as a date in their time zone.
     pub meant: Option<Body>,
-    /// The letter's further members as the caller sent them, for the fingerprint; `None` for a plain mail. A reply address that
-    /// a flow adds later is not among them.
+    /// The content's optional members, such as `cc`, as canonical JSON for the fingerprint; `None` if there are none.
+    /// It is captured as the app sent it, so a reply address that Sealpost adds later is not included.
     pub further: Option<String>,
-    /// Where it came through Resend's API: the hash of the whole request, which is all that its fingerprint covers.
+    /// For a mail from the Resend-compatible API: the hash of the whole request, which alone determines the
+    /// fingerprint.
     pub emails_request: Option<String>,
-    /// What is stored in the table of attachments.
+    /// The attached files.
     pub attachments: Vec<Attachment>,
-    /// No call to the provider before this time, as the caller said it.
+    /// The earliest sending time that the app requested.
     pub not_before: Option<Millis>,
-    /// No call to the provider after this time, as the caller said it.
+    /// The deadline that the app requested.
     pub not_after: Option<Millis>,
-    /// `not_before` and `not_after`, narrowed to the family's window. The row stores it, with the family's default deadline if
-    /// it has no end.
+    /// `not_before` and `not_after`, narrowed to the family's window. The row stores it, with the family's default
+    /// deadline if it has no end.
     pub window: Window,
     /// The least time between its recording and its sending. It is not part of the fingerprint.
     pub delay: Option<Duration>,
-    /// The caller's name of this send. While a mail of the family with this name waits, another intent with it records nothing.
+    /// The collapse key (`id`). While a mail of the family with this key waits, another intent with it records nothing.
     pub send_id: Option<String>,
-    /// Why today's settings, families or templates refuse it. They may have changed since it was first sent, so the refusal
-    /// holds only if its key is unknown. Such an intent is never recorded.
+    /// Set if the current settings, families or templates reject the intent, which is then never recorded. The error is
+    /// deferred because the mail may have been accepted under earlier settings: if its key is known, the request is
+    /// reported as a duplicate instead.
     pub refusal: Option<Problem>,
 }
 
@@ -105,8 +112,10 @@ impl fmt::Debug for Intent {
     }
 }
 
-/// Parses `{"intents": [...]}`, and returns all intents or all errors. `uploads` are the files that were taken out of `body`.
-/// What other settings would accept is no error yet: see [`Intent::refusal`].
+/// Parses `{"intents": [...]}`, and returns all intents or all errors.
+///
+/// `uploads` are the files that were extracted from `body`. An error that depends on the current settings is not
+/// returned, but deferred in [`Intent::refusal`].
 ///
 /// # Errors
 /// [`Problem`]: 413 `body_too_large`, 403 `not_allowed`, 400 `json_invalid`, 422 `intents_invalid` with the fields.
@@ -124,12 +133,14 @@ pub fn parse_intents(body: &[u8], uploads: &[Upload], families: &dyn FamilyLooku
     Ok(intents)
 }
 
-/// Checks one intent by itself, such as one that a flow makes; paths start at the intent. It may have a [refusal](Intent::refusal).
+/// Validates a single intent, with error paths relative to it. The result may have a deferred
+/// [refusal](Intent::refusal).
 pub fn parse_intent(intent: &Value, families: &dyn FamilyLookup) -> Result<Intent, Problem> {
     Checks::new(families, &[]).alone(&Member::root(intent))
 }
 
-/// Gives its intents a refusal if a request has more files than one transaction should write, and there is no store for them.
+/// Marks the intents with attachments as refused if there is no file store and the request's files are too large for
+/// one transaction.
 pub(crate) fn refuse_too_many_files(intents: &mut [Intent], families: &dyn FamilyLookup) {
     let bytes: usize = intents.iter().map(|intent| total_bytes(&intent.attachments)).sum();
     if bytes <= REQUEST_DATABASE_BYTES_MAX || families.has_file_store() {
@@ -143,8 +154,8 @@ pub(crate) fn refuse_too_many_files(intents: &mut [Intent], families: &dyn Famil
     }
 }
 
-/// Joins the refusals of intents into that of their request; `None` if there is none. The request's size is refused only if no
-/// field is.
+/// Merges the deferred refusals of a request's intents into one; `None` if there are none. Field errors take precedence
+/// over an error about the request's size.
 pub fn joined<'a>(refusals: impl Iterator<Item = &'a Problem>) -> Option<Problem> {
     let (of_size, of_fields): (Vec<_>, Vec<_>) = refusals.partition(|one| one.code == RefusalCode::BodyTooLarge);
     if of_fields.is_empty() {
@@ -176,7 +187,7 @@ pub(crate) fn read_document(body: &[u8], bytes_max: usize) -> Result<Value, Prob
     })
 }
 
-/// Checks the entries of a list until no further error would be kept.
+/// Validates the entries of a list, and stops when the limit of reported errors is reached.
 fn each<E, T>(
     entries: impl Iterator<Item = E>,
     problems: &mut Problems,

@@ -1,4 +1,6 @@
-//! Parses the body of a replay: intents as at the intake, and the replay's name.
+//! Parses a *replay*: a named bulk import of intents (requests for one mail each). Intents whose keys are known are
+//! skipped. The others are either sent or, in a *backfill*, only recorded as sent by another system, so that Sealpost
+//! never sends them again.
 
 use serde_json::Value;
 
@@ -10,10 +12,10 @@ use crate::mail::message::recipients::{self, Recipients};
 use crate::mail::problem::{Fault, Problem, Problems};
 use crate::mail::proof::identity::Identity;
 
-/// Intents in one request of a replay. An operator drives it, and 4 MiB hold this many usual letters.
+/// The maximum number of intents in one replay request. A body of 4 MiB fits this many typical mails.
 pub const REPLAY_INTENTS_MAX: usize = 500;
 
-/// Characters of a replay's name; it stands in logs and in events.
+/// The maximum length of a replay's name, which appears in logs and events.
 pub const BATCH_CHARS_MAX: usize = 64;
 
 const LIST_EXPECTED: Fault = Fault::new(FieldCode::ReplayIntentsExpected, "Send a list of 1 to 500 intents.");
@@ -28,10 +30,10 @@ const MODE_INVALID: Fault = Fault::new(
 const FLAG_EXPECTED: Fault = Fault::new(FieldCode::FlagExpected, "Send true or false, or leave the field out.");
 
 request! {
-    /// A backlog that is brought once more.
+    /// A backlog of intents that is submitted again.
     #[schemars(rename = "ReplayRequest", example = serde_json::json!({ "batch": "january", "intents": [super::example()] }))]
     struct ReplayBody<'a> {
-        /// The replay's name. It names nobody.
+        /// The replay's name, without personal data.
         #[schemars(length(min = 1, max = BATCH_CHARS_MAX), pattern("^[A-Za-z0-9._-]+$"))]
         batch: String,
         mode: Option<ReplayMode>,
@@ -42,7 +44,7 @@ request! {
     }
 }
 
-/// `send`, the default, owes the new mails; `backfill` records that another system sent them.
+/// `send`, the default, sends the new mails; `backfill` records that another system sent them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(
     feature = "schemas",
@@ -50,7 +52,7 @@ request! {
     schemars(rename_all = "snake_case")
 )]
 pub enum ReplayMode {
-    /// Records their mails for sending, as the intake does.
+    /// Records the mails and sends them.
     Send,
     /// Records that another system sent them.
     Backfill,
@@ -75,7 +77,7 @@ pub struct Fact {
     pub prefix: String,
     /// The business key or the caller's key.
     pub identity: Identity,
-    /// Counted by the producer.
+    /// Distinguishes several mails under the same key.
     pub revision: u32,
     /// Who got the mail.
     pub recipients: Recipients,
@@ -84,7 +86,7 @@ pub struct Fact {
 /// The entries of a replay, by its mode.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Replayed {
-    /// Mails that are owed.
+    /// Mails to send.
     Intents(Vec<Intent>),
     /// Mails that another system sent.
     Facts(Vec<Fact>),
@@ -101,7 +103,8 @@ pub struct ReplayRequest {
     pub replayed: Replayed,
 }
 
-/// Reads `{"batch": ..., "mode": ..., "dryRun": ..., "intents": [...]}`: the request, or everything that is wrong with it.
+/// Reads `{"batch": ..., "mode": ..., "dryRun": ..., "intents": [...]}`: the request, or everything that is wrong with
+/// it.
 pub fn parse_replay(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup) -> Result<ReplayRequest, Problem> {
     let document = read_document(body, BODY_BYTES_MAX)?;
     let mut problems = Problems::default();

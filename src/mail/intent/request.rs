@@ -1,4 +1,5 @@
-//! Declares one intent, and checks it field by field.
+//! Declares the JSON fields of an intent (an app's request for one mail), and validates them. Errors are collected in
+//! `Problems`, so that the app gets all of them in one response.
 
 use serde_json::Value;
 
@@ -58,12 +59,12 @@ request! {
         ..identity: IdentityRequest,
         /// The kind of mail, as families.toml names it.
         family: String,
-        /// A higher one is a new mail about the same thing.
+        /// Raise it to send another mail with the same key.
         #[schemars(range(max = u32::MAX))]
         revision: Option<u32>,
     }
 
-    /// One mail that is owed. It has either `key` or `idempotencyKey`, and either `data` or `content`.
+    /// A request for one mail. It has either `key` or `idempotencyKey`, and either `data` or `content`.
     #[schemars(rename = "Intent")]
     struct IntentRequest<'a> {
         ..fact: FactRequest,
@@ -73,7 +74,7 @@ request! {
         ..send: SendRequest,
         /// Replaces the subject of the family's template.
         subject: Option<String>,
-        /// What the family's template prints.
+        /// The data for the family's template.
         data: Option<serde_json::Map<String, Value>>,
         content: Option<ContentRequest<'static>> => ContentRequest<'a>,
         #[schemars(extend("maxProperties" = crate::mail::message::tags::USER_TAGS_MAX))]
@@ -119,19 +120,19 @@ pub(crate) fn revision(value: &Value) -> Result<u32, Fault> {
     number.ok_or(REVISION_INVALID)
 }
 
-/// What the intents of one request are checked against.
+/// The context for validating the intents of one request.
 #[derive(Clone, Copy)]
 pub(crate) struct Checks<'a> {
     pub(crate) families: &'a dyn FamilyLookup,
     /// The files that were taken out of the request's body.
     pub(crate) uploads: &'a [Upload],
-    /// The hash of a request of Resend's API. As at Resend, its mails may have their own `Message-ID`, and their tags go out
-    /// unchanged.
+    /// The request's hash, if it came through the Resend-compatible API. As at Resend, such mails may set their own
+    /// `Message-ID`, and their tags are sent unchanged.
     pub(crate) emails_request: Option<&'a str>,
 }
 
 impl<'a> Checks<'a> {
-    /// For intents in Sealpost's own form.
+    /// The context for a request to Sealpost's own API.
     pub(super) fn new(families: &'a dyn FamilyLookup, uploads: &'a [Upload]) -> Self {
         Self {
             families,
@@ -147,7 +148,10 @@ impl<'a> Checks<'a> {
         problems.into_value(intent, RefusalCode::IntentsInvalid)
     }
 
-    /// Returns `None` exactly if it added an error to `problems`. That is only where no settings would accept the intent.
+    /// Validates an intent. Returns `None`, and adds errors to `problems`, only if no configuration could accept it.
+    ///
+    /// An intent that only the current configuration rejects may repeat a mail that was accepted earlier, and must then
+    /// be reported as a duplicate. So it is returned with its errors in `refusal`, and the caller looks up its key.
     pub(super) fn check(self, sent: &Member<'_, IntentRequest<'_>>, problems: &mut Problems) -> Option<Intent> {
         let mut today = Problems::default();
         let opened = sent.open(&mut today, IntentRequest::take);
@@ -156,6 +160,7 @@ impl<'a> Checks<'a> {
         let Err(refusal) = today.into_result(RefusalCode::IntentsInvalid) else {
             return intent;
         };
+        // The current configuration rejects the intent. Validate it again with the most permissive one.
         let intent = request.filter(|_| is_well_formed).and_then(|request| {
             let families = &AnySettings::of(request, self.families)?;
             Checks { families, ..self }.intent(request, &sent.place, &mut Problems::default())
@@ -171,7 +176,7 @@ impl<'a> Checks<'a> {
         })
     }
 
-    /// `problems` has only errors of this intent.
+    /// Validates every field against `self.families`. `problems` must not hold errors of other intents.
     fn intent(self, request: &IntentRequest<'_>, place: &Pointer, problems: &mut Problems) -> Option<Intent> {
         let (families, is_via_emails) = (self.families, self.emails_request.is_some());
         let (family, identity, revision) = request.fact.check(families, problems);
@@ -244,7 +249,8 @@ impl<'a> Checks<'a> {
             // A later revision may reuse the secrets of an earlier one.
             .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
             .map(|error| {
-                // A field of the head is reported where the caller put it.
+                // `from`, `replyTo` and `headers` may be at the top level or in `content`. Report the path that the app
+                // used.
                 let field = error.path.split('/').nth(1).unwrap_or_default();
                 let inner = sent_content.and_then(|ready| ready.get(field));
                 let holder = inner.filter(|value| !value.is_null()).map_or("", |_| "/content");
@@ -274,7 +280,7 @@ impl<'a> Checks<'a> {
     }
 }
 
-/// Checks that the letter, and later its frozen request, fit into the database.
+/// Checks that the content, and later the stored provider request, fit into the database.
 fn check_size(content: &MailContent, attachments: &[Attachment], rules: Rules<'_>) -> Result<(), Fault> {
     let bytes = content.to_json().len();
     if matches!(content.body, Body::Data(_)) && bytes > CONTENT_BYTES_MAX {

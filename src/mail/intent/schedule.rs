@@ -1,4 +1,6 @@
-//! Works out when a mail may go out, from the caller's times and the family's window.
+//! Computes the *window* in which a mail may be sent: the app's `notBefore` and `notAfter`, narrowed to the family's
+//! own window. Both can be relative to `businessAt`, the time of the event that the mail is about. A reminder may, for
+//! example, be sent from 72 to 24 hours before a renewal.
 
 use core::time::Duration;
 
@@ -61,7 +63,7 @@ request! {
 #[derive(Clone, Copy)]
 enum BusinessAt {
     Given(Millis),
-    /// It has its own error, and is not reported as missing too.
+    /// The field is invalid. That is already reported, so it must not also be reported as missing.
     Refused,
     Absent,
 }
@@ -78,7 +80,7 @@ pub struct Window {
 /// An intent's checked times.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Schedule {
-    /// The caller's own window, with durations resolved against the business instant. The fingerprint covers it.
+    /// The window that the app requested, with durations resolved. A repeated request must have the same one.
     pub(super) requested: Window,
     /// The caller's window, narrowed to the family's. The row stores it.
     pub(super) window: Window,
@@ -88,8 +90,8 @@ pub(super) struct Schedule {
 
 /// Checks an intent's times.
 ///
-/// A window that has closed is not refused: a repeated old request must still find its row, and a new row is recorded and counted
-/// as expired.
+/// A window that has closed is not refused: a repeated old request must still find its row, and a new row is recorded
+/// and counted as expired.
 pub(super) fn check(
     times: &ScheduleRequest<'_>,
     family: Option<&FamilyShape>,
@@ -141,7 +143,7 @@ pub(super) fn check(
     }
 }
 
-/// Parses a time, or a duration from the business instant. Returns `None` if that instant was invalid.
+/// Parses a time, or a duration relative to `businessAt`. Returns `None` for a duration if `businessAt` was invalid.
 fn moment(value: &Value, from: BusinessAt) -> Result<Option<Millis>, Fault> {
     let text = fields::text(value)?;
     if !looks_like_duration(text) {

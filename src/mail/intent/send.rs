@@ -1,4 +1,5 @@
-//! Checks the parts of an intent that its fingerprint leaves out: the caller's name of the send, and its one-time codes and links.
+//! Validates two fields of a mail request (an *intent*): the collapse key `id`, and `secret`, which holds one-time
+//! codes and links. A repeated request may differ in both and still counts as a duplicate.
 
 use std::collections::BTreeMap;
 
@@ -13,16 +14,16 @@ use crate::mail::message::secrets::values_in;
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::sorting::Gather;
 
-/// Bytes of a send's name. It is hashed, so a longer one would gain nothing.
+/// The maximum length of a collapse key. It is hashed, so a longer one would gain nothing.
 pub const SEND_ID_BYTES_MAX: usize = 128;
 
-/// Secrets of one letter. A mail about one subject needs no more.
+/// The maximum number of secrets in one mail.
 pub const SECRETS_MAX: usize = 8;
 
-/// Bytes of a secret's name: it stands in templates.
+/// The maximum length of a secret's name, by which templates refer to it.
 pub const SECRET_NAME_BYTES_MAX: usize = 40;
 
-/// Bytes of one code or link: a sign-in link with a signed token and an address to return to.
+/// The maximum length of a secret, enough for a sign-in link with a signed token and a return URL.
 pub const SECRET_BYTES_MAX: usize = 2_048;
 
 const SEND_ID_INVALID: Fault = Fault::new(FieldCode::SendIdInvalid, "Send 1 to 128 printable ASCII characters.");
@@ -46,25 +47,25 @@ const SECRET_IN_DATA: Fault = Fault::new(
 
 request! {
     struct SendRequest<'a> {
-        /// The name of this send. While a mail of the family with this name waits, another intent with it records nothing.
+        /// A collapse key. While a mail of the family with this `id` waits, another intent with it records nothing.
         #[schemars(length(min = 1, max = SEND_ID_BYTES_MAX))]
         id: Option<String>,
-        /// One-time codes and links, which no operator sees: those for the template, or those that stand in `content`. With a
-        /// template, a repeated intent may have others.
+        /// One-time codes and links, which no operator sees: values for the template, or values that appear in
+        /// `content`. With a template, a repeated intent may have different ones.
         #[schemars(extend("minProperties" = 1, "maxProperties" = SECRETS_MAX))]
         secret: Option<BTreeMap<String, String>>,
     }
 }
 
-/// Checks the caller's name of this send.
+/// Validates the collapse key.
 pub(super) fn id(value: &Value) -> Result<String, Fault> {
     let id = fields::text(value)?;
     let legal = (1..=SEND_ID_BYTES_MAX).contains(&id.len()) && id.bytes().all(|byte| matches!(byte, b' '..=b'~'));
     legal.then(|| id.to_owned()).ok_or(SEND_ID_INVALID)
 }
 
-/// Checks the secrets and returns them by name. A secret that the template never prints is refused, because the recipient would
-/// get a useless mail and nobody would notice.
+/// Checks the secrets and returns them by name. A secret that the template never prints is refused, because the
+/// recipient would get a useless mail and nobody would notice.
 pub(super) fn check_secret(
     intent: &IntentRequest<'_>,
     family: Option<&FamilyShape>,
@@ -101,7 +102,10 @@ pub(super) fn check_secret(
     secrets
 }
 
-/// The secrets of a mail through Resend's API, where any shape has one safe meaning. Values without a name get a number.
+/// Reads the secrets of a mail from the Resend-compatible API.
+///
+/// Any JSON shape is accepted, because treating all its values as secret is always safe. A flat object keeps its names;
+/// otherwise the values are numbered.
 pub(super) fn any_secret(secret: &Value) -> BTreeMap<String, String> {
     let is_named =
         |members: &&serde_json::Map<String, Value>| members.values().all(|one| !one.is_object() && !one.is_array());

@@ -1,4 +1,4 @@
-//! Checks the `tags` of an intent.
+//! Validates the `tags` of a mail request: name-value pairs that are passed on to the provider.
 
 use std::collections::BTreeMap;
 

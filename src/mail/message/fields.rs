@@ -1,6 +1,8 @@
-//! Declares the objects of requests. One declaration gives the parser its members and `docs/openapi.json` its schema.
+//! A small framework for validating JSON requests. Unlike serde, it reports all errors at once, each with its path.
 //!
-//! JSON Schema counts characters, so a bound in bytes is the most that a text of ASCII may have.
+//! `request!` declares an object as a struct whose fields are unvalidated `Member`s. A validator fills the struct with
+//! `Member::open`, and then calls `required` or `optional` on each field. The same declaration generates the schema in
+//! `docs/openapi.json`. JSON Schema counts characters, so a limit in bytes is exact there only for ASCII.
 
 use std::borrow::Cow;
 
@@ -28,12 +30,17 @@ pub(crate) const TIME_OUT_OF_RANGE: Fault = Fault::new(
     "Send a time between the years 1970 and 9999.",
 );
 
-/// Declares structs of [`Member`]s, which `take` fills from an object. Comments, `schemars` attributes and the members' types go
-/// into the OpenAPI document. Clippy refuses a member that no check reads.
+/// Declares structs of [`Member`]s, each with a function `take` that fills it from a JSON object.
 ///
-/// `..name: Type` stands for all members of another such struct, and `=> Type` is the type of [`Member::ready`]. Names are sent
-/// in camel case, unless the declarations begin with `foreign`: such objects take their names in any spelling, and may have
-/// further members.
+/// The declared types, comments and `schemars` attributes only go into the OpenAPI document. A field that no validator
+/// reads is reported as dead code.
+///
+/// Syntax:
+///
+/// - `..name: Type` flattens another such struct into this one.
+/// - `=> Type` after a field sets the type of [`Member::ready`].
+/// - A leading `foreign` marks another service's format, which allows any spelling of names, and unknown members.
+///   Otherwise names must be in camel case.
 macro_rules! request {
     (foreign $($structs:tt)*) => {
         request!(@ (rename_all = "snake_case") take_in_any_spelling, $($structs)*);
@@ -99,13 +106,13 @@ macro_rules! documented {
 }
 pub(crate) use documented;
 
-/// A value of a request that is not checked yet, whether it was sent or not.
+/// An unvalidated field of a request, which may be absent.
 #[derive(Default)]
 pub(crate) struct Member<'a, T = ()> {
-    /// The path of its errors.
+    /// The field's path, for error messages.
     pub(crate) place: Pointer,
     pub(crate) value: Option<Cow<'a, Value>>,
-    /// What the translation from another API has made of it already.
+    /// An already parsed value, set when the request was translated from the Resend-compatible API.
     pub(crate) ready: Option<T>,
 }
 
@@ -172,7 +179,7 @@ impl<'a, T> Member<'a, T> {
         entries.map(|(index, entry)| Member::new(self.place.index(index), Some(entry)))
     }
 
-    /// Reads an object. Each member that `take` leaves gets an error under its own path.
+    /// Reads this value as an object, using `take`. Every member that `take` does not read is reported as unknown.
     pub(crate) fn open<'s, R>(&'s self, problems: &mut Problems, take: impl FnOnce(&mut Object<'s>) -> R) -> Option<R> {
         problems.keep(&self.place, object(self.value.as_deref()?))?;
         let mut object = self.members(|_| false);
@@ -181,7 +188,8 @@ impl<'a, T> Member<'a, T> {
         Some(taken)
     }
 
-    /// Its members, without those that count as left out. What is no object has none.
+    /// Returns a reader for this object's members, which treats values matching `is_left_out` as absent. A value that
+    /// is not an object has no members.
     pub(crate) fn members(&self, is_left_out: fn(&Value) -> bool) -> Object<'_> {
         Object {
             members: self.get().and_then(Value::as_object),
@@ -193,7 +201,7 @@ impl<'a, T> Member<'a, T> {
     }
 }
 
-/// An object whose members are taken by name.
+/// Reads a JSON object's members by name, and tracks which were read, so that unknown ones can be reported.
 pub(crate) struct Object<'a> {
     members: Option<&'a Map<String, Value>>,
     place: &'a Pointer,
@@ -215,7 +223,7 @@ impl<'a> Object<'a> {
         self.take(&camel_case(name))
     }
 
-    /// Where `reply_to` is left out, takes `replyTo`, `Reply-To` or the like in its place.
+    /// Reads a member such as `reply_to`, falling back to other spellings such as `replyTo` or `Reply-To`.
     pub(crate) fn take_in_any_spelling<T>(&mut self, name: &str) -> Member<'a, T> {
         let exact = self.take(name);
         if exact.is_sent() {
@@ -243,7 +251,7 @@ impl<'a> Object<'a> {
     }
 }
 
-/// `reply_to` as `replyTo`.
+/// Converts `reply_to` to `replyTo`.
 pub(crate) fn camel_case(name: &str) -> String {
     let mut words = name.split('_');
     let mut camel = words.next().unwrap_or_default().to_owned();

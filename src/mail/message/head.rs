@@ -1,4 +1,4 @@
-//! The head of a mail, as far as its caller sets it: sender, reply addresses and further headers.
+//! Validates and stores a mail's *head*: the sender, reply addresses and custom headers that an app may set.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,10 +11,10 @@ use super::stored;
 use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Problems};
 
-/// Reply addresses of one mail.
+/// The maximum number of reply addresses.
 pub const REPLY_TO_MAX: usize = 10;
 
-/// Bytes of all headers' values (64 KiB). The provider's events repeat them, and an event may have 256 KiB.
+/// The maximum total size of header values (64 KiB). The provider's events repeat them, and are limited to 256 KiB.
 const VALUES_BYTES_MAX: usize = 64 * 1024;
 
 const REPLY_TO_TOO_MANY: Fault = Fault::new(FieldCode::RecipientsTooMany, "Send at most 10 reply addresses.");
@@ -40,7 +40,7 @@ request! {
     }
 }
 
-/// What is absent comes from the family, or else from the settings.
+/// The validated head. An absent sender or reply address defaults to the family's, and then to the global setting.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Head {
     /// The sender.
@@ -52,7 +52,7 @@ pub struct Head {
 }
 
 impl Head {
-    /// Its members as they are stored and fingerprinted; what is absent is left out.
+    /// Returns the JSON members that are stored and hashed, omitting absent ones.
     pub(crate) fn to_members(&self) -> Map<String, Value> {
         let Self {
             from,
@@ -82,7 +82,7 @@ impl Head {
 }
 
 impl<'a> HeadRequest<'a> {
-    /// Checks the head of an intent. Each field may stand in the intent or in its `content`.
+    /// Validates the head. Each field may be at the request's top level (`self`) or inside `content`, but not in both.
     pub(crate) fn check(&self, content: Option<&Self>, allowance: Allowance, problems: &mut Problems) -> Head {
         let mut members = self.members();
         for (member, inner) in members.iter_mut().zip(content.into_iter().flat_map(Self::members)) {

@@ -4,16 +4,16 @@ use super::address::breaks_a_header;
 use crate::mail::codes::FieldCode;
 use crate::mail::problem::Fault;
 
-/// Added headers of one mail; far more than any mail needs.
+/// The maximum number of custom headers in one mail.
 pub const HEADERS_MAX: usize = 20;
 
-/// Bytes of a header's name; the longest registered names have about 40.
+/// The maximum length of a header's name. The longest registered names have about 40 bytes.
 pub const HEADER_NAME_BYTES_MAX: usize = 64;
 
-/// Bytes of a header's value, and of a subject: a line of RFC 5322 (section 2.1.1) at its longest.
+/// The maximum length of a header's value or a subject: the line limit of RFC 5322, section 2.1.1.
 pub const HEADER_VALUE_BYTES_MAX: usize = 998;
 
-/// Headers whose values may be longer, with their bytes: a signed link, and the ids of a long thread. Providers fold them.
+/// Headers with a higher limit in bytes, for a signed link and the ids of a long thread. Providers fold such lines.
 const LONG_VALUES: [(&str, usize); 2] = [("list-unsubscribe", 2_048), ("references", 8_192)];
 
 /// The headers of an unsubscribe link. They are reserved where the family has a link of ours.
@@ -25,25 +25,26 @@ pub const MESSAGE_ID: &str = "message-id";
 /// Which headers a caller may add.
 #[derive(Clone, Copy)]
 pub(crate) struct Allowance {
-    /// The reserved ones that it may set, in lower case.
+    /// The reserved headers that the caller may set anyway, in lower case.
     pub(crate) free: &'static [&'static str],
     pub(crate) count_max: usize,
-    /// Bytes of a value, unless it is among the long ones.
+    /// The maximum length of a value, unless `LONG_VALUES` allows more.
     pub(crate) value_bytes_max: usize,
 }
 
-/// For an intent whose family has an unsubscribe link.
+/// The rules for a mail to which Sealpost adds its own unsubscribe link.
 pub(crate) const BESIDE_LINK: Allowance = Allowance {
     free: &[],
     count_max: HEADERS_MAX,
     value_bytes_max: HEADER_VALUE_BYTES_MAX,
 };
-/// For any other intent.
+/// The rules for a mail without Sealpost's unsubscribe link.
 pub(crate) const USUAL: Allowance = Allowance {
     free: &UNSUBSCRIBE_HEADERS,
     ..BESIDE_LINK
 };
-/// For Resend's API, where frameworks put an app's metadata into headers. An unsubscribe link of ours replaces the caller's.
+/// The rules for the Resend-compatible API, where frameworks put metadata into headers. Sealpost's unsubscribe link, if
+/// any, replaces the caller's.
 pub(crate) const VIA_EMAILS: Allowance = Allowance {
     free: &[MESSAGE_ID, UNSUBSCRIBE_HEADERS[0], UNSUBSCRIBE_HEADERS[1]],
     count_max: 100,
@@ -109,8 +110,8 @@ const RESERVED_PREFIXES: [&str; 8] = [
     "x-ses-",
 ];
 
-/// Checks the name of a header: a token (RFC 9110, section 5.6.2), which is stricter than the printable ASCII
-/// of RFC 5322 and is what mail servers take, and not a reserved one, unless it is `free`.
+/// Validates a header's name. It must not be reserved, unless it is in `free`. It must be a token (RFC 9110, section
+/// 5.6.2), because mail servers accept less than RFC 5322 allows.
 pub(crate) fn check_name(name: &str, free: &[&str]) -> Result<(), Fault> {
     let token = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte);
     if name.is_empty() || name.len() > HEADER_NAME_BYTES_MAX || !name.bytes().all(token) {
@@ -130,13 +131,16 @@ pub(crate) fn is_reserved(name: &str, free: &[&str]) -> bool {
     is_listed && !free.contains(&name.as_str())
 }
 
-/// Whether a header, named in lower case, holds the ids of mails or the id and links of a list. Only mail programs act on those.
+/// Whether a header, named in lower case, holds the ids of mails or the id and links of a list. Only mail programs act
+/// on those.
 pub(crate) fn is_of_ids_or_links(name: &str) -> bool {
     name.starts_with("list-") || [MESSAGE_ID, "in-reply-to", "references", "archived-at"].contains(&name)
 }
 
-/// Whether a mail service could read a recipient from this header. Each has headers of its own for that, so the value decides:
-/// it has an at sign, an escape that could stand for one, or JSON, which can also name a stored list.
+/// Whether a mail service could read an additional recipient from this header, bypassing the allow list.
+///
+/// Every service has its own headers for that, so the value is checked instead of the name: for an at sign, an escape
+/// that could encode one, or JSON, which can refer to a stored mailing list.
 pub(crate) fn may_name_recipients(name: &str, value: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let signs = ["@", "\u{ff20}", "\u{fe6b}", "\\", "%", "=?", "&#", "{", "["];

@@ -1,4 +1,5 @@
-//! Invisible characters: tells those that scripts and emoji need from those that only hide or reorder text.
+//! Classifies invisible Unicode characters in text such as display names and file names. Some are needed to spell
+//! certain scripts and emoji. The others are *needless*: they only hide or reorder text, which allows spoofing.
 
 /// Whether a character has no glyph, whatever it is used for.
 pub(crate) const fn is_hidden(character: char) -> bool {
@@ -28,12 +29,14 @@ pub(crate) const fn is_invisible(character: char) -> bool {
     )
 }
 
-/// Whether a character is a direction mark, which acts as an invisible letter of one direction. Unlike an override, it reverses no word.
+/// Whether a character is a direction mark, which acts as an invisible letter of one direction. Unlike an override, it
+/// reverses no word.
 pub(crate) const fn is_direction_mark(character: char) -> bool {
     matches!(character, '\u{200e}' | '\u{200f}' | '\u{61c}')
 }
 
-/// Whether a character is an embedding, override or isolate. Each lasts until it is closed, so it can affect the text that follows.
+/// Whether a character is an embedding, override or isolate. Each lasts until it is closed, so it can affect the text
+/// that follows.
 pub(crate) const fn is_direction_control(character: char) -> bool {
     matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
@@ -46,7 +49,7 @@ pub(crate) const fn is_right_to_left(character: char) -> bool {
     ) && !is_direction_mark(character)
 }
 
-/// The text without the invisible characters that no script needs where they stand.
+/// Removes the invisible characters that no script needs at their position.
 pub(crate) fn without_needless(text: &str) -> String {
     let mut kept = String::with_capacity(text.len());
     let mut rest = text;
@@ -64,7 +67,7 @@ pub(crate) fn without_needless(text: &str) -> String {
     kept
 }
 
-/// Whether the text has an invisible character that no script needs where it stands.
+/// Whether the text has an invisible character that no script needs at its position.
 pub(crate) fn has_needless(text: &str) -> bool {
     without_needless(text).len() < text.len()
 }
@@ -81,10 +84,11 @@ fn is_needed(before: Option<char>, character: char) -> bool {
     }
 }
 
-/// Characters of a region's code in its flag, such as `gbsct` for Scotland (Unicode TS 51, annex C).
+/// The maximum length of the region code in a flag emoji, such as `gbsct` for Scotland (Unicode TS 51, annex C).
 const REGION_CHARS_MAX: usize = 7;
 
-/// Splits a region's flag emoji from the start of the text: a black flag, the code as tag characters, and the closing tag.
+/// Splits a region's flag emoji from the start of the text: a black flag, the code as tag characters, and the closing
+/// tag.
 fn region_flag(text: &str) -> Option<(&str, &str)> {
     let tags = text.strip_prefix('\u{1f3f4}')?;
     let closing = tags.trim_start_matches(|tag| matches!(tag, '\u{e0030}'..='\u{e0039}' | '\u{e0061}'..='\u{e007a}'));

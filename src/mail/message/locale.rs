@@ -1,13 +1,13 @@
-//! Language tags (BCP 47), such as `de-AT`.
+//! Parses the language tag (BCP 47) of a mail, such as `de-AT`, and finds its writing direction.
 
-/// Longest tag, in bytes: what RFC 5646 asks every program to take.
+/// The maximum length of a tag: the size that RFC 5646 requires programs to support.
 pub const LOCALE_BYTES_MAX: usize = 35;
 
 /// Languages that are written from right to left, unless a tag names another script.
 const RIGHT_TO_LEFT_LANGUAGES: [&str; 12] = ["ar", "ckb", "dv", "fa", "he", "iw", "ks", "ps", "sd", "ug", "ur", "yi"];
 const RIGHT_TO_LEFT_SCRIPTS: [&str; 7] = ["Adlm", "Arab", "Hebr", "Nkoo", "Rohg", "Syrc", "Thaa"];
 
-/// Returns a tag in its usual spelling; `None` if it is no tag. It takes any case, and `de_AT` as servers write it.
+/// Normalises a language tag; `None` if it is invalid. Any case is accepted, and underscores as in `de_AT`.
 pub fn parse(text: &str) -> Option<String> {
     let lower = Some(text)
         .filter(|text| text.len() <= LOCALE_BYTES_MAX)?

@@ -1,4 +1,4 @@
-//! What a mail says, and to whom.
+//! The parts of a mail (addresses, headers, content, attachments and tags), with their validation and stored form.
 
 pub mod address;
 pub mod attachment;

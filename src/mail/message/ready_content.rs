@@ -1,4 +1,4 @@
-//! Ready content: a mail that the caller wrote itself, without a template.
+//! Validates and stores *ready content*: the subject, HTML and text that an app supplies instead of using a template.
 
 use serde_json::{Map, Value};
 
@@ -8,7 +8,7 @@ use super::{headers, stored};
 use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Pointer, Problems};
 
-/// Bytes of the HTML part, and of the plain part (2 MiB): room for images that an editor has embedded.
+/// The maximum size of the HTML part and of the text part (2 MiB each), enough for embedded images.
 pub const PART_BYTES_MAX: usize = 2 * 1024 * 1024;
 
 const PART_REQUIRED: Fault = Fault::new(FieldCode::ContentRequired, "Send html, text or both.");
@@ -41,7 +41,7 @@ pub struct ReadyContent {
 }
 
 impl ReadyContent {
-    /// Its members as they are stored and fingerprinted; what is absent is left out.
+    /// Returns the JSON members that are stored and hashed, omitting absent ones.
     pub(crate) fn to_members(&self) -> Map<String, Value> {
         let Self { subject, html, text } = self;
         stored::object([
@@ -79,7 +79,7 @@ pub(crate) fn subject(value: &Value) -> Result<String, Fault> {
     headers::check_value("subject", subject, headers::HEADER_VALUE_BYTES_MAX).map(|()| subject.to_owned())
 }
 
-/// No mail can carry a NUL, and React 18 leaves some in the HTML that it renders.
+/// Removes NUL characters. No mail can carry them, and React 18 leaves some in the HTML that it renders.
 pub(crate) fn without_nul(part: &str) -> String {
     part.replace('\0', "")
 }

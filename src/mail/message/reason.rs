@@ -1,11 +1,13 @@
-//! Keeps the reason in what a provider says of a sensitive mail, and nothing that it may quote of the mail.
+//! Redacts a provider's error text about a sensitive mail. Operators need the reason, but the text may quote the mail:
+//! `554 Spam: 450913 rejected` becomes `554 Spam: ****** rejected`.
 //!
-//! It does not look for secrets. A word is hidden unless it is a recipient, a status code, a common word of such replies, or a plain
-//! word that the mail does not contain. So a quote that is cut off or encoded is hidden too.
+//! This uses an allow list instead of searching for secrets, so truncated or encoded quotes are hidden too. A word is
+//! kept only if it is a recipient, a status code, a common word of such replies, or an ordinary word that the mail does
+//! not contain.
 
 use super::secrets::HIDDEN_CODE;
 
-/// Words that stay although the mail has them.
+/// Common words of error replies, which are kept even if the mail contains them.
 const COMMON: &str = "a able accept accepted access account address after again all allowed an and any api are as at attachment \
     authentication bad be because been blocked bounce bounced but by can cannot check closed connection contact content could data \
     deferred deliver delivered delivery denied did disabled dkim dmarc do does doesn domain due email error exceeded exist expired \
@@ -15,7 +17,8 @@ const COMMON: &str = "a able accept accepted access account address after again 
     server service size smtp space spam spf storage such suppressed suppression suspended t table temporarily temporary that the this \
     to too tried try unable unavailable unknown user valid verified virus was we with you your";
 
-/// The `reply` without what it may quote. `mail` is all that the mail says; where that is not known, it may have any word.
+/// Redacts every word of `reply` that may be quoted from the mail. `mail` is the mail's whole text; if it is `None`,
+/// the mail is assumed to contain every word.
 pub fn without_quotes(reply: &str, mail: Option<&str>, recipients: &[&str]) -> String {
     let mail = mail.map(str::to_lowercase);
     let is_own = |part: &str| {
@@ -28,6 +31,8 @@ pub fn without_quotes(reply: &str, mail: Option<&str>, recipients: &[&str]) -> S
         while let Some(word) = words.next() {
             let text = bare(word);
             let parts = || text.split(['-', '_', ';', '\'', '\u{2019}']);
+            // Three digits could be part of a secret. They count as a status only at the start of a line, or beside an
+            // enhanced status code.
             let is_status = matches!(shown.as_slice(), [] | ["smtp;"])
                 || parts().chain(words.peek().map(|next| bare(next))).any(is_enhanced_code);
             let stays = recipients.iter().any(|one| bare(one).eq_ignore_ascii_case(text))
@@ -47,18 +52,18 @@ fn bare(word: &str) -> &str {
     word.trim_matches(|letter: char| letter.is_ascii_punctuation())
 }
 
-/// Letters as in a sentence, which no encoding of another text has.
+/// Whether this is an ordinary word: only letters, in lower case, upper case or capitalised. Encoded text is not.
 fn is_plain(word: &str) -> bool {
     word.starts_with(char::is_alphabetic)
         && (word.chars().skip(1).all(char::is_lowercase) || word.chars().all(char::is_uppercase))
 }
 
-/// Such as `550`.
+/// Whether this is an SMTP reply code, such as `550`.
 fn is_reply_code(word: &str) -> bool {
     matches!(word.as_bytes(), [b'2' | b'4' | b'5', b'0'..=b'7', b'0'..=b'9'])
 }
 
-/// Such as `5.1.1` (RFC 3463).
+/// Whether this is an enhanced status code, such as `5.1.1` (RFC 3463).
 fn is_enhanced_code(word: &str) -> bool {
     matches!(word.as_bytes(), [b'2' | b'4' | b'5', b'.', b'0'..=b'7', b'.', detail @ ..]
         if (1..=3).contains(&detail.len()) && detail.iter().all(u8::is_ascii_digit))

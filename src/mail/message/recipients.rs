@@ -1,11 +1,12 @@
-//! The recipients of a mail: who is named in `to`, `cc` and `bcc`, and who of them gets it.
+//! Validates a mail's `to`, `cc` and `bcc`, and filters them before sending by the suppressions and by the allow list
+//! of a test environment.
 
 use super::address::{ADDRESS_EXPECTED, Address};
 use super::fields::request;
 use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Problems};
 
-/// Recipients of one mail, in `to`, `cc` and `bcc` together. Both providers take as many.
+/// The maximum number of recipients in `to`, `cc` and `bcc` together, which matches the providers' limit.
 pub const RECIPIENTS_MAX: usize = 50;
 
 /// How many recipients a mail may have, and the error for more.
@@ -35,7 +36,8 @@ pub enum Role {
     Bcc,
 }
 
-/// The recipients of a mail. There is always a first one in `to`. Their positions count from 0, through `to`, `cc` and `bcc`.
+/// The recipients of a mail, with at least one in `to`. A recipient's *position* is its index in `to`, `cc` and `bcc`
+/// concatenated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recipients {
     first: Address,
@@ -82,17 +84,18 @@ impl Recipients {
         core::iter::once((Role::To, &self.first)).chain(others)
     }
 
-    /// Those in one field.
+    /// Returns the recipients in one of the three fields.
     pub fn of(&self, role: Role) -> impl Iterator<Item = &Address> {
         self.iter()
             .filter(move |(own, _)| *own == role)
             .map(|(_, address)| address)
     }
 
-    /// Decides who gets the mail. Returns them, and the positions of those who do not; `None` if nobody is left in `to`.
+    /// Returns the recipients who get the mail, and the positions of the omitted ones; `None` if nobody is left in
+    /// `to`.
     ///
-    /// The `suppressed` positions are left out. Those who are not `allowed` are left out too, and the redirect address takes the
-    /// place of the first of them.
+    /// Recipients are omitted if their position is in `suppressed`, or if the allow list rejects them. The redirect
+    /// address, if set, replaces the first rejected recipient.
     pub fn select(&self, suppressed: &[usize], allowed: Option<&AllowList>) -> Option<(Self, Vec<usize>)> {
         let (mut kept, mut left_out) = (Vec::<(Role, Address)>::new(), Vec::new());
         let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
@@ -108,6 +111,7 @@ impl Recipients {
                 continue;
             };
             let is_same = |other: &Address| other.email.eq_ignore_ascii_case(&address.email);
+            // The redirect address is added only once.
             if !(redirect_to.is_some_and(is_same) && kept.iter().any(|(_, other)| is_same(other))) {
                 kept.push((role, address.clone()));
             }
@@ -126,7 +130,7 @@ pub struct AllowList {
     pub addresses: Vec<Address>,
     /// The domains that are allowed, in lower-case ASCII. Their subdomains are not.
     pub domains: Vec<String>,
-    /// Who gets a mail in place of everybody else.
+    /// The address that receives mail in place of recipients who are not allowed.
     pub redirect_to: Option<Address>,
 }
 
@@ -139,7 +143,7 @@ impl AllowList {
             || self.domains.iter().any(|allowed| allowed.eq_ignore_ascii_case(domain))
     }
 
-    /// Whether a mail may have this header: it names nobody, or is just one address that may be mailed.
+    /// Whether a header is safe to send: it cannot add a recipient, or its value is a single allowed address.
     pub fn admits_header(&self, name: &str, value: &str) -> bool {
         !super::headers::may_name_recipients(name, value)
             || super::address::from_parts(value, None).is_ok_and(|address| self.admits(&address.email))

@@ -1,4 +1,5 @@
-//! The headers by which a mail that `REDIRECT_TO` has redirected names those for whom it was.
+//! Builds the `X-Sealpost-Original-*` headers. When a test environment redirects a mail to `REDIRECT_TO`, they show the
+//! tester who would have received it.
 
 use super::headers::HEADER_VALUE_BYTES_MAX;
 use super::recipients::{Recipients, Role};
@@ -9,11 +10,11 @@ const HEADERS: [(Role, &str); 3] = [
     (Role::Bcc, "X-Sealpost-Original-Bcc"),
 ];
 
-/// Bytes of a header that are kept for its name and for ` (and 49 more)`.
+/// The space on a header line that is reserved for the name and a suffix such as ` (and 49 more)`.
 const RESERVED_BYTES: usize = 48;
 
-/// The headers for the recipients at the `replaced` positions of `named`. Those in `bcc` are named only where nobody but the redirect
-/// address gets the mail.
+/// Returns headers that list the original recipients (`named`) at the `replaced` positions. To keep `bcc` private, it
+/// is listed only if the redirect address is the sole recipient.
 pub fn headers(named: &Recipients, replaced: &[usize], sent_to: &Recipients) -> Vec<(String, String)> {
     let header = |(role, name): (Role, &str)| {
         let all = named.iter().enumerate();
@@ -25,7 +26,7 @@ pub fn headers(named: &Recipients, replaced: &[usize], sent_to: &Recipients) -> 
     HEADERS.into_iter().filter_map(header).collect()
 }
 
-/// As many of the addresses as fit one line.
+/// Joins as many addresses as fit on one header line, and counts the rest.
 fn line(emails: &[&str]) -> String {
     let mut bytes = RESERVED_BYTES;
     let fits = |email: &&&str| {

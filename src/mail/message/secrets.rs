@@ -1,7 +1,8 @@
-//! Hides one-time codes and links in a text.
+//! Redacts a mail's one-time codes and links from text that operators or apps see, such as a subject or a bounce
+//! message.
 //!
-//! A secret is compared by its letters and digits alone, after escapes are decoded. So it is found in another case, with other
-//! separators, percent-encoded, escaped for HTML or JSON, and inside a longer link.
+//! A secret is compared by its letters and digits alone, after escapes are decoded. So it is found in another case,
+//! with other separators, percent-encoded, escaped for HTML or JSON, and inside a longer link.
 
 use core::ops::Range;
 use std::collections::BTreeSet;
@@ -11,30 +12,31 @@ use url::Url;
 
 use crate::mail::sorting::{Gather, StableSort};
 
-/// Stands for a secret link. It is a link itself, so that a template takes it.
+/// The placeholder for a secret link. It is a valid URL, so that a template's link checks accept it.
 pub const HIDDEN_LINK: &str = "https://hidden.invalid/";
-/// Stands for every other secret.
+/// The placeholder for any other secret.
 pub const HIDDEN_CODE: &str = "******";
 
-/// A shorter secret counts only as a whole word, because it would match inside others by chance.
+/// The minimum length for matching a secret inside a word. Shorter secrets would match by chance.
 const IN_WORD_BYTES_MIN: usize = 4;
-/// A shorter secret that begins or ends inside a word counts only if no separator is in it.
+/// The minimum length for a match that both spans separators and begins or ends inside a word.
 const ACROSS_WORDS_BYTES_MIN: usize = 8;
-/// A part of a link may be a token from this length on if it has a digit, and otherwise from twice this length.
+/// The minimum length of a token in a link. A part without a digit needs twice this length.
 const TOKEN_BYTES_MIN: usize = 6;
-/// Up to this length, a part beside a longer one may be the id of an order, which subjects and tags have too.
+/// Up to this length, a part of a link may be a harmless id, such as an order number, that should stay readable in
+/// subjects and tags.
 const ID_BYTES_MAX: usize = 19;
-/// The parameters whose value is never such an id.
+/// Query parameters whose values are treated as tokens, never as harmless ids.
 const TOKEN_NAMES: [&str; 4] = ["code", "token", "otp", "pin"];
 /// The longest character reference of HTML, without its semicolon.
 const REFERENCE_BYTES_MAX: usize = 32;
 
-/// The texts to hide. It has no `Debug`.
+/// The texts to hide. It has no `Debug`, so that they cannot be logged.
 #[derive(Clone, Default)]
 pub struct Secrets(Vec<String>);
 
 impl Secrets {
-    /// These values. Of a link, also its normal form and the tokens in it.
+    /// Collects these secrets. For a link, it adds the normalised URL and the tokens in it, which may be quoted alone.
     pub fn of<'a>(values: impl IntoIterator<Item = &'a str>) -> Self {
         let mut all = Vec::new();
         for value in values.into_iter().map(str::trim) {
@@ -42,6 +44,8 @@ impl Secrets {
             if let Ok(url) = Url::parse(value) {
                 let [in_path, mut in_query] = tokens(&url);
                 in_query.retain(|value| !is_address(value) && !is_name(value));
+                // The token is most likely the longest query value, or else the last path segment. Other parts count
+                // too if they are too long for an id, or look random and are at least as long as that token.
                 let likeliest = in_query.iter().max_by_key(|token| token.len()).or(in_path.last());
                 let bytes_min = likeliest.map_or(0, |token| token.len());
                 let is_token = |part: &&&str| part.len() > ID_BYTES_MAX || (is_mixed(part) && part.len() >= bytes_min);
@@ -53,7 +57,7 @@ impl Secrets {
                     .unwrap_or_default();
                 for (name, value) in url.query_pairs().chain(form_urlencoded::parse(fragment.as_bytes())) {
                     let is_called_so = TOKEN_NAMES.iter().any(|known| name.eq_ignore_ascii_case(known));
-                    // An address to return to may have a token of its own.
+                    // A return URL in a parameter may contain a token of its own.
                     let parts = value.split(['/', '?', '&', '=']).filter(|part| may_be_token(part));
                     let own = parts.filter(|part| is_called_so || (part.len() > ID_BYTES_MAX && !part.contains('.')));
                     all.extend(own.map(str::to_owned));
@@ -63,7 +67,8 @@ impl Secrets {
         Self(all)
     }
 
-    /// Adds what a template made of the secrets: the words and tokens of the `real` mail that the `harmless` one lacks.
+    /// Adds the forms into which a template transformed the secrets. `real` is the mail rendered with the secrets, and
+    /// `harmless` with placeholders, so words and tokens that only `real` has derive from a secret.
     pub fn add_difference(&mut self, real: &str, harmless: &str) {
         let known: BTreeSet<&str> = words(harmless).gather();
         let new: BTreeSet<&str> = words(real).filter(|word| !known.contains(word)).gather();
@@ -95,7 +100,7 @@ impl Secrets {
         self.0.extend(alike);
     }
 
-    /// The text with a stand-in wherever a secret stands in it.
+    /// Returns the text with every secret replaced by a placeholder.
     pub fn hide(&self, text: &str) -> String {
         if self.0.is_empty() {
             return text.to_owned();
@@ -143,7 +148,7 @@ pub fn hide_in_data(value: &mut Value, secrets: &[String], hide: &dyn Fn(&str) -
     }
 }
 
-/// What is shown in the place of this secret.
+/// Returns the placeholder for this secret.
 pub fn stand_in(secret: &str) -> &'static str {
     if secret.contains(':') { HIDDEN_LINK } else { HIDDEN_CODE }
 }
@@ -162,12 +167,12 @@ fn is_mixed(part: &str) -> bool {
     part.contains(|c: char| c.is_numeric() || c.is_uppercase())
 }
 
-/// Such as `password_reset`, which the mail is likely to say in words.
+/// Whether a value is a readable name such as `password_reset`. Hiding it would also hide those words in the mail.
 fn is_name(value: &str) -> bool {
     value.len() <= ID_BYTES_MAX && value.contains(['-', '_']) && !is_mixed(value)
 }
 
-/// Whether a parameter's value is an address to return to.
+/// Whether a parameter's value is a URL or a path, such as a return URL.
 fn is_address(value: &str) -> bool {
     let value = value.to_ascii_lowercase().replace("%2f", "/").replace("%3a", ":");
     value.starts_with('/') || value.contains("://")
@@ -193,7 +198,7 @@ fn tokens(url: &Url) -> [Vec<&str>; 2] {
     ]
 }
 
-/// Where a secret stands in a text that has these letters.
+/// Returns the byte ranges of `text` that match `secret`, literally or after decoding. `letters` is the decoded `text`.
 fn places(secret: &str, text: &str, letters: &[DecodedByte]) -> impl Iterator<Item = Range<usize>> {
     let sought = bytes_of(&self::letters(secret));
     let as_written = (secret.len() >= IN_WORD_BYTES_MIN).then(|| text.match_indices(secret));
@@ -216,7 +221,7 @@ fn places(secret: &str, text: &str, letters: &[DecodedByte]) -> impl Iterator<It
     as_written.map(|(at, found)| at..at + found.len()).chain(spelled)
 }
 
-/// One byte of a text after decoding, and where it is written.
+/// One byte of decoded text, with its range in the original text.
 struct DecodedByte {
     byte: u8,
     place: Range<usize>,
@@ -227,13 +232,13 @@ fn bytes_of(letters: &[DecodedByte]) -> Vec<u8> {
     letters.iter().map(|letter| letter.byte).collect()
 }
 
-/// The letters and digits of a text, with those of ASCII in lower case.
+/// Decodes the escapes in a text and returns only its letters and digits, with ASCII in lower case.
 fn letters(text: &str) -> Vec<DecodedByte> {
     let (mut bytes, mut starts) = (Vec::new(), Vec::new());
     for (at, byte) in text.bytes().enumerate() {
         bytes.push(byte);
         starts.push(at);
-        // What an escape stands for may be part of the next, as in `%252F`.
+        // Decoding can complete another escape, as in the doubly encoded `%252F`.
         while let Some((length, decoded)) = escape_at_end(&bytes) {
             bytes.truncate(bytes.len().saturating_sub(length));
             starts.truncate(bytes.len() + 1);
@@ -248,7 +253,7 @@ fn letters(text: &str) -> Vec<DecodedByte> {
         letters.extend(is_content.then_some(DecodedByte {
             byte: byte.to_ascii_lowercase(),
             place: *start..end,
-            // Chinese has no spaces around a code.
+            // A change between ASCII and other text also begins a word, because Chinese has no spaces around a code.
             begins_word: begins_word || byte.is_ascii() != was_ascii,
         }));
         was_ascii = byte.is_ascii();
@@ -257,8 +262,8 @@ fn letters(text: &str) -> Vec<DecodedByte> {
     letters
 }
 
-/// The length of the escape that these bytes end in, and the bytes that it stands for. A character beyond ASCII that is no letter
-/// or digit stands for a space, and so does each named reference but `&amp;`.
+/// If `bytes` end in an HTML, percent or JSON escape, returns its length and its decoded bytes. Non-ASCII punctuation
+/// and symbols, and all named references except `&amp;`, decode to a space.
 fn escape_at_end(bytes: &[u8]) -> Option<(usize, Vec<u8>)> {
     let number = |digits: &[u8], radix| u32::from_str_radix(core::str::from_utf8(digits).ok()?, radix).ok();
     let character = |code| char::from_u32(code).unwrap_or(' ').to_string().into_bytes();

@@ -1,4 +1,5 @@
-//! The JSON of the parts of a stored letter. The readers are lenient: the letter is written again, and compared with what was read.
+//! Helpers that write and read parts of a mail's stored JSON content. The readers skip invalid values. That is safe,
+//! because `MailContent::from_json` serialises the result again and rejects any difference.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +7,7 @@ use serde_json::{Map, Value};
 
 use super::address::Address;
 
-/// An object without the members that are absent.
+/// Builds a JSON object, omitting the members that are `None`.
 pub(super) fn object<const N: usize>(members: [(&str, Option<Value>); N]) -> Map<String, Value> {
     let mut object = Map::new();
     for (name, value) in members {
@@ -15,7 +16,7 @@ pub(super) fn object<const N: usize>(members: [(&str, Option<Value>); N]) -> Map
     object
 }
 
-/// Texts by name; `None` if there are none.
+/// Converts a map of strings to a JSON object; `None` if it is empty.
 pub(super) fn texts(texts: &BTreeMap<String, String>) -> Option<Value> {
     let mut members = Map::new();
     members.extend(texts.iter().map(|(name, text)| (name.clone(), text.as_str().into())));

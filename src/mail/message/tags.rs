@@ -1,10 +1,10 @@
-//! Tag names and values in the provider's character set, reversibly.
+//! Escapes (*cleans*) tag names and values reversibly, to fit the provider's character set.
 //!
-//! Resend takes ASCII letters, digits, `_` and `-` in tag names and values. Replacing other characters by `_` would let two
-//! values collide, and an event finds its mail by a tag. So each other byte of the UTF-8 text becomes `--` and two lower-case hex
-//! digits. A hyphen stays as it is unless another hyphen would follow it in the output; then it is escaped itself. Hence `--` in
-//! a cleaned text always opens an escape, ordinary names (`user-id`, `inv_01h2x`) do not change, and no two texts have the same
-//! cleaned form.
+//! Resend takes ASCII letters, digits, `_` and `-` in tag names and values. Replacing other characters by `_` would let
+//! two values collide, and an event finds its mail by a tag. So each other byte of the UTF-8 text becomes `--` and two
+//! lower-case hex digits. A hyphen stays as it is unless another hyphen would follow it in the output; then it is
+//! escaped itself. Hence `--` in a cleaned text always opens an escape, ordinary names (`user-id`, `inv_01h2x`) do not
+//! change, and no two texts have the same cleaned form.
 
 use std::collections::BTreeMap;
 
@@ -14,14 +14,14 @@ use crate::mail::sorting::StableSort;
 pub const TAG_CHARS_MAX: usize = 256;
 /// Most tags on one mail, ours included (Resend's limit).
 pub const TAGS_MAX: usize = 75;
-/// The tag that says which environment sent the mail, so that staging's receipts are told from production's.
+/// The tag that names the sending environment, which separates staging's provider events from production's.
 pub const ENVIRONMENT_TAG: &str = "sealpost_env";
-/// The tag that carries the outbox id, so that a receipt finds its row without the provider's message id.
+/// The tag that carries the mail's id, so that a provider event can be matched without the provider's message id.
 pub const OUTBOX_ID_TAG: &str = "sealpost_id";
 /// Most tags that a caller may bring: the two above are always there.
 pub const USER_TAGS_MAX: usize = TAGS_MAX - 2;
 
-/// What opens an escape in a cleaned text.
+/// The prefix of an escaped byte.
 const ESCAPE: &str = "--";
 
 /// Why tags were refused. The text is a stable code.
@@ -41,7 +41,7 @@ pub enum TagError {
     TooMany,
 }
 
-/// What becomes of a caller's text that is in the provider's character set already.
+/// How to treat a tag that already fits the provider's character set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Spelling {
     /// Two hyphens in a row are escaped, so that [`restore`] reads it back.
@@ -92,7 +92,7 @@ pub fn clean(text: &str) -> Result<String, TagError> {
     Ok(cleaned)
 }
 
-/// The text that was cleaned; `None` where [`clean`] makes no such text.
+/// Reverses the escaping; `None` if [`clean`] cannot have produced this text.
 pub fn restore(cleaned: &str) -> Option<String> {
     let mut bytes = Vec::with_capacity(cleaned.len());
     let mut rest = cleaned.bytes().peekable();

@@ -1,9 +1,11 @@
-//! The token of an unsubscribe link: `{outbox id}.{proof}`.
+//! Signs and verifies the two values in an unsubscribe link:
 //!
-//! The proof is an HMAC under the secret of the recipient hash, which is never rotated, because the link must still work years
-//! after the mail was sent. The token does not expire and holds no personal data. The outbox row has the recipient's hash and the
-//! family. The row may be deleted or lost, so the link's query has both too, as its *subject*:
-//! `{family}.{recipient hash}.{proof}`. Links of earlier releases may lack that.
+//! - The *token*, `{outbox id}.{proof}`, identifies the mail, whose row has the family and the recipient's hash.
+//! - The *subject*, `{family}.{recipient hash}.{proof}`, states who unsubscribes from what, so that the link still
+//!   works if the row is deleted or lost. Links from earlier releases may lack it.
+//!
+//! Each proof is a truncated HMAC. A link must work for years, so it does not expire, and is signed with the secret of
+//! the recipient hash, which is never rotated. The token holds no personal data.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -12,7 +14,7 @@ use hmac::Mac as _;
 use crate::mail::id::is_outbox_id;
 use crate::mail::proof::keys::{Parts, Secret};
 
-/// The label keeps any other HMAC under this secret from passing as a link's.
+/// Domain separation: no other HMAC under the same secret is valid in a link.
 const LABEL: &str = "sealpost/unsubscribe/1";
 const SUBJECT_LABEL: &str = "sealpost/unsubscribe-subject/1";
 
@@ -55,11 +57,11 @@ fn signed(mut parts: Parts, text: &str) -> String {
     format!("{text}.{}", URL_SAFE_NO_PAD.encode(proof))
 }
 
-/// The proof is compared in constant time.
+/// Returns the text of `{text}.{proof}` if the proof is valid. The comparison takes constant time.
 fn verified(mut parts: Parts, signed: &str) -> Option<&str> {
     let (text, proof) = signed.rsplit_once('.')?;
     let proof = URL_SAFE_NO_PAD.decode(proof).ok()?;
-    // Only the bytes that are given would be compared, so a shorter proof could be guessed.
+    // `verify_truncated_left` accepts any prefix, and a short one could be guessed.
     if proof.len() != PROOF_BYTES {
         return None;
     }

@@ -1,7 +1,12 @@
-//! What happens to a mail next: [`next_step`] decides it, from what the database has and what the program knows of itself.
+//! Decides whether a mail is sent now, waits, or is stopped for good. [`next_step`] is a pure function of the mail's
+//! row, the pauses, the suppressions and the configuration. The queue consumer, dry runs and `explain` all call it.
 //!
-//! Mails that share a frozen request are decided here one by one. The consumer (`pipeline::consume::send_or_wait`) sees
-//! to it that they are sent, delayed and stopped together.
+//! Before its first attempt, a mail's provider request is *frozen*: stored byte for byte. If an attempt ends without a
+//! clear result, the provider may have accepted the mail. It is then retried with exactly that request, which the
+//! provider deduplicates, and if it has to be stopped it ends as `unknown`, never as unsent.
+//!
+//! Mails that share one batch request are decided one by one here. The consumer (`pipeline::consume::send_or_wait`)
+//! ensures that they are sent, delayed and stopped together.
 
 use super::codes::Cause;
 use super::explain::Why;
@@ -15,15 +20,15 @@ use super::wait::{Wait, Waiting};
 /// What happens to a mail next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NextStep<'a> {
-    /// It goes to the provider.
+    /// Call the provider.
     Send(Payload),
-    /// Its turn has not come, so no claim takes it.
+    /// No consumer may pick the mail up yet. Holds the reason and, if known, when that changes.
     NotDue(Why, Option<Millis>),
-    /// A guard holds it back.
+    /// The mail is held back, for example by a pause or a daily limit.
     Wait(Waiting<'a>),
-    /// It must not be sent any more, and ends in this state.
+    /// The mail must not be sent any more, and ends in this state.
     Stop(Status, StopCause),
-    /// It has come to its end, or a person has to decide.
+    /// The mail is finished, or waits for an operator's decision.
     Nothing,
 }
 
@@ -34,35 +39,35 @@ pub enum Payload {
     Frozen,
     /// A request that has to be made and frozen first.
     New,
-    /// The same, although the frozen one may have been accepted.
+    /// A new request, although the frozen one may have been accepted. Only `at_least_once` allows this.
     SecondCopy,
 }
 
 /// Why a mail must not be sent any more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StopCause {
-    /// It may have been accepted, and the provider might take a repetition for a new mail.
+    /// The provider may have accepted the mail and forgotten its idempotency key, so a retry could send it twice.
     ProviderWindowClosed,
-    /// It repeats a mail that was sent after all.
+    /// The mail is an operator's resend, and the original turned out to have been sent.
     FirstWasSent,
     /// It was a dead letter, and an operator has sent it again as a new mail.
     ReplacedByCopy,
-    /// It was a dead letter, and only some of its recipients have a copy. They would get it twice.
+    /// The mail was a dead letter, and an operator resent it to some of its recipients, who would get it twice.
     PartlySentAgain,
-    /// Its producer called it off while a worker held it.
+    /// The app canceled the mail while a consumer was processing it.
     CanceledByProducer,
-    /// Its recipient must not be written to.
+    /// The recipient is on the suppression list.
     RecipientSuppressed,
-    /// It has expired.
+    /// The mail's deadline has passed.
     WindowMissed,
-    /// It crashed its Worker in isolation too often.
+    /// The Worker crashed too often while processing only this mail, so the mail is probably the cause.
     ClaimsExhausted,
     /// This version cannot render it, because it does not know the family or the template.
     OutboxIdUnclaimed,
 }
 
 impl StopCause {
-    /// The same as a cause of the mail.
+    /// The cause that is stored with the stopped mail.
     pub const fn cause(self) -> Cause {
         match self {
             Self::ProviderWindowClosed => Cause::ProviderWindowClosed,
@@ -77,12 +82,12 @@ impl StopCause {
         }
     }
 
-    /// The word in the database and in answers.
+    /// The code in the database and in responses.
     pub const fn as_str(self) -> &'static str {
         self.cause().as_str()
     }
 
-    /// The state in which it ends a mail that was certainly not accepted.
+    /// The final state of the stopped mail, provided that no provider can have accepted it.
     const fn state(self) -> Status {
         match self {
             Self::ProviderWindowClosed => Status::Unknown,
@@ -110,6 +115,7 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
         };
         return NextStep::Stop(state, cause);
     }
+    // Only the relay, the job that runs every minute, releases a mail that waits for its app's daily limit.
     if mail.cause == Cause::AppLimit.as_str() {
         return NextStep::Wait(Waiting::open_ended(Wait::AppLimit));
     }
@@ -127,9 +133,11 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     if let Err(waiting) = route(mail, conditions, now) {
         return NextStep::Wait(waiting);
     }
+    // Bulk mail enters the queue gradually, as fast as the rate limit allows.
     if mail.needs_admission() && !conditions.is_dequeued {
         return NextStep::NotDue(Why::WaitsForRateLimit, None);
     }
+    // If one of several recipients was suppressed after freezing, a new request has to leave them out.
     let names_nobody_suppressed = conditions.suppression_in_request(mail, now).is_none();
     NextStep::Send(
         if conditions.program.keeps_request_of(mail) && names_nobody_suppressed {
@@ -140,11 +148,11 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     )
 }
 
-/// Why it must not be sent any more: the first cause that holds.
+/// Returns the first reason why the mail must not be sent any more, if there is one.
 fn stop_cause(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<StopCause> {
     let program = &conditions.program;
     let is_due = later(mail.due_at(), now).is_none();
-    // A frozen request is given up when the mail is due, and not before.
+    // An outdated frozen request is replaced only when the mail is due, so no template is needed before then.
     let needs_a_request = mail.request_sha256.is_none() || (is_due && !program.keeps_request_of(mail));
 
     let can_be_kept_back = !mail.must_be_repeated_for_others();
@@ -173,7 +181,8 @@ fn stop_cause(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<S
     }
 }
 
-/// Whether a mail that may go twice cannot be repeated any more, or only at a provider that is paused while another one is not.
+/// Whether an `at_least_once` mail that may have been accepted should now be sent under a new request: either its
+/// idempotency key has expired, or its provider is paused while another one is not.
 fn needs_second_copy(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> bool {
     let program = &conditions.program;
     let is_paused = |provider: &str| {
@@ -186,7 +195,7 @@ fn needs_second_copy(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> b
     program.repeated_until(mail).is_some_and(|end| end <= now || is_stuck()) && program.may_go_twice(mail)
 }
 
-/// A time that has not come yet.
+/// Returns `at` if it is in the future.
 pub(super) fn later(at: Option<i64>, now: Millis) -> Option<Millis> {
     at.map(Millis::new).filter(|at| *at > now)
 }

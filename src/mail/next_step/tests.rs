@@ -1,4 +1,5 @@
-//! Every kind of next step, and what holds for all mails.
+//! Tests the decision to send, delay or stop a mail: example cases for each result, and a property test of the safety
+//! rules. The tests of `route` and `explain` share the fixtures.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -21,7 +22,7 @@ const PAST: Option<i64> = Some(NOW);
 const SOON: Option<i64> = Some(NOW + 5);
 const WINDOW: Duration = Duration::from_millis(1_000);
 
-/// This version knows the families `news`, which is live, `code`, which is urgent too, and `held`.
+/// The configured families: `news` is live, `code` is live and urgent, and `held` is on hold.
 static KINDS: LazyLock<[FamilyVersion; 3]> = LazyLock::new(|| {
     [("news", Mode::Live), ("code", Mode::Live), ("held", Mode::Hold)].map(|(name, mode)| FamilyVersion {
         family: Family {
@@ -112,7 +113,7 @@ pub(crate) fn mail() -> Mail {
     }
 }
 
-/// One whose request was frozen for this account.
+/// Gives the mail a frozen (stored) provider request for the configured account.
 pub(crate) fn frozen(mail: Mail) -> Mail {
     Mail {
         request_id: Some("a key".to_owned()),
@@ -124,7 +125,7 @@ pub(crate) fn frozen(mail: Mail) -> Mail {
     }
 }
 
-/// One that the provider may have accepted a moment ago.
+/// Gives the mail a recent attempt that the provider may have accepted.
 pub(crate) fn maybe_accepted(mail: Mail) -> Mail {
     Mail {
         ambiguous_attempts: 1,
@@ -156,7 +157,7 @@ fn waits(cause: &str, next_attempt_at: Option<i64>) -> Mail {
     }
 }
 
-/// One whose worker was to send it until then.
+/// A mail that a consumer has claimed (leased) until this time.
 fn claimed(claim_expires_at: Option<i64>) -> Mail {
     Mail {
         status: Status::Processing,
@@ -165,6 +166,7 @@ fn claimed(claim_expires_at: Option<i64>) -> Mail {
     }
 }
 
+/// Checks cases of a description, a mail and its expected next step.
 fn check(conditions: &Conditions<'_>, cases: Vec<(&str, Mail, NextStep<'_>)>) {
     for (what, mail, wanted) in cases {
         assert_eq!(next_step(&mail, conditions, Millis::new(NOW)), wanted, "{what}");
@@ -299,7 +301,7 @@ fn time() -> impl Strategy<Value = Option<i64>> {
 }
 
 prop_compose! {
-    /// Any mail, also one that the database would refuse.
+    /// An arbitrary mail, including combinations that the database would refuse.
     fn any_mail()(
         family in prop::sample::select(vec!["news", "held", "gone"]),
         status in prop::sample::select(Status::ALL.to_vec()),

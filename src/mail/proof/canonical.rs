@@ -1,14 +1,17 @@
-//! Canonical JSON: one text for each value, used for storage and fingerprints.
+//! Serialises JSON canonically: equal values always give the same text. Mail content is stored and hashed in this form,
+//! so that a repeated request is recognised however its JSON was formatted.
 
 use std::fmt::Write as _;
 
 use serde_json::{Map, Number, Value};
 
-/// Writes a value without spaces, members sorted by the bytes of their names, so that the order in which a
-/// caller wrote them has no meaning. Integers and floating-point numbers stay apart: `1` is not `1.0`.
+/// Writes a value without spaces, members sorted by the bytes of their names, so that the order in which a caller wrote
+/// them has no meaning.
 ///
-/// Fingerprints are made of this text, so it must never change. The function recurses once per level; the parser bounds the depth
-/// of outside data.
+/// Integers and floating-point numbers stay apart: `1` is not `1.0`.
+///
+/// Fingerprints are made of this text, so it must never change. The function recurses once per level; the parser bounds
+/// the depth of outside data.
 pub fn canonical(value: &Value) -> String {
     let mut text = String::new();
     write_value(&mut text, value);
@@ -40,7 +43,8 @@ fn write_object(text: &mut String, members: &Map<String, Value>) {
     write_members(text, members.iter().collect());
 }
 
-/// Sorts the members itself, because any crate of a build can enable a feature of `serde_json` that keeps maps in insertion order.
+/// Sorts the members itself, because any crate of a build can enable a feature of `serde_json` that keeps maps in
+/// insertion order.
 fn write_members(text: &mut String, mut members: Vec<(&String, &Value)>) {
     members.sort_unstable_by_key(|(name, _)| name.as_bytes());
     text.push('{');

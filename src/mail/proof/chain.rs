@@ -1,5 +1,5 @@
-//! The hash chain of the operator log. Each line's hash covers the line and the previous hash, so a changed or removed line shows
-//! in every later one.
+//! The hash chain that makes the log of operators' actions tamper-evident. Each line's hash covers the line and the
+//! previous hash, so changing or removing a line invalidates all later hashes.
 
 use sha2::{Digest, Sha256};
 
@@ -24,7 +24,7 @@ pub struct Line {
     pub note: Option<String>,
 }
 
-/// The chain after this line: 64 hexadecimal digits.
+/// Returns the hash of `line` as 64 hexadecimal digits. `before` is the previous line's hash.
 pub fn link(before: &str, line: &Line) -> String {
     // JSON delimits the fields unambiguously.
     let text = serde_json::json!([

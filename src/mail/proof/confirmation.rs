@@ -1,7 +1,8 @@
-//! Confirmation tokens, `{expiry}.{proof}`. A dry run returns one, and it lets exactly the same operation run.
+//! Tokens with which an operator confirms a risky operation. The operation's dry run returns a token, and the real run
+//! requires it. The format is `{expiry}.{proof}`, where the proof is a truncated HMAC.
 //!
-//! Nothing is stored. A token is bound to the operator, the endpoint and every argument. It expires soon, because the figures of
-//! a dry run go stale.
+//! Nothing is stored. A token is bound to the operator, the endpoint and every argument. It expires soon, because the
+//! figures of a dry run go stale.
 
 use core::time::Duration;
 
@@ -12,7 +13,7 @@ use hmac::Mac as _;
 use super::keys::{Parts, Secret};
 use crate::mail::time::Millis;
 
-/// The label keeps any other HMAC under this secret from passing as a confirmation.
+/// Domain separation: no other HMAC under the same secret is valid as a confirmation.
 const LABEL: &str = "sealpost/confirmation/1";
 /// Bytes of the proof: 128 bits, too many to guess.
 const PROOF_BYTES: usize = 16;
@@ -22,7 +23,7 @@ pub const GOOD_FOR: Duration = Duration::from_secs(600);
 /// The request that a token confirms.
 #[derive(Clone, Copy, Debug)]
 pub struct ConfirmedRequest<'a> {
-    /// What the log calls the operator.
+    /// The operator's name in the log.
     pub operator: &'a str,
     /// The endpoint's path.
     pub path: &'a str,
@@ -38,7 +39,7 @@ pub fn confirmation(secret: &Secret, request: &ConfirmedRequest<'_>, ends: Milli
     format!("{ends}.{}", URL_SAFE_NO_PAD.encode(proof))
 }
 
-/// Whether an outside text is an unexpired token for this request. The proof is compared in constant time.
+/// Whether `given` is an unexpired token for this request. The proof is compared in constant time.
 pub fn is_confirmed(secret: &Secret, request: &ConfirmedRequest<'_>, given: &str, now: Millis) -> bool {
     let read = || {
         let (ends, proof) = given.split_once('.')?;
@@ -49,7 +50,7 @@ pub fn is_confirmed(secret: &Secret, request: &ConfirmedRequest<'_>, given: &str
     let Some((ends, proof)) = read() else {
         return false;
     };
-    // Only the bytes that are given would be compared, so a shorter proof could be guessed.
+    // The length is checked because `verify_truncated_left` accepts any prefix, and a short one could be guessed.
     ends > now.get()
         && proof.len() == PROOF_BYTES
         && parts(secret, request, ends)

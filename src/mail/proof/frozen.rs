@@ -1,9 +1,10 @@
-//! A request body frozen byte for byte with its SHA-256.
+//! *Freezing* a provider request means storing its exact body with a SHA-256 before the first attempt.
 //!
-//! The provider compares bodies under one key, so every attempt must send the bytes of the first. A [`FrozenBody`] can
-//! only be made by freezing a fresh one or by checking a stored one against its hash.
+//! A provider recognises a retry only if both the idempotency key and the body are the same, so every attempt must send
+//! identical bytes. A [`FrozenBody`] can only be made by freezing a new body or by verifying a stored one.
 //!
-//! A file in the store stands in the body as a reference with its own SHA-256. [`Assembled`] puts its base64 in that place.
+//! Large attachments stay in the file store (R2), and the frozen body has only a reference with the file's SHA-256. For
+//! each attempt, [`Assembled`] replaces the references with the files' base64.
 
 use std::borrow::Cow;
 
@@ -14,12 +15,12 @@ use crate::mail::message::attachment::{Bytes, StoredFile, base64_len};
 /// Why a stored body is not the one that was frozen. The text is a stable code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FrozenBodyError {
-    /// The hash of the body is not the stored one: neither may be sent.
+    /// The body does not match its stored hash, so it must not be sent.
     #[error("seal_mismatch")]
     Mismatch,
 }
 
-/// A request body that may be sent. It does not print its body, which holds personal data.
+/// A verified request body. Its `Debug` omits the body, which holds personal data.
 #[derive(Clone, PartialEq, Eq)]
 pub struct FrozenBody {
     body: String,
@@ -30,7 +31,8 @@ pub struct FrozenBody {
 /// Freezes a request body.
 pub fn freeze(body: String) -> FrozenBody {
     let files: Vec<StoredFile> = parts(&body).filter_map(|(_, file)| file).collect();
-    // A version that knows no references finds another hash, and so never sends one as if it were the file.
+    // The prefix makes verification fail in an older release without file references, which would otherwise send the
+    // reference as if it were the file.
     let label = if files.is_empty() { "" } else { "with files " };
     let sha256_hex = hex::encode(Sha256::new_with_prefix(label).chain_update(&body).finalize());
     FrozenBody {
@@ -40,7 +42,7 @@ pub fn freeze(body: String) -> FrozenBody {
     }
 }
 
-/// The texts of a body, each with the file that follows it.
+/// Splits a body at its file references. Each item is a piece of text and the file after it, if any.
 fn parts(body: &str) -> impl Iterator<Item = (&str, Option<StoredFile>)> {
     let mut rest = Some(body);
     core::iter::from_fn(move || {
@@ -53,7 +55,7 @@ fn parts(body: &str) -> impl Iterator<Item = (&str, Option<StoredFile>)> {
     })
 }
 
-/// The bytes of one attempt: a frozen body with its stored files in their places. It does not print them.
+/// The bytes that an attempt sends: a frozen body with its file references resolved. Its `Debug` shows only the size.
 #[derive(Clone, Copy)]
 pub struct Assembled<'a> {
     body: &'a str,
@@ -61,7 +63,7 @@ pub struct Assembled<'a> {
 }
 
 impl<'a> Assembled<'a> {
-    /// `files` are those of [`FrozenBody::files`], in that order, and each was checked against its hash.
+    /// `files` must be the contents of [`FrozenBody::files`], in that order and already verified against their hashes.
     pub const fn new(body: &'a str, files: &'a [Bytes]) -> Self {
         Self { body, files }
     }
@@ -82,7 +84,7 @@ impl<'a> Assembled<'a> {
         parts(self.body).map(|(text, _)| text.len()).chain(files).sum()
     }
 
-    /// Its text in pieces, each made when it is asked for.
+    /// Yields the body in pieces, encoding files lazily to save memory.
     pub fn pieces(&self) -> impl Iterator<Item = Cow<'a, str>> + use<'a> {
         let mut files = self.files.iter();
         parts(self.body).flat_map(move |(text, _)| {
@@ -108,10 +110,11 @@ impl core::fmt::Debug for Assembled<'_> {
 }
 
 impl FrozenBody {
-    /// Takes a stored body back, if it is still the one that was frozen.
+    /// Verifies a body from the database against its stored hash.
     ///
     /// # Errors
-    /// [`FrozenBodyError::Mismatch`] where the hash differs; it must be 64 lower-case hex digits, as [`freeze`] writes them.
+    /// [`FrozenBodyError::Mismatch`] where the hash differs; it must be 64 lower-case hex digits, as [`freeze`] writes
+    /// them.
     pub fn verify(body: String, sha256_hex: &str) -> Result<Self, FrozenBodyError> {
         let frozen = freeze(body);
         if frozen.sha256_hex == sha256_hex {

@@ -1,4 +1,5 @@
-//! An intent's identity, by which duplicates are found: the family's key fields, or the caller's own key.
+//! Parses the *identity* of an intent (an app's request for one mail), by which a repeated request is recognised. It is
+//! either a tuple of the family's key fields, such as `key: {"orderId": 7}`, or a free-form `idempotencyKey`.
 
 use core::fmt;
 
@@ -9,13 +10,13 @@ use crate::mail::codes::FieldCode;
 use crate::mail::message::fields::{self, Member, documented, request};
 use crate::mail::problem::{Fault, Problems};
 
-/// Bytes of one text in a tuple: room for a signed token or a sign-in link. Only its hash is stored.
+/// The maximum length of a key field's text, enough for a signed token or a sign-in link. Only its hash is stored.
 pub const KEY_TEXT_BYTES_MAX: usize = 2_048;
 
-/// Bytes of a caller's own key; as long as the provider allows its idempotency keys to be.
+/// The maximum length of `idempotencyKey`, which equals the provider's limit for its own keys.
 pub const CALLER_KEY_BYTES_MAX: usize = 256;
 
-/// Fields of a tuple whose every order is tried: six orders.
+/// The most key fields for which all permutations are looked up. Three fields have six.
 const REORDERED_FIELDS_MAX: usize = 3;
 
 const ONE_OF_TWO: Fault = Fault::new(
@@ -39,12 +40,12 @@ const CALLER_INVALID: Fault = Fault::new(
     "Send 1 to 256 printable ASCII characters without a space at either end.",
 );
 
-/// What makes two intents of one family the same fact. Its `Debug` shows no value: a key may name a person.
+/// Identifies a mail within its family. Its `Debug` shows no value, because a key may be personal data.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Identity {
     /// The family's key fields with their values, in the order in which the family declares them.
     Tuple(Vec<(String, KeyValue)>),
-    /// The caller's own key.
+    /// The app's `idempotencyKey`.
     Caller(String),
 }
 
@@ -77,8 +78,8 @@ impl Identity {
         (usual != *fields).then_some(Self::Tuple(usual))
     }
 
-    /// The identity with its fields in every order, for a family that is gone or has changed, and cannot say which order it had. Empty where
-    /// there are no fields, or too many.
+    /// Returns every permutation of the key fields. A key's hash depends on their order, and the original order is
+    /// unknown once a family was removed or changed. The result is empty for an `idempotencyKey` or too many fields.
     pub(crate) fn orders(&self) -> Vec<Self> {
         let fields = match self {
             Self::Tuple(fields) if fields.len() <= REORDERED_FIELDS_MAX => fields,
@@ -133,7 +134,8 @@ documented!(KeyValue as
 );
 
 impl IdentityRequest<'_> {
-    /// `key_fields` is `None` for an unknown family, whose tuple cannot be checked.
+    /// Validates that exactly one kind of key was sent. `key_fields` is `None` for an unknown family, whose tuple
+    /// cannot be checked.
     pub(crate) fn check(&self, key_fields: Option<&[String]>, problems: &mut Problems) -> Option<Identity> {
         match (self.key.is_sent(), self.idempotency_key.is_sent()) {
             (true, true) | (false, false) => problems.keep(&self.key.place, Err(ONE_OF_TWO)),
@@ -148,7 +150,7 @@ impl IdentityRequest<'_> {
 
 fn tuple(key: &Member<'_>, key_fields: &[String], problems: &mut Problems) -> Option<Vec<(String, KeyValue)>> {
     if key_fields.is_empty() {
-        // An empty tuple would make every intent of the family the same fact.
+        // With an empty tuple, all mails of the family would be duplicates of each other.
         return problems.keep(&key.place, Err(NOT_DECLARED));
     }
     let parts: Vec<Member<'_>> = key.open(problems, |key| key_fields.iter().map(|field| key.take(field)).collect())?;

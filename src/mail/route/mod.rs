@@ -1,7 +1,14 @@
-//! Answers one question for the consumer, the admission of bulk mail and `explain`: which provider takes a mail that is due, or why
-//! does it wait? It does no IO.
+//! Chooses the provider for a mail that is due, or returns why the mail has to wait. The queue consumer, the queueing
+//! of bulk mail and `explain` all use this module, so they cannot disagree. It does no IO.
 //!
-//! A pause that has run out lets one mail through, the *probe*, whose response ends or renews it.
+//! A mail has its family's provider and, if configured, a fallback. Three *pauses* (circuit breakers) can block a call:
+//! that of all mail, that of the family, and that of the provider. An expired pause is half-open: it lets one mail
+//! through, the *probe*, and the provider's response ends or renews the pause.
+//!
+//! Probing is risky for the mail: after a timeout it is *in doubt* (the provider may have accepted it), and normally
+//! cannot switch providers any more. So a provider is tested with health checks, which send no mail, where possible.
+//! For example, when Resend's pause has expired and the fallback works, mails stay on the fallback. One is used to
+//! probe Resend only if health checks cannot detect the fault, or have been failing for a long time.
 
 use core::time::Duration;
 
@@ -14,20 +21,23 @@ use super::sorting::StableSort;
 use super::time::Millis;
 use super::wait::{Wait, Waiting};
 
-/// How often a mail that waits for a probe is looked at. The queue keeps its message for so short a wait.
+/// The polling interval of a mail that waits for a probe's result. It is short enough for the mail to stay in the
+/// queue.
 const PROBE_POLL: Duration = Duration::from_secs(2);
-/// How often a mail that waits for a health check is looked at.
+/// The polling interval of a mail that waits for a health check's result.
 const HEALTH_CHECK_POLL: Duration = Duration::from_secs(15);
-/// For so many claims a mail prefers a provider that has put it off to one that may leave it in doubt.
+/// For this many claims (pick-ups by a consumer), a mail retries a provider that refused it temporarily, instead of
+/// probing one that could leave it in doubt.
 const SPARED_CLAIMS: u32 = 3;
-/// For how many times `PAUSE_MS` at most a refused mail leaves the probe to others.
+/// The longest time for which a refused mail lets other mails probe first, in multiples of `PAUSE_MS`.
 const YIELDED_PAUSES_MAX: u32 = 2;
-/// The time between two mails that probe for an unclear fault grows by this factor at most.
+/// The largest factor by which the interval between risky probes grows during a long outage.
 const HIDDEN_GROWTH_MAX: u32 = 8;
-/// For how many times `PAUSE_MS` health checks that fail keep mails from probing. The fault may be the check's own.
+/// How long failing health checks are believed, in multiples of `PAUSE_MS`. After that a mail probes the provider,
+/// because only the health check may be broken.
 const TRUSTED_CHECK_PAUSES: u32 = 45;
 
-/// The question about one mail.
+/// The inputs for routing one mail.
 #[derive(Clone, Copy, Debug)]
 pub struct Route<'m, 'a> {
     /// The mail.
@@ -36,14 +46,14 @@ pub struct Route<'m, 'a> {
     pub conditions: &'a Conditions<'a>,
     /// The scopes for which the caller has already chosen another mail as the probe.
     pub probes: &'m [String],
-    /// The time for which it asks.
+    /// The time at which the mail would be sent.
     pub now: Millis,
 }
 
-/// The provider that takes a mail now.
+/// Returns the provider through which to send the mail now.
 ///
 /// # Errors
-/// Why the mail waits.
+/// The reason for waiting, if no provider is available.
 pub fn route<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Result<&'static str, Waiting<'a>> {
     Route {
         mail,
@@ -54,7 +64,10 @@ pub fn route<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Re
     .choose(!mail.may_have_been_accepted())
 }
 
-/// The providers that a mail may take. Its family's comes first until that has failed it. If both have, they take turns.
+/// Returns the providers that the mail may use, in order of preference.
+///
+/// The family's provider comes first until it has failed this mail. If both providers have, they alternate. A fallback
+/// that has refused the mail permanently is left out.
 pub fn providers_of(mail: &Mail, providers: &Providers) -> Vec<&'static str> {
     let is_ruled_out = |provider: &&str| {
         let for_good = mail.refusals_by(provider).is_some_and(|refusals| refusals.for_good);
@@ -65,21 +78,25 @@ pub fn providers_of(mail: &Mail, providers: &Providers) -> Vec<&'static str> {
             .ways_of(&mail.family)
             .filter(|provider| !is_ruled_out(provider)),
     );
+    // `mail.refusals` has the provider that refused most recently last. One that has not failed gets the key `None`,
+    // which sorts first.
     let turn = |provider: &str| mail.refusals.iter().position(|those| those.provider == provider);
     all.order_by_key(|provider| has_failed(mail, provider).then(|| turn(provider)));
     all
 }
 
-/// The time until the next probe that may cost a mail. It grows with the `age` of the pause.
+/// Returns the interval until the next risky probe. It starts at `first` and grows with the `age` of the pause, so that
+/// a long outage leaves few mails in doubt.
 pub fn grown(first: Duration, age: Duration) -> Duration {
     age.clamp(first, first.saturating_mul(HIDDEN_GROWTH_MAX))
 }
 
 impl<'a> Route<'_, 'a> {
-    /// As [`route`]. Unless the mail `may_move`, it keeps to the provider of its frozen request, or else of its family.
+    /// Returns the first provider that nothing blocks. If `may_move` is false, the only candidate is the provider of
+    /// the mail's stored request, or else that of its family.
     ///
     /// # Errors
-    /// Why the mail waits.
+    /// The wait that ends first, if every provider is blocked.
     pub fn choose(&self, may_move: bool) -> Result<&'static str, Waiting<'a>> {
         let (mail, program) = (self.mail, &self.conditions.program);
         let frozen_for = mail.provider.as_deref().filter(|_| mail.request_sha256.is_some());
@@ -104,7 +121,8 @@ impl<'a> Route<'_, 'a> {
             .map_or(Ok(present), Err)
     }
 
-    /// How long the mail's other provider is still paused for it, if it has one that has never refused it.
+    /// Returns how soon the mail could switch away from `provider`: zero if its other provider is available now, and
+    /// `None` if there is no other provider or that one has refused the mail.
     pub fn other_provider_in(&self, provider: &str) -> Option<Duration> {
         let providers = self.conditions.program.providers;
         let mut all = providers.ways_of(&self.mail.family);
@@ -117,7 +135,8 @@ impl<'a> Route<'_, 'a> {
         Some(until.unwrap_or(self.now).since(self.now))
     }
 
-    /// The wait that the pauses and settings of the mail's family put before a call to this provider.
+    /// Returns the wait caused by a pause of all mail or of the family, by the family's mode, or by a change of the
+    /// provider account. `None` means that none of them blocks the mail.
     fn for_family(&self, provider: &str) -> Option<Waiting<'a>> {
         let (mail, program) = (self.mail, &self.conditions.program);
         let waits =
@@ -126,8 +145,9 @@ impl<'a> Route<'_, 'a> {
             return Some(longest);
         }
         let (mode, keeps_its_request) = (program.mode_of(&mail.family), program.keeps_request_of(mail));
-        // An unknown family has unknown quiet hours and pace. A mail that may have been accepted is repeated all the same: the
-        // provider's key will expire, and a repetition makes no second mail.
+        // If this version does not have the family (`mode` is `None`), its quiet hours and rate limit are unknown, so
+        // the mail is held. A mail in doubt is retried anyway: that cannot create a duplicate, and must happen before
+        // the provider forgets the idempotency key.
         if mode.map_or(keeps_its_request && !mail.may_have_been_accepted(), |mode| {
             mode != Mode::Live
         }) {
@@ -136,7 +156,7 @@ impl<'a> Route<'_, 'a> {
         (keeps_its_request && !program.has_account_of(mail)).then_some(Waiting::open_ended(Wait::OtherAccount))
     }
 
-    /// The wait for one pause, unless the mail passes it or may be its probe.
+    /// Returns the wait caused by one pause, or `None` if the mail is exempt from the pause or may be its probe.
     fn for_pause(&self, wait: Wait, pause: &'a Pause, provider: &str) -> Option<Waiting<'a>> {
         let (mail, program) = (self.mail, &self.conditions.program);
         if pause.is_partial() && program.passes_partial_pause(mail, provider) {
@@ -150,7 +170,9 @@ impl<'a> Route<'_, 'a> {
             };
             return Some(Waiting::for_pause(wait, pause, until));
         }
-        // A mail that may be refused for its own sake is a poor probe, so those with fewer refusals come first.
+        // The pause has expired. A mail that was refused before may itself be at fault, for example by a bad address,
+        // and as a probe would renew the pause wrongly. So it waits `PAUSE_MS` longer for each refusal, which lets
+        // other mails probe first.
         let is_suspect = pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::pauses_in_part);
         let yielded = program
             .pause
@@ -163,7 +185,7 @@ impl<'a> Route<'_, 'a> {
         ))
     }
 
-    /// The wait for the pause of one of the mail's `providers`.
+    /// Returns the wait caused by the pause of `provider`. `providers` are all candidates for this mail.
     fn for_provider(&self, provider: &str, providers: &[&str]) -> Option<Waiting<'a>> {
         let (mail, now) = (self.mail, self.now);
         let pause = self.conditions.pause(&pause_scope(provider))?;
@@ -171,6 +193,8 @@ impl<'a> Route<'_, 'a> {
         if let Some(waiting) = self.for_pause(Wait::ProviderDown, pause, provider) {
             return Some(waiting);
         }
+        // The pause would let this mail through. The rest decides whether the mail should risk being the probe. A real
+        // mail is needed from `mail_probes_at` on, or else once health checks have been failing for too long.
         let failed_at = Millis::new(pause.mail_failed_at);
         let trusted_for = grown(
             self.conditions.program.pause.saturating_mul(TRUSTED_CHECK_PAUSES),
@@ -179,18 +203,21 @@ impl<'a> Route<'_, 'a> {
         let needs_a_mail = pause.mail_probes_at.map_or(failed_at.plus(trusted_for), Millis::new) <= now;
         let is_safer = |other: &&str| !has_failed(mail, other) && self.risk(other) < self.risk(provider);
         if providers.iter().any(is_safer) {
-            // Health checks probe in the mail's place, as far as they can. Probes are the last calls of a claim, so a mail that was
-            // claimed before might never get its slot as one.
+            // Skip this provider, by an endless wait, so that `choose` picks the safer one. The exception is a mail in
+            // its first claim when a real probe is needed. A consumer sends probes last and may run out of rate limit
+            // before them, so a mail that was chosen as the probe in every claim might never be sent.
             return (!needs_a_mail || mail.claim_count > 1).then(|| waits(Millis::new(i64::MAX)));
         }
-        // The probe could leave it in doubt, so it keeps to its other provider for a while, and as long as health checks fail.
+        // No provider is safer. If the probe could leave the mail in doubt, the mail still relies on its other
+        // provider: as long as health checks fail, or for its first few claims if they cannot detect the fault.
         let is_spared = !needs_a_mail && (pause.mail_probes_at.is_none() || mail.claim_count <= SPARED_CLAIMS);
         (is_spared && providers.len() > 1 && self.conditions.program.providers.is_unclear(pause))
             .then(|| waits(now.plus(HEALTH_CHECK_POLL)))
     }
 
-    /// Orders the providers by what an attempt risks there. Of two pauses that have run out, the safer one is that which a mail may
-    /// probe sooner. Without such a time, its health checks fail.
+    /// Ranks a provider by the risk of an attempt there; lower is safer. The order is: not paused, partially paused,
+    /// expired pauses by how soon a mail should probe them, and last a provider that is blocked or fails its health
+    /// checks.
     fn risk(&self, provider: &str) -> i64 {
         match self.conditions.pause(&pause_scope(provider)) {
             None => i64::MIN,
@@ -200,7 +227,8 @@ impl<'a> Route<'_, 'a> {
         }
     }
 
-    /// When to look at a pause again, unless it has run out and has no probe yet.
+    /// Returns when a mail that this pause blocks should check again, or `None` if the pause has expired and has no
+    /// probe yet.
     fn in_force_until(&self, pause: &Pause) -> Option<Millis> {
         match (
             pause.until > self.now.get(),
@@ -209,12 +237,13 @@ impl<'a> Route<'_, 'a> {
         ) {
             (true, false, _) => Some(Millis::new(pause.until)),
             (false, _, false) => None,
+            // Another mail or a health check is probing, so the pause may end at any moment.
             _ => Some(self.now.plus(PROBE_POLL)),
         }
     }
 }
 
-/// Whether a provider has refused the mail, or left its first copy unclear.
+/// Whether the provider has refused the mail, or left it in doubt so that `at_least_once` sends a second copy.
 fn has_failed(mail: &Mail, provider: &str) -> bool {
     has_refused(mail, provider) || mail.first_copy_provider.as_deref() == Some(provider)
 }

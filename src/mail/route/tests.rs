@@ -1,4 +1,8 @@
-//! Where a mail goes whose own provider is Resend, and whose fallback is SMTP.
+//! Table tests for choosing the provider of a mail whose primary provider is Resend and whose fallback is SMTP.
+//!
+//! Each case is a list of `subject:fact` words, which `routed` applies in order. For example, `resend:paused
+//! smtp:refused` means that Resend is paused and SMTP has refused this mail once. The expected value is a provider, or
+//! the cause and length of a wait. A *probe* is the one mail that tests an expired pause.
 
 use super::*;
 use crate::mail::attempt::Refusal;
@@ -6,7 +10,8 @@ use crate::mail::next_step::tests::{self as facts, conditions, mail};
 
 const NOW: Millis = Millis::new(facts::NOW);
 
-/// For a case that these words describe: the provider or the wait, and how long the fallback is not there for the mail.
+/// Routes the case that `words` describe. Returns the provider or the wait, and the seconds until the fallback is
+/// available.
 fn routed(words: &str) -> (String, Option<u64>) {
     let pause = |scope: &str, ends_in| facts::pause(scope, NOW.get() + ends_in);
     let (mut mail, mut pauses) = (mail(), Vec::new());
@@ -20,6 +25,7 @@ fn routed(words: &str) -> (String, Option<u64>) {
                 probing: true,
                 ..pause(&ran_out.scope, 9_000)
             }),
+            // Health checks cannot detect the fault, so a real mail has to probe.
             "needs_mail" => pauses.push(Pause {
                 mail_probes_at: Some(NOW.get()),
                 ..ran_out
@@ -33,13 +39,16 @@ fn routed(words: &str) -> (String, Option<u64>) {
             "never" => mail.refusals = mail.refusals_with(Refusal::ForGood, provider, NOW),
             "slow" => mail.refusals = mail.refusals_with(Refusal::RateLimit, provider, NOW),
             "first_copy" => mail.first_copy_provider = Some(provider.to_owned()),
+            // The last pause was for a timeout, after which nobody can tell whether a mail was sent.
             "unclear" => "timed_out".clone_into(&mut pauses.last_mut().unwrap().reason),
             "partial" => "refusal_unexplained".clone_into(&mut pauses.last_mut().unwrap().reason),
+            // Only health checks have tested the last pause for 45 minutes.
             "for_long" => pauses.last_mut().unwrap().mail_failed_at = NOW.get() - 45 * 60_000,
             "in_doubt" => mail = facts::maybe_accepted(mail),
             "renewed" => pauses.last_mut().unwrap().until += 7_000,
             "lifted" => pauses.last_mut().unwrap().mail_probes_at = Some(0),
             "deferred" => mail.refusals = mail.refusals_with(Refusal::Deferral, provider, NOW),
+            // The mail was refused without a reason, so its address may be bad.
             "junk" => mail.last_error = Some("refusal_unexplained".to_owned()),
             "urgent" => "code".clone_into(&mut mail.family),
             "bulk" => mail.bulk = true,
@@ -53,6 +62,7 @@ fn routed(words: &str) -> (String, Option<u64>) {
     let mut providers = conditions.program.providers.clone();
     (providers.accounts[1].provider, providers.fallback) = ("smtp", Some("smtp"));
     conditions.program.providers = &providers;
+    // The word `behind` means that another mail has already been chosen as the probe.
     let probes = Vec::from_iter(
         ["news", "provider:resend"]
             .into_iter()

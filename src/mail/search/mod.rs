@@ -1,4 +1,5 @@
-//! The form in which a search by parts compares texts.
+//! Builds the text through which operators search for a mail: its recipients and its subject. The text and the query
+//! are both *folded* (case and accents removed), so that `muller` finds `Müller`.
 
 pub mod query;
 
@@ -7,24 +8,26 @@ use icu_normalizer::DecomposingNormalizerBorrowed;
 use super::message::address::Address;
 use super::message::invisible::is_hidden;
 
-/// The longest search text that is stored with a mail, in bytes: some thirty recipients. A longer one is made anew for each search.
+/// The longest search text that is stored with a mail, enough for about thirty recipients. A longer one is rebuilt for
+/// each search.
 const STORED_BYTES_MAX: usize = 2_048;
 
-/// What a stored text begins with, in a sensitive family and in any other. `has_search_text.sql` reads it.
+/// The first character of a stored text records whether the family was sensitive. `has_search_text.sql` reads it.
 const SENSITIVE_MARK: char = '\u{1e}';
 const ORDINARY_MARK: char = '\u{1f}';
 
-/// GLOB patterns for the texts of release 0.4.0 that [`fold`] would change. A Durable Object allows 50 bytes for each.
+/// Release 0.4.0 folded fewer characters. These GLOB patterns find its stored texts that [`fold`] would change. There
+/// are two, because a Durable Object limits a pattern to 50 bytes.
 pub(crate) const UNFOLDED_LETTERS: &str =
     "*[\u{ad}\u{e6}-\u{2bc}\u{61c}\u{180e}\u{200b}-\u{200f}\u{2060}-\u{206f}\u{feff}]*";
 pub(crate) const UNFOLDED_MARKS: &str = "*[^ ][\u{2010}-\u{2018}\u{2212}]*";
 
-/// Removes what a person would not type the same way: case, accents, strokes, invisible characters, and the width of letters.
+/// Normalises a text for comparison: removes case, accents, strokes, invisible characters and full-width forms.
 fn fold(text: &str) -> String {
     let letters = DecomposingNormalizerBorrowed::new_nfkd().normalize_iter(text.chars());
-    // Other scripts need their marks: Japanese and Hindi words differ by them.
+    // Only this block of accents is removed. Other combining marks distinguish words, as in Japanese and Hindi.
     let letters = letters.filter(|letter| !matches!(letter, '\u{300}'..='\u{36f}') && !is_hidden(*letter));
-    // By way of upper case, ß is ss and a final sigma is like any other.
+    // The round trip through upper case turns ß into ss, and a final sigma into an ordinary one.
     let letters = letters
         .flat_map(char::to_lowercase)
         .flat_map(char::to_uppercase)
@@ -51,10 +54,11 @@ fn fold(text: &str) -> String {
     folded
 }
 
-/// What a search looks through of one mail. It has no `Debug`, because it is personal data.
+/// The searchable text of one mail. It has no `Debug`, because it is personal data.
 #[derive(Default)]
 pub(crate) struct SearchText {
     text: String,
+    /// False if the subject is missing because it could not be rendered.
     is_whole: bool,
 }
 
@@ -85,6 +89,7 @@ impl SearchText {
         }
     }
 
+    /// Whether the text contains every word, in either of the word's two spellings.
     pub(crate) fn has_all(&self, words: &[[String; 2]]) -> bool {
         words
             .iter()

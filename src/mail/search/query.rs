@@ -1,4 +1,5 @@
-//! Reads what a person has pasted or typed into a search.
+//! Parses an operator's search query into mail ids, a recipient or words. Queries are often pasted from a mail program
+//! or a ticket, so *labels* such as `Re:` or `To:` and surrounding punctuation are removed.
 
 use percent_encoding::percent_decode_str;
 
@@ -7,7 +8,7 @@ use crate::mail::id::{as_stored, is_outbox_id};
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::invisible::is_hidden;
 
-/// Words of one search. Further ones would narrow it no more, and are left out.
+/// The maximum number of words in a search. Further words would not narrow it, and are ignored.
 const WORDS_MAX: usize = 64;
 /// Any word up to this length is a label if a colon follows it, as Re, Fwd, AW, Odp, 回复 and To are.
 const SHORT_LABEL_CHARS_MAX: usize = 3;
@@ -15,9 +16,9 @@ const SHORT_LABEL_CHARS_MAX: usize = 3;
 const LABELS: &str = "subject|betreff|objet|asunto|oggetto|assunto|onderwerp|emne|amne|temat|тема|from|mailto|email|e-mail|\
     reply-to|recipient|message-id|antw|antwort|doorst|svar|σχετ|external|extern|external email|spam|undeliverable|unzustellbar|\
     automatic reply|automatische antwort|out of office|final-recipient|original-recipient";
-/// What ends a word also without a space.
+/// Characters that end a word even without a space.
 const SEPARATORS: &str = "\"<>()[]{},;|“”„«»‹›「」『』【】、。…—";
-/// A shorter word is not sought in its second spelling: as `jo`, `joe` would find every John.
+/// The minimum length of an alternative spelling. Otherwise `joe` would also search for `jo`, and find every John.
 const RESPELLED_CHARS_MIN: usize = 4;
 
 /// The text without invisible characters, and with one plain space between its words.
@@ -27,7 +28,7 @@ fn visible(text: &str) -> String {
     Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ")
 }
 
-/// Takes the punctuation off both ends. An @ stays, because it says that a part of an address is meant.
+/// Trims punctuation from both ends. An @ is kept, because it marks the word as part of an address.
 fn trimmed(text: &str) -> &str {
     text.trim_matches(|one: char| !one.is_alphanumeric() && one != '@')
 }
@@ -40,11 +41,13 @@ fn is_label(text: &str) -> bool {
         && (is_short || LABELS.split('|').any(|label| label == name))
 }
 
-/// What follows a label, or a tag in brackets. An unknown tag goes only with a label after it, as in `[Ticket 7] Re:`.
+/// Strips one leading label or bracketed tag, and returns the rest. An unknown tag is stripped only if a label follows
+/// it, as in `[Ticket 7] Re:`.
 fn after_label(text: &str) -> Option<&str> {
     fn after_colon(text: &str) -> Option<&str> {
         let (label, rest) = text.split_once([':', '：'])?;
-        // `inv:4711` is one word, and another key than `4711`. A wide colon has its space in it.
+        // A label needs a space after its colon, because `inv:4711` may be a key. A full-width colon includes the
+        // space.
         let is_apart = rest.starts_with(' ') || text.strip_suffix(rest)?.ends_with('：');
         (is_apart && is_label(label)).then_some(rest)
     }
@@ -85,19 +88,20 @@ fn pieces(text: &str) -> Vec<String> {
     pieces.filter(|piece| !piece.is_empty()).map(str::to_owned).collect()
 }
 
-/// The text without what stands around it, as it may be a key or a provider's id: `4711` for `Re: #4711.`
+/// Strips labels and punctuation, for looking the query up as a key or a provider's id: `Re: #4711.` becomes `4711`.
 pub fn bare(query: &str) -> String {
     trimmed(&without_labels(query)).to_owned()
 }
 
-/// Whatever in the text may be the id of a mail, as in a link to its page or in its `Message-ID`.
+/// Returns every part of the query that could be a mail's id, for example in a dashboard link or a `Message-ID`.
 pub fn ids_in(query: &str) -> Vec<String> {
     let text = visible(query);
     let runs = text.split(|one: char| !one.is_ascii_alphanumeric() && one != '_' && one != '-');
     runs.filter(|run| is_outbox_id(run)).map(as_stored).collect()
 }
 
-/// The one person whom the text names. Other words may stand beside an address in brackets; beside a bare one, they are sought too.
+/// Returns the address if the query is just one recipient, such as `Ada <ada@example.org>`. Words beside an address
+/// without brackets are search terms, so the result is then `None`.
 pub fn recipient_in(query: &str) -> Option<Address> {
     // The parser would take a closing quotation mark for a letter of an international domain.
     let ends_plainly = query.trim_end_matches('>').ends_with(char::is_alphanumeric);
@@ -120,14 +124,14 @@ pub fn recipient_in(query: &str) -> Option<Address> {
 pub fn words_of(query: &str) -> Vec<[String; 2]> {
     let mut pieces = pieces(&query.replace('#', " #"));
     if pieces.is_empty() {
-        // Whoever types only `%` or an emoji means it.
+        // The query has only symbols, such as `%` or an emoji, so search for them literally.
         pieces.push(visible(query));
     }
     let words = pieces.iter().map(|piece| spellings(piece));
     words.filter(|[word, _]| !word.is_empty()).take(WORDS_MAX).collect()
 }
 
-/// A word, and how else people write it: `Müller` is `mueller` in an address, and who types `mueller` may mean Müller.
+/// Returns the folded word and an alternative spelling, so that `Müller` and `mueller` find each other.
 fn spellings(piece: &str) -> [String; 2] {
     let word = fold(piece);
     let (mut longer, mut shorter) = (piece.to_lowercase(), word.clone());

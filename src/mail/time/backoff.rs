@@ -1,4 +1,4 @@
-//! Computes the wait before the next attempt from the number of tries and a random number.
+//! Exponential backoff with jitter, for the wait before a retry.
 
 use core::time::Duration;
 
@@ -14,8 +14,9 @@ pub fn doubled(base: Duration, doublings: u32, cap: Duration) -> Duration {
     base.saturating_mul(2_u32.saturating_pow(doublings)).min(cap)
 }
 
-/// The wait after the `tries`-th failure (1 = the first): `base` doubled each time, at most [`BACKOFF_CAP`], and of
-/// that a random part between one half and all of it, so that rows that failed together do not return together.
+/// Returns the wait after `tries` failures. It starts at `base`, and doubles up to [`BACKOFF_CAP`].
+///
+/// The result is a random 50 to 100% of that, so that mails that failed together are not retried together.
 ///
 /// `random` is any number; only its distribution matters.
 pub fn backoff(base: Duration, tries: u32, random: u64) -> Duration {
@@ -25,7 +26,7 @@ pub fn backoff(base: Duration, tries: u32, random: u64) -> Duration {
     Duration::from_millis(half_ms.saturating_add(random.checked_rem(half_ms.saturating_add(1)).unwrap_or(0)))
 }
 
-/// Adds up to `base` of jitter to a wait that the provider named, so that the mails do not all return at once.
+/// Adds up to `base` of jitter to a wait that the provider requested, so that the mails are not all retried at once.
 pub fn spread(named: Duration, base: Duration, random: u64) -> Duration {
     let base_ms = base.as_millis().saturating_as::<u64>();
     named.saturating_add(Duration::from_millis(

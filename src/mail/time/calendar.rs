@@ -1,16 +1,16 @@
 //! Converts between day numbers and Gregorian dates, for RFC 3339: years 0 to 9999, in UTC.
 //!
-//! These few lines are all that we would need of a date library. The tests compare them with one.
+//! Sealpost needs nothing else from a date library, so it includes none. The tests compare the results with `jiff`.
 
 use core::fmt;
 
-/// Days of 400 years: the calendar repeats after them.
+/// The number of days in 400 years, after which the calendar repeats.
 const CYCLE_DAYS: i64 = 146_097;
 /// Days from 1 March of the year 0 to 1 January 1970.
 const EPOCH_DAYS: i64 = 719_468;
 /// Milliseconds of a day, which has no leap seconds here.
 const DAY_MS: i64 = 86_400_000;
-/// Digits of a fraction that are read: nanoseconds.
+/// The maximum number of digits in a fraction of a second: nanosecond precision.
 const FRACTION_DIGITS_MAX: usize = 9;
 
 /// A date and a time of day.
@@ -35,9 +35,9 @@ impl Moment {
         }
     }
 
-    /// Parses `0000-00-00T00:00:00`, with or without a fraction, to Unix milliseconds; `None` if no such date or time exists.
-    /// Digits below a millisecond are cut off, and a leap second counts as the second before it. The caller has checked the
-    /// separators.
+    /// Parses `0000-00-00T00:00:00`, with or without a fraction, to Unix milliseconds; `None` if no such date or time
+    /// exists. Digits below a millisecond are cut off, and a leap second counts as the second before it. The caller has
+    /// checked the separators.
     pub(in crate::mail) fn unix_ms(text: &str) -> Option<i64> {
         let number = |from: usize, to: usize| text.get(from..to)?.parse::<i64>().ok();
         let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
@@ -77,7 +77,8 @@ fn fraction_ms(digits: &str) -> Option<i64> {
     format!("{digits:0<3}").get(..3)?.parse().ok()
 }
 
-/// Returns a date's day number, counted from 1970. Years begin in March here, so that a leap day is the last of its year.
+/// Returns a date's day number, counted from 1970. Years begin in March here, so that a leap day is the last of its
+/// year.
 const fn days_since_epoch(year: i64, month: i64, day: i64) -> i64 {
     let (year, month) = if month > 2 {
         (year, month - 3)
@@ -85,13 +86,15 @@ const fn days_since_epoch(year: i64, month: i64, day: i64) -> i64 {
         (year - 1, month + 9)
     };
     let leap_days = year.div_euclid(4) - year.div_euclid(100) + year.div_euclid(400);
+    // From March on, every five months have 153 days, so `(153 * month + 2) / 5` counts the days before a month.
     365 * year + leap_days + (153 * month + 2) / 5 + day - 1 - EPOCH_DAYS
 }
 
-/// The year, month and day of a day, counted from 1970.
+/// Returns year, month and day for a day number counted from 1970. It is the inverse of `days_since_epoch`.
 const fn date(days: i64) -> (i64, i64, i64) {
     let days = days + EPOCH_DAYS;
     let in_cycle = days.rem_euclid(CYCLE_DAYS);
+    // Take out the leap days (every 4 years, except every 100, but every 400), so that each year has 365 days.
     let year = (in_cycle - in_cycle / 1460 + in_cycle / 36_524 - in_cycle / 146_096) / 365;
     let in_year = in_cycle - (365 * year + year / 4 - year / 100);
     let month = (5 * in_year + 2) / 153;

@@ -1,11 +1,12 @@
-//! Parses signed ISO 8601 durations of days, hours, minutes and seconds.
+//! Parses signed ISO 8601 durations of days, hours, minutes and seconds. Apps use them to schedule a mail relative to
+//! an event: `-PT72H` is three days before `businessAt`.
 
-/// The longest duration, in days: ten years. No mail is due further from its business instant.
+/// The longest duration, in days: about ten years.
 pub const DURATION_DAYS_MAX: i64 = 3_660;
 
 /// Milliseconds of a day, which has no leap seconds and no change of the clock here.
 const DAY_MS: i64 = 86_400_000;
-/// Digits of one number; ten years are nine digits of seconds.
+/// The maximum number of digits in one number. Ten years in seconds have nine.
 const DIGITS_MAX: usize = 9;
 
 /// Why a duration was refused.
@@ -24,8 +25,8 @@ pub fn looks_like_duration(text: &str) -> bool {
     text.trim_start_matches(['+', '-']).starts_with(['P', 'p'])
 }
 
-/// Milliseconds of a duration such as `-PT72H` or `P1DT12H`; negative with a minus. Each part at most once, in their
-/// order, as whole numbers: days, then after a `T` hours, minutes, seconds.
+/// Parses a duration such as `-PT72H` or `P1DT12H` into milliseconds. The parts are optional whole numbers in a fixed
+/// order: days, a `T`, hours, minutes, seconds.
 pub fn parse_duration(text: &str) -> Result<i64, DurationError> {
     let (sign, rest) = match text.strip_prefix('-') {
         Some(rest) => (-1, rest),
@@ -49,7 +50,7 @@ pub fn parse_duration(text: &str) -> Result<i64, DurationError> {
     Ok(sign * ms)
 }
 
-/// The sum of numbers with these units, in ms; units in their order.
+/// Sums a text such as `2H3M` in ms. `units` has each unit's letter and length in ms, in the required order.
 fn parts(text: &str, units: &[(char, i64)]) -> Result<i64, DurationError> {
     let mut rest = text;
     let mut sum = 0i64;

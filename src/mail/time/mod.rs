@@ -1,4 +1,4 @@
-//! Time as the database keeps it.
+//! The timestamp type `Millis`, with RFC 3339 parsing and formatting. The submodules hold the other rules about time.
 
 pub mod backoff;
 pub(in crate::mail) mod calendar;
@@ -63,8 +63,8 @@ impl Millis {
         (0..=LAST_MS).contains(&at).then_some(Self(at))
     }
 
-    /// Reads an RFC 3339 time with an offset (RFC 3339, section 5.6), also with a space for the T and without the colon in
-    /// the offset, as many programs print it.
+    /// Reads an RFC 3339 time with an offset (RFC 3339, section 5.6), also with a space for the T and without the colon
+    /// in the offset, as many programs print it.
     ///
     /// # Errors
     /// [`TimeError`] names what is wrong; a time without an offset is refused, never guessed.
@@ -90,7 +90,7 @@ pub fn written_offset_ms(text: &str) -> Option<i64> {
     }
 }
 
-/// What follows a date and a time of day.
+/// The UTC offset at the end of a time: absent, malformed or valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Offset {
     Missing,
@@ -100,12 +100,12 @@ enum Offset {
 
 /// Milliseconds of a minute.
 const MINUTE_MS: i64 = 60_000;
-/// The last instant that every offset of less than 26 hours can write with a year of four digits (Unix ms).
+/// The last instant whose year has four digits under every UTC offset below 26 hours (Unix ms).
 const LAST_MS: i64 = 253_402_207_200_999;
 /// The first instant with a year that is not negative (Unix ms).
 const FIRST_MS: i64 = -62_167_219_200_000;
 
-/// Bytes of a date and a time of day down to the second, as RFC 3339 writes them.
+/// The pattern of an RFC 3339 date and time, in which `0` matches any digit.
 const LOCAL_SHAPE: &[u8] = b"0000-00-00T00:00:00";
 
 /// Splits a time into its local date and time, fraction included, and its offset; `None` if it has another shape.
@@ -134,7 +134,8 @@ fn split_offset(text: &str) -> Option<(&str, Offset)> {
     Some((local, offset_of(rest)))
 }
 
-/// Hours to 23 and minutes to 59 (RFC 3339, section 5.6). Databases print them without the colon, or without the minutes.
+/// Parses a UTC offset of at most 23:59 (RFC 3339, section 5.6). The colon and the minutes are optional, because
+/// databases omit them.
 fn offset_of(text: &str) -> Offset {
     let (sign, hours, minutes) = match text.trim_start_matches(' ').as_bytes() {
         [] => return Offset::Missing,
@@ -166,7 +167,7 @@ pub fn whole_ms(duration: Duration) -> i64 {
 }
 
 impl fmt::Display for Millis {
-    /// RFC 3339 in UTC with milliseconds, as every JSON answer shows times.
+    /// Formats as RFC 3339 in UTC with milliseconds, the format of all JSON responses.
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
             FIRST_MS..=LAST_MS => Moment::of(self.0).fmt(out),

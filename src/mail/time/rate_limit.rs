@@ -1,8 +1,13 @@
-//! The pace: schedules provider calls under several rate limits.
+//! Computes when each provider call may start, given that several rate limits can apply to it: the provider's, the
+//! family's and the recipient domain's.
+//!
+//! Each limit is a *bucket*, which is just the time at which it is free again. A call starts when all its buckets are
+//! free, and then blocks each for some time: 100 ms under a limit of ten calls a second.
 
 use std::collections::{BTreeMap, VecDeque};
 
-/// A part of a provider's pace, with a bucket of its own. No second has more calls than the lanes allow together.
+/// A share of a provider's rate limit, with its own bucket. Urgent mail has a reserved share, so that other mail cannot
+/// delay it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Lane {
     /// For every call.
@@ -28,7 +33,7 @@ pub struct Buckets {
     free_at: Vec<i64>,
 }
 
-/// The buckets that one call uses, each with the milliseconds for which the call blocks it.
+/// The cost of one call: pairs of a bucket's index and the milliseconds for which the call blocks that bucket.
 pub type Takes = Vec<(usize, i64)>;
 
 impl Buckets {
@@ -42,8 +47,8 @@ impl Buckets {
         bucket
     }
 
-    /// Returns the start time of each call; `calls` is sorted by urgency. The call whose buckets are free first goes next, so
-    /// that a call that waits for its own bucket does not delay the others.
+    /// Returns the start time of each call; `calls` is sorted by urgency. The call whose buckets are free first goes
+    /// next, so that a call that waits for its own bucket does not delay the others.
     pub fn moments(&self, calls: &[Takes]) -> Vec<i64> {
         let mut free_at = self.free_at.clone();
         let mut moments = vec![0; calls.len()];
@@ -86,7 +91,7 @@ impl Buckets {
 mod tests {
     use super::*;
 
-    /// The moments of calls, each of which takes so much from these buckets.
+    /// Returns the start times of `calls`. Each call lists its buckets by name, with the ms for which it blocks them.
     fn moments(free_at: &[(&str, i64)], calls: &[&[(&str, i64)]]) -> Vec<i64> {
         let mut buckets = Buckets::default();
         for (name, at) in free_at {

@@ -1,13 +1,14 @@
-//! The provider window: how long the provider remembers an idempotency key, and so how long an ambiguous attempt may be repeated.
+//! The *provider window* is the time for which a provider remembers an idempotency key. Within it, a request that may
+//! have been accepted, as after a timeout, can be retried without sending a second mail.
 
 use core::time::Duration;
 
 use crate::mail::time::Millis;
 
-/// What the provider promises about keys, and how much of it we use.
+/// How long a provider remembers idempotency keys, and our safety margin.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ProviderWindow {
-    /// How long a repeated request under its key is still recognised; zero where there are no keys.
+    /// How long the provider recognises a repeated key; zero if it has no idempotency keys.
     pub length: Duration,
     /// The end of the window that stays unused, because clocks differ and a call takes time.
     pub margin: Duration,
@@ -16,9 +17,9 @@ pub struct ProviderWindow {
 /// Whether a mail that may have been accepted may be repeated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Repetition {
-    /// The provider still knows the key until then.
+    /// A retry is safe until this time.
     OpenUntil(Millis),
-    /// The same request might be taken for a new one.
+    /// The provider may have forgotten the key, so a retry could send a second mail.
     Closed,
 }
 
@@ -28,7 +29,8 @@ impl ProviderWindow {
         self.length.saturating_sub(self.margin)
     }
 
-    /// Returns whether a request may still be repeated whose key the provider may first have seen at `anchor`.
+    /// Returns whether a retry is still safe. `anchor` is the earliest time at which the provider can have seen the
+    /// key.
     pub fn repetition(self, anchor: Millis, now: Millis) -> Repetition {
         let end = anchor.plus(self.usable());
         if now < end {

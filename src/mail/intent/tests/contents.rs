@@ -1,4 +1,5 @@
-//! What the mail is made of, and what it cannot carry.
+//! Tests the validation of a mail request's content: template data or ready text, header injection, size limits, and
+//! which fields change the fingerprint (the hash that detects a conflicting repeat).
 
 use super::*;
 use crate::mail::message::content::CONTENT_BYTES_MAX;

@@ -1,4 +1,4 @@
-//! Recipient, key, window, tags: what each field of an intent takes.
+//! Tests which recipients, keys, sending times, tags and revisions a mail request may have.
 
 use super::*;
 

@@ -1,4 +1,5 @@
-//! Tests of valid, corrected and hostile requests.
+//! Tests the validation of a request's list of intents (one for each mail): limits, error reporting and malformed
+//! input. The submodules share these fixtures.
 
 use proptest::prelude::*;
 use serde_json::json;
@@ -197,7 +198,7 @@ fn debug_shows_nothing_personal() {
     }
 }
 
-/// Requests that are nearly right: every member is one of a few values, right and wrong.
+/// Generates nearly valid intents, by overwriting some members of a valid one with valid or invalid values.
 fn nearly() -> impl Strategy<Value = Value> {
     let value = prop_oneof![
         Just(json!(null)),

@@ -1,8 +1,8 @@
-//! One-time codes and links, against what a template prints.
+//! Tests the validation of `secret` (one-time codes and links), especially that the template must use each secret.
 
 use super::*;
 
-/// Families whose templates print the names of the list.
+/// A configuration in which the `invitation` template prints exactly the listed secrets.
 struct Printing(&'static [&'static str], Vec<FamilyShape>);
 
 impl FamilyLookup for Printing {
@@ -19,6 +19,7 @@ impl FamilyLookup for Printing {
     }
 }
 
+/// Validates `intent` against a template that prints these secrets. Errors are pairs of path and code.
 fn check(intent: &Value, printed: &'static [&'static str]) -> Result<Intent, Vec<(String, &'static str)>> {
     let families = Printing(printed, families());
     let told = |problem: Problem| {

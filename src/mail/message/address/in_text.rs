@@ -1,13 +1,14 @@
-//! Finds an address in a text that may be anything: JSON, a part of it, or a sentence.
+//! Searches arbitrary text, such as broken JSON or a bounce message, for a mail address. This is used to erase a
+//! person's data, and to find which recipient a bounce concerns.
 
 use super::{Address, check_email, half_width};
 
-/// The characters of a local part beside letters and digits.
+/// The characters other than letters and digits that can occur before the `@`.
 const LOCAL_MARKS: &str = ".!#$%&'*+-/=?^_`{|}~\u{2019}";
 
 impl Address {
-    /// Whether the text has this address whole, in any spelling that the intake reads as it: not as the end of a longer
-    /// local part (`joann@`, `o'ann@`), nor as the beginning of a longer domain. JSON's escapes are read.
+    /// Whether the text contains this address, in any spelling that normalises to it, including JSON escapes. Part of a
+    /// longer address does not count: `ann@` is not found in `joann@` or `o'ann@`, nor with a longer domain.
     pub fn is_in(&self, text: &str) -> bool {
         let text = half_width(&unescaped(text));
         // Any character beyond ASCII that is no punctuation may belong to somebody else's address.
@@ -28,14 +29,15 @@ impl Address {
             // An apostrophe is a part of the address, unless another one closes the quotation.
             let is_quoted = after.is_some_and(|rest| rest.starts_with('\''));
             let local = local.strip_prefix('\'').filter(|_| is_quoted).unwrap_or(local);
-            // A dot at the end is that of the sentence.
+            // A trailing dot ends the sentence, and is not part of the domain.
             let email = || check_email(&format!("{local}@{}", domain.trim_end_matches('.')));
             local.eq_ignore_ascii_case(own_local) && email().is_ok_and(|email| email.eq_ignore_ascii_case(&self.email))
         })
     }
 
-    /// Two pieces in lower case that every spelling has, unless it escapes letters or writes them in full width: a word of
-    /// the local part, and a label of the domain. Either may be empty.
+    /// Returns two lower-case substrings with which SQL can preselect texts for `is_in`: a word of the local part and a
+    /// label of the domain. Either may be empty. Every spelling contains both, unless its letters are escaped or
+    /// full-width.
     pub fn literal_parts(&self) -> [String; 2] {
         let email = self.hash_input();
         let (local, domain) = email.split_once('@').unwrap_or_default();
@@ -47,8 +49,8 @@ impl Address {
     }
 }
 
-/// Reads JSON's escapes wherever they stand, also those of JSON inside a JSON string. What is no part of an address
-/// becomes a space.
+/// Decodes JSON escapes anywhere in the text, including doubly escaped ones. Surrogates and escapes such as `\n` become
+/// spaces.
 fn unescaped(text: &str) -> String {
     let mut pieces = text.split('\\');
     let mut plain = pieces.next().unwrap_or_default().to_owned();

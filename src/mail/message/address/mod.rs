@@ -1,4 +1,5 @@
-//! Mail addresses. Each is normalised once, and the same value is validated, stored, hashed, compared and sent.
+//! Parses and validates mail addresses. Each is normalised once, and that same value is stored, hashed, compared and
+//! sent.
 
 use core::fmt;
 
@@ -15,19 +16,19 @@ pub(crate) use request::ADDRESS_EXPECTED;
 #[cfg(feature = "schemas")]
 pub(crate) use request::Addresses;
 
-/// Bytes of a local part (RFC 5321, section 4.5.3.1.1).
+/// The maximum length of the part before the `@` (RFC 5321, section 4.5.3.1.1).
 pub const LOCAL_BYTES_MAX: usize = 64;
 
-/// Bytes of an address: a path of 256 (RFC 5321, section 4.5.3.1.3) less its angle brackets.
+/// The maximum length of an address: 256 bytes (RFC 5321, section 4.5.3.1.3) less the angle brackets.
 pub const EMAIL_BYTES_MAX: usize = 254;
 
-/// Characters of a display name: room for any real one.
+/// The maximum number of characters in a display name.
 pub const NAME_CHARS_MAX: usize = 256;
 
-/// Bytes of a display name. It allows 160 Thai letters, and fits a header line even with every quotation mark escaped.
+/// The maximum size of a display name. It allows 160 Thai letters, and fits a header line even when fully escaped.
 pub const NAME_BYTES_MAX: usize = 480;
 
-/// Bytes of an address as text: both parts at their longest, with every character of the name escaped.
+/// The maximum length of a name and an address together, with every character of the name escaped.
 const TEXT_BYTES_MAX: usize = 2 * NAME_BYTES_MAX + EMAIL_BYTES_MAX + 8;
 
 /// One mailbox. Its `Debug` shows nothing: an address is personal data and belongs in no log.
@@ -45,8 +46,8 @@ impl Address {
         self.email.to_ascii_lowercase()
     }
 
-    /// The address without its tag and dots, which some mail hosts ignore, so that anybody can vary them. Use it only to
-    /// restrict: at other hosts, two people can share it.
+    /// Returns the address without its `+tag` and dots, for counting mails per person. Some hosts ignore both, so
+    /// varying them would evade a limit. Use it only for limits: at other hosts, two people can share this form.
     pub fn counted_as(&self) -> String {
         let address = self.hash_input();
         let Some((local, domain)) = address.rsplit_once('@') else {
@@ -60,8 +61,8 @@ impl Address {
         }
     }
 
-    /// Formats the mailbox for a header (RFC 5322, section 3.4). The name is always quoted, so that exactly one mailbox results
-    /// whatever it holds. Letters beyond ASCII stay UTF-8.
+    /// Formats the mailbox for a header (RFC 5322, section 3.4). The name is always quoted, so that exactly one mailbox
+    /// results whatever it holds. Letters beyond ASCII stay UTF-8.
     pub fn mailbox(&self) -> String {
         let Some(name) = &self.name else {
             return self.email.clone();
@@ -87,7 +88,7 @@ impl fmt::Debug for Address {
     }
 }
 
-/// Reads `a@b.example`, `Name <a@b.example>` or `"Name" <a@b.example>`. Spaces around it are cut once.
+/// Parses `a@b.example`, `Name <a@b.example>` or `"Name" <a@b.example>`, ignoring surrounding spaces.
 pub fn parse(text: &str) -> Result<Address, AddressError> {
     if text.len() > TEXT_BYTES_MAX {
         return Err(AddressError::TooLong);
@@ -193,7 +194,7 @@ fn half_width(text: &str) -> String {
     text.chars().map(narrow).collect()
 }
 
-/// A dot-atom (RFC 5322, section 3.2.3).
+/// Validates the part before the `@` as a dot-atom (RFC 5322, section 3.2.3).
 fn check_local(local: &str) -> Result<(), AddressError> {
     if local.is_empty() {
         return Err(AddressError::LocalEmpty);
@@ -256,7 +257,7 @@ pub(crate) fn breaks_a_header(character: char) -> bool {
     character.is_control() || matches!(character, '\u{2028}' | '\u{2029}')
 }
 
-/// A mailbox as apps write it: without quotation marks around a name that needs none.
+/// Removes the quotation marks around a mailbox's display name if it needs none, as apps usually write it.
 pub fn without_needless_quotes(mailbox: String) -> String {
     let parts = mailbox.strip_prefix('"').and_then(|rest| rest.rsplit_once("\" <"));
     match parts.filter(|(name, _)| !name.contains(|character| "\"(),:;<>@[\\]".contains(character))) {

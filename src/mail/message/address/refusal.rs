@@ -1,4 +1,4 @@
-//! Why an address was refused, and what its sender can do about it.
+//! The validation errors for a mail address, each with the code and advice that the app receives.
 
 use crate::mail::codes::FieldCode;
 use crate::mail::problem::Fault;
@@ -41,7 +41,7 @@ pub enum AddressError {
     TooLong,
     /// More than [`NAME_CHARS_MAX`](super::NAME_CHARS_MAX) characters of display name, or too many bytes.
     NameTooLong,
-    /// A display name without quotes that holds a character with a meaning of its own.
+    /// An unquoted display name contains a special character, such as a bracket or an `@`.
     NameNeedsQuotes,
     /// Brackets or quotes that do not close, or text after the address.
     Malformed,

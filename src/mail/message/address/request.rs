@@ -1,4 +1,4 @@
-//! Addresses as requests have them: as text or in parts, alone or in a list.
+//! Validates an address field of a JSON request: a string, an object with `email` and `name`, or a list of either.
 
 use serde_json::Value;
 

@@ -1,4 +1,4 @@
-//! Addresses as people, forms and attackers write them.
+//! Tests the parsing, normalisation and quoting of mail addresses, including unusual valid ones and header injection.
 
 use proptest::prelude::*;
 

@@ -1,4 +1,5 @@
-//! The bytes of a file. They are kept in pieces, so that 20 MiB are never copied or moved as a whole: a Worker has 128 MB.
+//! Holds an attachment's bytes and decodes them from base64. The bytes are kept in pieces, so that a file of 20 MiB is
+//! never copied or reallocated as a whole within a Worker's 128 MB.
 
 use core::fmt;
 use std::sync::Arc;
@@ -7,7 +8,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use sha2::{Digest, Sha256};
 
-/// Bytes of every piece but the last. A multiple of three, so that the pieces can be encoded in base64 one by one.
+/// The size of every piece but the last. It is a multiple of three, so that each piece can be encoded in base64
+/// separately.
 const PIECE_BYTES: usize = 3 * 64 * 1024;
 
 /// The bytes of a file. A clone shares them, and `Debug` shows their number alone.
@@ -29,12 +31,12 @@ impl Bytes {
         }
     }
 
-    /// Their number.
+    /// The total number of bytes.
     pub fn len(&self) -> usize {
         self.pieces().map(<[u8]>::len).sum()
     }
 
-    /// Whether there are none.
+    /// Whether the file is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -75,8 +77,8 @@ impl fmt::Debug for Bytes {
     }
 }
 
-/// Decodes base64 that arrives in parts. It takes only the canonical form (RFC 4648, section 4): the standard alphabet, padded, with
-/// no bits left over.
+/// Decodes base64 that arrives in parts. It takes only the canonical form (RFC 4648, section 4): the standard alphabet,
+/// padded, with no bits left over.
 #[derive(Debug, Default)]
 pub(super) struct Base64Decoder {
     /// Digits that are not decoded yet. The last group waits for the end, since only it may be padded.
@@ -84,12 +86,13 @@ pub(super) struct Base64Decoder {
 }
 
 impl Base64Decoder {
-    /// Decodes more digits into `bytes`; `None` if they are no base64.
+    /// Decodes more input into `bytes`; `None` if it is invalid.
     pub(super) fn push(&mut self, digits: &[u8], bytes: &mut Bytes) -> Option<()> {
         for part in digits.chunks(PIECE_BYTES) {
             self.pending.extend_from_slice(part);
             let whole = self.pending.len().saturating_sub(1) / 4 * 4;
             let decoded = STANDARD.decode(self.pending.drain(..whole).as_slice()).ok()?;
+            // A shorter result means that there was padding before the end.
             (decoded.len() == whole / 4 * 3).then(|| bytes.push(&decoded))?;
         }
         Some(())
@@ -109,13 +112,15 @@ pub(crate) fn from_base64(text: &str) -> Option<Bytes> {
     Some(bytes)
 }
 
-/// The shortest line of base64 that is followed by another: encoders break it after 60, 64 or 76 digits.
+/// The minimum line length of wrapped base64. Encoders wrap after 60, 64 or 76 characters.
 const LINE_DIGITS_MIN: usize = 60;
 /// A single word with fewer characters, such as `Yes` or a code, is more likely text than base64.
 const WORD_BYTES_MAX: usize = 12;
 
-/// Reads content that is not canonical base64. It is base64 without padding, in the alphabet for URLs or in a `data:` URL; or else
-/// the text itself, where the file is a text file. `None` where nobody can tell what was meant, as with damaged base64.
+/// Interprets an attachment string that is not canonical base64.
+///
+/// It may be base64 without padding, in the URL-safe alphabet or in a `data:` URL. For a text file, it may also be the
+/// literal content. Returns `None` if the input is ambiguous, as damaged base64 is.
 pub(super) fn from_text(bytes: &Bytes, is_text_file: bool) -> Option<Bytes> {
     let text = String::from_utf8(bytes.pieces().flatten().copied().collect()).ok()?;
     let in_url = text.strip_prefix("data:").and_then(|rest| rest.split_once(";base64,"));

@@ -1,4 +1,4 @@
-//! Checks the `attachments` of an intent.
+//! Validates the `attachments` of a mail request: names, types, content and total size.
 
 use serde_json::Value;
 
@@ -11,16 +11,16 @@ use crate::mail::message::fields::{self, Member, request};
 use crate::mail::message::invisible::{has_needless, is_hidden, is_right_to_left};
 use crate::mail::problem::{Fault, Problems};
 
-/// Characters of a file's name. File systems allow 255 bytes, and the name has to fit a header.
+/// The maximum length of a file name. File systems allow 255 bytes, and the name has to fit a header.
 pub const FILE_NAME_CHARS_MAX: usize = 200;
 
-/// Bytes of a content type with its parameters; the longest registered ones have about 80.
+/// The maximum length of a content type with its parameters. The longest registered ones have about 80 bytes.
 pub const CONTENT_TYPE_BYTES_MAX: usize = 200;
 
-/// Bytes of a content id; Resend takes fewer than 128 characters.
+/// The maximum length of a content id, which is Resend's limit.
 const CONTENT_ID_BYTES_MAX: usize = 127;
 
-/// Bytes of the address of a file that the provider fetches. Signed addresses are long.
+/// The maximum length of a file's URL. Signed URLs are long.
 const PATH_BYTES_MAX: usize = 4_096;
 
 const LIST_EXPECTED: Fault = Fault::new(
@@ -83,14 +83,14 @@ request! {
     }
 }
 
-/// What the check needs to know beside the intent.
+/// The context for validating attachments.
 #[derive(Clone, Copy)]
 pub(crate) struct Rules<'a> {
-    /// Whether the family takes files. It is true for an unknown family.
+    /// Whether the mail's family allows attachments. It is true for an unknown family, which has its own error.
     pub(crate) are_allowed: bool,
     /// Whether there is a store for large files.
     pub(crate) has_store: bool,
-    /// The files that were taken out of the request's body.
+    /// The files that were decoded while the body arrived. The JSON has placeholders that refer to them.
     pub(crate) uploads: &'a [Upload],
 }
 
@@ -108,6 +108,7 @@ pub(crate) fn check(
         problems.refuse(&list.place, UNEXPECTED);
         return attachments;
     }
+    // `list.ready` has the entries already parsed if the request came through the Resend-compatible API.
     let (mut ready, mut was_cut_off) = (list.ready.iter().flatten(), false);
     for entry in list.entries::<()>(ATTACHMENTS_MAX, LIST_EXPECTED, problems) {
         let opened = list
@@ -152,7 +153,7 @@ pub(crate) fn check(
     attachments
 }
 
-/// The bytes of a file; `None` if they were too many to be kept.
+/// Returns a file's bytes; `Ok(None)` if they were discarded for exceeding the size limit.
 fn content(value: &Value, uploads: &[Upload], is_text_file: bool) -> Result<Option<FileContent>, Fault> {
     let text = fields::text(value)?;
     let bytes = match Upload::named_by(text, uploads) {
@@ -205,8 +206,8 @@ fn is_extension(ending: &str) -> bool {
     ending.bytes().all(|byte| byte.is_ascii_alphanumeric())
 }
 
-/// Whether direction marks alone reorder the parts of a name: with a right-to-left mark before and after `pdf`, `pdf.html` shows
-/// as `html.pdf`.
+/// Whether direction marks alone reorder the parts of a name: with a right-to-left mark before and after `pdf`,
+/// `pdf.html` shows as `html.pdf`.
 fn is_reordered(name: &str) -> bool {
     let mut parts = name.split(['\u{200f}', '\u{61c}']);
     let has_contents = |part: &str| part.contains(char::is_alphabetic);
@@ -214,7 +215,8 @@ fn is_reordered(name: &str) -> bool {
     starts_right_to_left && parts.filter(|part| has_contents(part)).count() > 1 && !name.contains(is_right_to_left)
 }
 
-/// `type/subtype`, each a token (RFC 9110, section 5.6.2), and perhaps parameters in printable ASCII.
+/// Validates a content type: `type/subtype`, each a token (RFC 9110, section 5.6.2), with optional parameters in
+/// printable ASCII.
 pub(crate) fn content_type(value: &Value) -> Result<String, Fault> {
     let text = fields::text(value)?;
     let token = |part: &str| {

@@ -1,6 +1,7 @@
-//! Kinds of files: text files, and those that the provider refuses. The intake refuses them, so that no recorded mail fails later.
+//! Classifies attachments by file type. Types that the provider refuses are rejected on submission, so that an accepted
+//! mail does not fail later. Text files matter because their content may be sent without base64.
 
-/// In lower case, sorted.
+/// The extensions that Resend refuses, in lower case and sorted.
 /// <https://resend.com/docs/knowledge-base/what-attachment-types-are-not-supported>
 #[rustfmt::skip]
 const REFUSED: [&str; 89] = [

@@ -1,4 +1,8 @@
-//! The files of a mail, and how they are stored apart from its letter.
+//! A mail's attachments, their size limits and their stored form. A file is kept in the database, or in the optional
+//! *file store* (R2) if it is large, or is only a URL that the provider fetches.
+//!
+//! The *frozen request* is the provider request as it is stored for retries. It contains a file from the database as
+//! base64, but only a reference to a file in the store.
 
 use core::fmt;
 
@@ -18,24 +22,25 @@ pub use extract::{Extractor, FileForms, Upload};
 use crate::mail::json;
 use crate::mail::proof::canonical::canonical;
 
-/// Files of one mail. A caller with more packs them into an archive.
+/// The maximum number of attachments in one mail.
 pub const ATTACHMENTS_MAX: usize = 20;
 
-/// Bytes of all files of one mail, and of one request (20 MiB). In base64 they stay below the 40 MB that Resend takes, and leave
-/// room in a Worker's 128 MB.
+/// The maximum total size of files in a mail or a request (20 MiB). In base64 this stays below Resend's 40 MB, and fits
+/// a Worker's 128 MB.
 pub const ATTACHMENT_BYTES_MAX: usize = 20 * 1024 * 1024;
 
-/// Bytes of all files of one mail where there is no store (2 MiB). In base64 they must fit a frozen request, within the database's
-/// 5 MB for a value.
+/// The maximum total size of a mail's files without a file store (2 MiB). Their base64 must fit in the frozen request,
+/// and the database allows 5 MB for a value.
 pub const DATABASE_BYTES_MAX: usize = 2 * 1024 * 1024;
 
-/// Bytes of files that one request writes to the database (3 MiB, which is 4 MiB in base64).
+/// The maximum size of the files that one request writes to the database (3 MiB, or 4 MiB in base64).
 pub const REQUEST_DATABASE_BYTES_MAX: usize = 3 * 1024 * 1024;
 
-/// The largest file that stays in the database although there is a store (64 KiB): a logo is not worth two more subrequests.
+/// The largest file that stays in the database although there is a store (64 KiB): a logo is not worth two more
+/// subrequests.
 pub const SMALL_FILE_BYTES_MAX: usize = 64 * 1024;
 
-/// What a reference to a stored file begins with. No other text of a request begins with NUL.
+/// The prefix of a reference to a stored file. No other string in a request begins with NUL.
 const REFERENCE: &str = "\0file ";
 
 /// One file of a mail. Its `Debug` shows nothing of it.
@@ -54,15 +59,15 @@ pub struct Attachment {
 /// The bytes of a file, or where they are.
 #[derive(Clone, PartialEq, Eq)]
 pub enum FileContent {
-    /// They are at hand.
+    /// The bytes are in memory.
     Bytes(Bytes),
-    /// They are in the file store.
+    /// The bytes are in the file store.
     Stored(StoredFile),
-    /// The provider fetches them from this address.
+    /// The provider fetches the file from this URL.
     Url(String),
 }
 
-/// A file in the store, with what proves that it is unchanged.
+/// A file in the store, with the size and hash that verify it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StoredFile {
@@ -75,14 +80,14 @@ pub struct StoredFile {
 }
 
 impl StoredFile {
-    /// The text that stands for its base64 in a frozen request.
+    /// Returns the placeholder for the file's base64 in a frozen request.
     fn reference(&self) -> String {
         format!("{REFERENCE}{} {} {}", self.key, self.bytes, self.sha256)
     }
 
     /// Splits a JSON text at its first reference: the text before it, the file, and the text after it.
     pub(crate) fn first_in(body: &str) -> Option<(&str, Self, &str)> {
-        // This cannot stand inside a string, where every quotation mark follows a backslash.
+        // User text cannot fake this pattern, because inside a JSON string every quotation mark is escaped.
         const OPENING: &str = r#":"\u0000file "#;
         let at = body.find(OPENING)?;
         let rest = body.get(at.saturating_add(OPENING.len())..)?;
@@ -93,17 +98,18 @@ impl StoredFile {
             bytes: words.next()?.parse().ok()?,
             sha256: words.next()?.to_owned(),
         };
+        // The 2 keeps the colon and the opening quotation mark.
         Some((body.get(..at.saturating_add(2))?, file, after))
     }
 }
 
-/// A stored list that is not what [`Attachment::to_json`] wrote.
+/// The error for stored attachments that are not in the format of [`Attachment::to_json`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("attachments_unreadable")]
 pub struct Unreadable;
 
 impl FileContent {
-    /// The number of its bytes; 0 where only the provider will know it.
+    /// The size in bytes; 0 for a URL.
     pub fn size(&self) -> usize {
         match self {
             Self::Bytes(bytes) => bytes.len(),
@@ -112,7 +118,8 @@ impl FileContent {
         }
     }
 
-    /// What a provider writes into its request, as the value of a member, where the base64 of the file belongs.
+    /// Returns the JSON string value for a provider request: the file's base64, or a reference if the file is in the
+    /// store. Returns `None` for a URL.
     pub fn base64(&self) -> Option<String> {
         match self {
             Self::Bytes(bytes) => Some(bytes.base64_pieces().collect()),
@@ -170,6 +177,7 @@ impl Attachment {
             return None;
         };
         let stored = members.remove("stored");
+        // The outer `None` means a wrong type, and the inner `None` an absent member.
         let mut text = |name: &str| match members.remove(name) {
             Some(Value::String(text)) => Some(Some(text)),
             Some(_) => None,

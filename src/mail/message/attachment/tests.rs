@@ -1,3 +1,5 @@
+//! Tests the validation of attachments (names, content types, base64 and sizes) and their stored form.
+
 use proptest::prelude::*;
 use serde_json::json;
 
@@ -11,6 +13,7 @@ fn decoded_bytes(text: &str) -> Option<usize> {
     bytes::from_base64(text).map(|bytes| bytes.len())
 }
 
+/// Validates a list of attachments. Errors are pairs of path and code.
 fn checked(attachments: &Value) -> Result<Vec<Attachment>, Vec<(String, &'static str)>> {
     let mut problems = Problems::default();
     let attachments = check(
@@ -32,13 +35,14 @@ fn checked(attachments: &Value) -> Result<Vec<Attachment>, Vec<(String, &'static
     }
 }
 
+/// Returns a list of one attachment whose member `name` is set to `value`.
 fn one(name: &str, value: Value) -> Value {
     let mut attachment = json!({ "filename": "report.pdf", "content": "QQ==" });
     attachment[name] = value;
     json!([attachment])
 }
 
-/// The code of the one thing that is wrong.
+/// Asserts that there is exactly one error, and returns its code.
 fn code(attachments: &Value) -> &'static str {
     let errors = checked(attachments).unwrap_err();
     assert_eq!(errors.len(), 1, "{errors:?}");

@@ -1,4 +1,8 @@
-//! The letter: the part of an intent that holds personal data, as it is stored.
+//! A mail's content (recipients, template data or ready text, tags and secrets) and the JSON in which it is stored. It
+//! is personal data, so it has its own table, `letters`, and is deleted earlier than the mail's row.
+//!
+//! Some fields are not part of the *fingerprint*, the hash that checks whether a repeated request has the same content.
+//! A repeated request may differ in those.
 
 use core::fmt;
 use std::collections::BTreeMap;
@@ -14,67 +18,68 @@ use crate::mail::json;
 use crate::mail::proof::canonical::canonical;
 use crate::mail::sorting::Gather;
 
-/// Bytes of a letter with template data as it is stored (256 KiB). The intake renders each of them once.
+/// The maximum stored size of content with template data (256 KiB). Each such mail is rendered once when it is
+/// submitted.
 pub const CONTENT_BYTES_MAX: usize = 256 * 1024;
 
-/// Bytes of any letter as it is stored, together with the base64 of its files in the database. Its frozen request holds both, and
-/// the database takes 5 MB for a value.
+/// The maximum size of stored content plus the base64 of its files in the database. The stored provider request holds
+/// both, and the database allows 5 MB for a value.
 pub const STORED_BYTES_MAX: usize = 4_500_000;
 
-/// The version that is written. A reader refuses the versions that it does not know.
+/// The version of the stored format. Content of any other version is refused.
 pub const CONTENT_VERSION: u32 = 1;
 
-/// The member of a letter that holds its secret, and the name under which a template sees it.
+/// The JSON member that holds one-time codes and links. Templates use the same name.
 pub const SECRET: &str = "secret";
 
-/// Who gets a mail and what it says. Its `Debug` shows neither.
+/// A mail's recipients and content. Its `Debug` shows neither.
 #[derive(Clone, PartialEq, Eq)]
 pub struct MailContent {
-    /// Who gets it.
+    /// The addresses in `to`, `cc` and `bcc`.
     pub recipients: Recipients,
     /// Sender, reply addresses and headers.
     pub head: Head,
     /// The subject that takes the place of the template's.
     pub subject: Option<String>,
-    /// What the mail is made of.
+    /// Template data or ready content.
     pub body: Body,
-    /// The caller's tags as they were sent; they are fitted to the provider's character set when frozen.
+    /// The caller's tags, unchanged. They are escaped when the provider request is built.
     pub tags: BTreeMap<String, String>,
-    /// How they are fitted.
+    /// How the tags are escaped.
     pub tag_spelling: Spelling,
     /// The recipient's time zone, as the caller named it. It is not part of the fingerprint.
     pub time_zone: Option<String>,
     /// The recipient's language, in its usual spelling. It is not part of the fingerprint.
     pub locale: Option<String>,
-    /// One-time codes and links, which the template sees as `secret`. They are not part of the fingerprint, so a repeated intent
-    /// with fresh secrets is still a duplicate.
+    /// One-time codes and links, which the template sees as `secret`. They are not part of the fingerprint, so a
+    /// repeated intent with fresh secrets is still a duplicate.
     pub secret: BTreeMap<String, String>,
     /// How many attachments it has. They are stored apart, and the mail is incomplete unless all of them are there.
     pub attachments: usize,
 }
 
-/// What a mail is made of.
+/// The source of a mail's text.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Body {
-    /// What the family's template is filled with.
+    /// The data for the family's template.
     Data(Map<String, Value>),
-    /// Ready content.
+    /// Subject, HTML and text as the app wrote them.
     Ready(Box<ReadyContent>),
 }
 
-/// Why a stored letter was not read.
+/// Why stored content could not be parsed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ContentError {
-    /// Not the JSON of a letter.
+    /// The text is not in the stored format.
     #[error("letter_unreadable")]
     Unreadable,
-    /// A letter of another version: a newer program wrote it.
+    /// The format has another version, so a newer release wrote it.
     #[error("letter_version_unknown")]
     VersionUnknown,
 }
 
 impl MailContent {
-    /// The letter as it is stored: canonical JSON, so that equal letters are equal texts.
+    /// Serialises the content as canonical JSON, so that equal content gives equal text.
     pub fn to_json(&self) -> String {
         let Self {
             recipients,
@@ -103,7 +108,8 @@ impl MailContent {
         canonical(&Value::Object(members))
     }
 
-    /// The members that say whom else it goes to and, for a template, its head and subject. A plain mail has none.
+    /// Returns the optional JSON members: all recipients but the first and, for a template, the sender, reply
+    /// addresses, headers and subject. It is empty for a mail that sets none of them.
     pub(crate) fn further_members(&self) -> Map<String, Value> {
         let mut members = match self.body {
             Body::Data(_) => self.head.to_members(),
@@ -121,10 +127,11 @@ impl MailContent {
         members
     }
 
-    /// Parses what [`MailContent::to_json`] wrote. A text that would not be written back the same is unreadable.
+    /// Parses the output of [`MailContent::to_json`]. The result must serialise to the same JSON again, so that no
+    /// unknown member is silently dropped.
     ///
     /// # Errors
-    /// [`ContentError`]. The caller then parks the row instead of guessing.
+    /// [`ContentError`]. The caller then sets the mail aside for an operator instead of guessing.
     pub fn from_json(text: &str) -> Result<Self, ContentError> {
         let value = json::read(text.as_bytes()).map_err(|_| ContentError::Unreadable)?;
         let version = value.get("v").and_then(Value::as_u64).ok_or(ContentError::Unreadable)?;
@@ -154,7 +161,7 @@ impl MailContent {
             tags: stored::read_texts(value.get("tags")),
             tag_spelling: value.get("plainTags").map_or(Spelling::Escaped, |_| Spelling::Plain),
             time_zone: stored::read_text(value.get("timeZone")),
-            // It goes into an attribute and a link as it is.
+            // Validated again, because the locale goes into an HTML attribute and a link without escaping.
             locale: value.get("locale").and_then(Value::as_str).and_then(locale::parse),
             secret: stored::read_texts(value.get(SECRET)),
             attachments: value
@@ -166,12 +173,12 @@ impl MailContent {
         })
     }
 
-    /// The secret as it stands in the stored letter; `None` where there is none.
+    /// Returns the stored JSON of the secrets; `None` if there are none.
     pub fn secret_json(&self) -> Option<String> {
         stored::texts(&self.secret).as_ref().map(canonical)
     }
 
-    /// The letter with only its sender and its recipients.
+    /// Returns a redacted copy with only sender and recipients, for showing a sensitive mail.
     pub(crate) fn without_content(&self) -> Self {
         Self {
             recipients: self.recipients.clone(),
@@ -194,7 +201,7 @@ impl MailContent {
         }
     }
 
-    /// The member `secret` of its data, which a template prints like the field of that name.
+    /// Returns `data.secret`, a second place in which an app can pass secrets to a template.
     pub(crate) fn secret_in_data(&self) -> Option<&Value> {
         match &self.body {
             Body::Data(data) => data.get(SECRET),
@@ -202,7 +209,7 @@ impl MailContent {
         }
     }
 
-    /// All values that the app has called secret.
+    /// Returns all secret values, from both `secret` and `data.secret`.
     pub fn secrets(&self) -> Vec<String> {
         let in_data = self.secret_in_data().into_iter().flat_map(secrets::values_in);
         self.secret.values().cloned().chain(in_data).collect()
@@ -220,7 +227,7 @@ impl MailContent {
 }
 
 impl Body {
-    /// The member of a stored letter that holds this body.
+    /// The name of the JSON member in which this body is stored.
     pub(crate) const fn kind(&self) -> &'static str {
         match self {
             Self::Data(_) => "data",

@@ -1,3 +1,5 @@
+//! Tests the JSON in which a mail's content is stored. Mails outlive a deployment, so the format must stay fixed.
+
 use serde_json::json;
 
 use super::*;

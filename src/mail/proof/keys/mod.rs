@@ -1,9 +1,13 @@
-//! The irreversible keys of an intent: its business key, its fingerprint, and its recipient's hash.
+//! Computes the keyed hashes that are stored for an intent (an app's request for one mail):
 //!
-//! Each is an HMAC-SHA256 over a sequence of parts: a label that names the kind and its version, then every part with its type
-//! and length, so that no two sequences have the same bytes. A text is `t`, its length in bytes as four bytes, and its bytes; an
-//! integer is `i` and eight bytes; a count is `n` and four bytes; an absent value is `-`. Numbers are big-endian. The database
-//! keeps the results for years, so the encoding never changes: a new one gets a new label.
+//! - The *business key* identifies the mail, so that a repeated request sends nothing new.
+//! - The *fingerprint* covers the content. A known key with a different fingerprint is a conflict.
+//! - The *recipient hash* finds a person's mails and suppressions without storing the address.
+//!
+//! Each is an HMAC-SHA256 over a sequence of parts: a label that names the kind and its version, then every part with
+//! its type and length, so that no two sequences have the same bytes. A text is `t`, its length in bytes as four bytes,
+//! and its bytes; an integer is `i` and eight bytes; a count is `n` and four bytes; an absent value is `-`. Numbers are
+//! big-endian. The database keeps the results for years, so the encoding never changes: a new one gets a new label.
 
 use az::SaturatingAs;
 use hmac::{Hmac, Mac as _};
@@ -32,8 +36,10 @@ const FINGERPRINT_LABEL: &str = "sealpost/fingerprint/1";
 const RECIPIENT_LABEL: &str = "sealpost/recipient/1";
 const DOMAIN_LABEL: &str = "sealpost/domain/1";
 
-/// Returns the key of the normalised identity, and then that of the caller's spelling if it differs, so that a row recorded under
-/// that spelling is still found. Keys are unique within `family`: its name, or what `Owners::key_spaces` makes of it.
+/// Returns the business key of the normalised identity, followed by that of the original spelling if it differs.
+///
+/// The second key finds a mail that was recorded without normalisation. `family` is the namespace of the keys: the
+/// family's name, or a namespace from `Owners::key_spaces`.
 pub fn business_keys(secret: &Secret, family: &str, identity: &Identity, revision: u32) -> Vec<String> {
     let respelled = identity.respelled();
     let spellings = respelled.iter().chain([identity]);
@@ -57,8 +63,9 @@ pub fn business_key(secret: &Secret, family: &str, identity: &Identity, revision
     parts.finish()
 }
 
-/// Hashes an intent's meaning to 64 hexadecimal digits: recipients, letter, tags, window and attachments. Two intents with the
-/// same key and different fingerprints conflict. The address enters as [`Address::hash_input`].
+/// Hashes an intent's recipients, content, tags, sending window and attachments to 64 hexadecimal digits.
+///
+/// Two intents with the same key and different fingerprints conflict. The address is hashed as [`Address::hash_input`].
 pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     if let Some(request) = &intent.emails_request {
         return emails_fingerprint(secret, request);
@@ -70,7 +77,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
         body,
         tags,
         attachments: _,
-        // A repetition may differ in these.
+        // A repeated request may differ in the following fields.
         tag_spelling: _,
         time_zone: _,
         locale: _,
@@ -93,7 +100,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     }
     parts.time(intent.not_before);
     parts.time(intent.not_after);
-    // What a mail does not have adds nothing, so that older rows keep their fingerprints.
+    // The remaining parts are hashed only if present, so that fingerprints from releases without them stay valid.
     if !intent.attachments.is_empty() {
         parts.text("attachments");
         parts.count(intent.attachments.len());
@@ -131,7 +138,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     parts.finish()
 }
 
-/// The fingerprint of a mail whose [`Intent::emails_request`] is `request`.
+/// The fingerprint of a mail submitted through the Resend-compatible API. `request` is [`Intent::emails_request`].
 pub fn emails_fingerprint(secret: &Secret, request: &str) -> String {
     let mut parts = Parts::new(secret, FINGERPRINT_LABEL);
     parts.text(request);
@@ -145,8 +152,8 @@ pub fn recipient_hash(secret: &Secret, address: &Address) -> String {
     parts.finish()
 }
 
-/// Hashes the recipient's domain to 64 hexadecimal digits, with the recipients' secret under another label. Mails to one domain
-/// share a pace.
+/// Hashes the recipient's domain to 64 hexadecimal digits, for the rate limit per domain. It uses the same secret as
+/// the recipient hash.
 pub fn domain_hash(secret: &Secret, address: &Address) -> String {
     let mut parts = Parts::new(secret, DOMAIN_LABEL);
     // The domain of a parsed address is lower-case ASCII already; the last @ is the one before it.
@@ -208,12 +215,12 @@ impl Parts {
         }
     }
 
-    /// Every part is bounded far below 4 GiB where it is read; the cap is never reached.
+    /// Validation keeps every part far below 4 GiB, so the conversion never saturates.
     fn length(&mut self, length: usize) {
         self.0.update(&length.saturating_as::<u32>().to_be_bytes());
     }
 
-    /// The HMAC over all parts, for a proof that is compared and not stored.
+    /// Returns the raw HMAC, for signing and verifying tokens.
     pub(in crate::mail) fn into_mac(self) -> Hmac<Sha256> {
         self.0
     }

@@ -1,4 +1,4 @@
-//! Hashes that find rows but are no business keys: of a fact without its revision, of a send's name, and an invitation's id.
+//! Keyed hashes for three look-ups: all revisions of one mail, a waiting mail by its collapse key, and an invitation.
 
 use super::{KeyRing, Parts, Secret};
 use crate::mail::message::address::Address;
@@ -9,11 +9,12 @@ const FACT_CALLER_LABEL: &str = "sealpost/fact/caller/1";
 const SEND_ID_LABEL: &str = "sealpost/send-id/1";
 const INVITATION_LABEL: &str = "sealpost/invitation/1";
 
-/// Hexadecimal digits of an invitation's id: 128 bits, too many to guess and short enough for a link.
+/// The length of an invitation's id in hexadecimal digits: 128 bits, unguessable yet short enough for a link.
 const INVITATION_DIGITS: usize = 32;
 
-/// Hashes a fact without its revision, under every accepted secret, to 64 hexadecimal digits each. They find the one-time secrets
-/// of an earlier revision.
+/// Hashes a mail's key without its revision (a *fact*) under every active secret, to 64 hexadecimal digits each.
+///
+/// All revisions share these hashes, so a later revision can find and reuse the one-time codes of an earlier one.
 pub fn facts_for(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<String> {
     let label = match identity {
         Identity::Tuple(_) => FACT_TUPLE_LABEL,
@@ -32,8 +33,10 @@ pub fn facts_for(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<Strin
         .collect()
 }
 
-/// Hashes the caller's name of a send within its family, to 64 hexadecimal digits. It is needed only while the mail waits, and
-/// uses the secret of the recipient hash, which is never rotated, so that every version finds it.
+/// Hashes a request's collapse key (`id`) within its family, to 64 hexadecimal digits.
+///
+/// While a mail with this hash waits, another request with the same `id` records nothing. `secret` is that of the
+/// recipient hash, which is never rotated, so every deployed version computes the same value.
 pub fn send_id_hash(secret: &Secret, family: &str, id: &str) -> String {
     let mut parts = Parts::new(secret, SEND_ID_LABEL);
     parts.text(family);
@@ -41,8 +44,8 @@ pub fn send_id_hash(secret: &Secret, family: &str, id: &str) -> String {
     parts.finish()
 }
 
-/// Derives the id of one person's invitation to one programme, so that a repeated invitation has the same id. The id in the link
-/// grants access, so it depends on the secret.
+/// Derives the id of one person's invitation to one programme, so that a repeated invitation has the same id. The id in
+/// the link grants access, so it depends on the secret.
 pub fn invitation_id(secret: &Secret, programme_id: &str, address: &Address) -> String {
     let mut parts = Parts::new(secret, INVITATION_LABEL);
     parts.text(programme_id);

@@ -1,4 +1,5 @@
-//! The secrets of the business keys, which can be rotated without causing a duplicate mail.
+//! Parses the HMAC secrets with which mails' deduplication keys are hashed (`KEY_SECRETS`). Several secrets can be
+//! active at once, so that a repeated request is still recognised while the secret is being rotated.
 
 use core::fmt;
 
@@ -7,16 +8,16 @@ use base64::engine::general_purpose::STANDARD;
 use hmac::{Hmac, KeyInit as _};
 use sha2::Sha256;
 
-/// Secrets that are accepted at the same time: each one costs a row for every intent.
+/// The maximum number of active secrets. Each one adds a database row for every mail.
 pub const SECRETS_MAX: usize = 8;
 
 /// The shortest secret: 128 bits, too many to guess.
 pub const SECRET_BYTES_MIN: usize = 16;
 
-/// Bytes of a secret at most: longer ones are hashed down and gain nothing.
+/// The maximum length of a secret. HMAC hashes long secrets down, so more would gain nothing.
 pub const SECRET_BYTES_MAX: usize = 256;
 
-/// Bytes of a secret's id, which stands beside every key in the database.
+/// The maximum length of a secret's id, which is stored beside every key in the database.
 pub const SECRET_ID_BYTES_MAX: usize = 32;
 
 /// One secret. Its `Debug` shows the id alone.
@@ -55,10 +56,10 @@ pub enum SecretError {
 }
 
 impl Secret {
-    /// Reads `id:base64` (the standard alphabet, padded); spaces and line ends around it are cut.
+    /// Parses `id:base64` (standard alphabet, padded), ignoring surrounding white space.
     ///
     /// # Errors
-    /// [`SecretError`], for the entry alone.
+    /// [`SecretError`] if the entry is invalid.
     pub fn parse(entry: &str) -> Result<Self, SecretError> {
         let entry = entry.trim();
         if entry.is_empty() {
@@ -81,7 +82,7 @@ impl Secret {
         })
     }
 
-    /// The id, which is no secret.
+    /// The id, which is safe to store and log.
     pub fn id(&self) -> &str {
         &self.id
     }
@@ -98,9 +99,11 @@ impl fmt::Debug for Secret {
     }
 }
 
-/// The secrets of the business keys. The first one mints an intent's own key, and every intent is recorded under all of them. To
-/// rotate, accept a secret everywhere before minting with it, and retire the old one after the longest time in which an intent
-/// may be repeated.
+/// All active secrets. Every mail's key is stored under each of them, and the first secret, `mint`, produces its
+/// primary key.
+///
+/// To rotate, first add the new secret everywhere, and then move it to the front. Remove the old one only when no app
+/// can still repeat a request that was recorded under it alone.
 #[derive(Clone, Debug)]
 pub struct KeyRing {
     mint: Secret,
@@ -108,10 +111,10 @@ pub struct KeyRing {
 }
 
 impl KeyRing {
-    /// Reads a setting such as `k2:base64,k1:base64`; the first entry mints.
+    /// Parses a setting such as `k2:base64,k1:base64`. The first entry is the primary secret.
     ///
     /// # Errors
-    /// [`SecretError`] names what is wrong with the setting, and no part of it.
+    /// [`SecretError`], which never quotes the setting.
     pub fn parse(setting: &str) -> Result<Self, SecretError> {
         let mut entries = setting.trim().split(',');
         let mint = Secret::parse(entries.next().unwrap_or_default())?;
@@ -135,12 +138,12 @@ impl KeyRing {
         Ok(ring)
     }
 
-    /// The secret whose key is the intent's own.
+    /// The primary secret: the first in the setting.
     pub const fn mint(&self) -> &Secret {
         &self.mint
     }
 
-    /// All secrets, the minting one first.
+    /// All secrets, the primary one first.
     pub fn accepted(&self) -> impl Iterator<Item = &Secret> {
         core::iter::once(&self.mint).chain(&self.older)
     }

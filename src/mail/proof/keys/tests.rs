@@ -1,4 +1,5 @@
-//! Pins the encodings to values that another program computed, and tests what must and must not change a key.
+//! Tests the hashes by which a repeated request is recognised: the key (which mail it is) and the fingerprint (what the
+//! mail contains). They are stored for years, so the encodings are pinned to independently computed values.
 
 use base64::prelude::*;
 use serde_json::json;
@@ -245,7 +246,7 @@ fn the_encoding_of_a_send_id_is_fixed_and_belongs_to_the_family() {
     );
 }
 
-/// Options of the send do not enter the key, so a replay a year later has the same key.
+/// The key covers only family, identity and revision, so a replay with other options is still recognised.
 #[test]
 fn nothing_of_the_attempt_enters_the_key() {
     let ring = KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();

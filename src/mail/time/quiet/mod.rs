@@ -1,16 +1,16 @@
 //! Quiet hours: local times of day at which a recipient gets no mail.
 //!
-//! The caller supplies the zone's UTC offset at an instant, and only the local time of day decides whether an instant is quiet.
-//! If quiet hours end in an hour that the clock skips, the first instant after the gap is permitted. An hour that the clock
-//! repeats is quiet both times.
+//! The caller supplies the zone's UTC offset at an instant, and only the local time of day decides whether an instant
+//! is quiet. If quiet hours end in an hour that the clock skips, the first instant after the gap is permitted. An hour
+//! that the clock repeats is quiet both times.
 
 use crate::mail::time::Millis;
 
-/// Bytes of a zone's name: the longest of the IANA database has 32.
+/// The maximum length of a time zone's name. The longest in the IANA database has 32 bytes.
 pub const ZONE_BYTES_MAX: usize = 64;
 
-/// The three-letter names in the IANA database. Some platforms accept others that are ambiguous: BST may mean London's summer
-/// time or Dhaka.
+/// The three-letter names in the IANA database. Some platforms accept others that are ambiguous: BST may mean London's
+/// summer time or Dhaka.
 const OF_THREE_LETTERS: [&str; 13] = [
     "CET", "EET", "EST", "GMT", "HST", "MET", "MST", "PRC", "ROC", "ROK", "UCT", "UTC", "WET",
 ];
@@ -19,11 +19,11 @@ const OF_THREE_LETTERS: [&str; 13] = [
 const MINUTE_MS: i64 = 60_000;
 /// Milliseconds of a day on a wall clock.
 const DAY_MS: i64 = 86_400_000;
-/// Changes of the clock that one search crosses: no zone makes more within a day.
+/// The maximum number of clock changes that one search follows. No zone has more within a day.
 const CHANGES_MAX: u32 = 4;
 
-/// Whether a text has the form of an IANA zone name or alias, and is no offset. The platform decides whether the zone exists.
-/// Names that only some platforms accept are refused here.
+/// Whether a text has the form of an IANA zone name or alias, and is no offset. The platform decides whether the zone
+/// exists. Names that only some platforms accept are refused here.
 pub fn is_zone_name(text: &str) -> bool {
     let of_a_name = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'/' | b'_' | b'-' | b'+');
     let is = |name: &&str| text.eq_ignore_ascii_case(name);
@@ -37,9 +37,11 @@ pub fn is_zone_name(text: &str) -> bool {
         && (text.len() != 3 || OF_THREE_LETTERS.iter().any(is))
 }
 
-/// Returns the first instant from `at` on that is outside the quiet hours. `hours` are minutes since midnight, from (included)
-/// and until (excluded); they run over midnight if `from` is later, and are empty if equal. `offset` returns the zone's UTC
-/// offset in seconds. Both it and this function return `None` for an unknown zone.
+/// Returns the first instant from `at` on that is outside the quiet hours.
+///
+/// `hours` are minutes since midnight, from (included) and until (excluded); they run over midnight if `from` is later,
+/// and are empty if equal. `offset` returns the zone's UTC offset in seconds. Both it and this function return `None`
+/// for an unknown zone.
 pub fn next_permitted(hours: (u16, u16), at: Millis, offset: &dyn Fn(Millis) -> Option<i32>) -> Option<Millis> {
     let mut at = at.get();
     for _ in 0..CHANGES_MAX {
@@ -49,6 +51,7 @@ pub fn next_permitted(hours: (u16, u16), at: Millis, offset: &dyn Fn(Millis) -> 
         if left == 0 || offset(Millis::new(end))? == ahead {
             return Some(Millis::new(end));
         }
+        // The UTC offset changes before the quiet hours would end, so compute again from that change.
         at = first_change(at, end, ahead, offset)?;
     }
     Some(Millis::new(at))
@@ -62,7 +65,8 @@ fn quiet_left((from, until): (u16, u16), local_ms: i64) -> i64 {
     length.saturating_sub(gone).max(0)
 }
 
-/// Bisects for the first millisecond after `before` at which the offset differs from `ahead`. It must differ at `after`.
+/// Bisects for the first millisecond after `before` at which the offset differs from `ahead`. It must differ at
+/// `after`.
 fn first_change(before: i64, after: i64, ahead: i32, offset: &dyn Fn(Millis) -> Option<i32>) -> Option<i64> {
     let (mut before, mut after) = (before, after);
     while after.saturating_sub(before) > 1 {

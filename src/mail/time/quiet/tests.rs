@@ -1,4 +1,4 @@
-//! Quiet hours against a library's calendar, and on the days on which clocks change.
+//! Tests when quiet hours end, especially around daylight saving changes. The library `jiff` is the reference.
 
 use jiff::Timestamp;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
@@ -16,6 +16,7 @@ fn offset_of(zone: &TimeZone, at: Millis) -> i32 {
     zone.to_offset(Timestamp::from_millisecond(at.get()).unwrap()).seconds()
 }
 
+/// Returns the first instant from `at` on that is outside the quiet `hours` in the zone `name`.
 fn next(hours: (u16, u16), name: &str, at: &str) -> String {
     let zone = zone(name);
     let at = Millis::parse_rfc3339(at).unwrap();
@@ -66,13 +67,13 @@ fn an_end_that_the_clock_skips_is_the_first_instant_after_the_gap() {
         next(hours, "America/New_York", "2026-03-08T05:00:00Z"),
         "2026-03-08T07:00:00.000Z"
     );
-    // Hours that lie in the gap are quiet on no clock that day.
+    // Quiet hours that lie entirely in the skipped hour do not apply that day.
     let hours = (2 * 60 + 15, 2 * 60 + 45);
     assert_eq!(
         next(hours, "America/New_York", "2026-03-08T07:00:00Z"),
         "2026-03-08T07:00:00.000Z"
     );
-    // Hours that begin in it are quiet from its end on.
+    // Quiet hours that begin in the skipped hour apply from its end.
     let hours = (2 * 60 + 30, 5 * 60);
     assert_eq!(
         next(hours, "America/New_York", "2026-03-08T06:59:59Z"),
@@ -204,7 +205,7 @@ fn is_quiet((from, until): (u16, u16), zone: &TimeZone, at: i64) -> bool {
     }
 }
 
-/// An instant of a zone: near one of its changes, or anywhere up to the year 9000.
+/// Returns `base`, or if `near` is set, the instant `distance` ms from the zone's next clock change after `base`.
 fn instant(zone: &TimeZone, base: i64, near: bool, distance: i64) -> i64 {
     let base_at = Timestamp::from_millisecond(base).unwrap();
     let change = near.then(|| zone.following(base_at).next()).flatten();

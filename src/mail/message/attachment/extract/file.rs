@@ -1,31 +1,35 @@
-//! Reads the `content` of one attachment, in any of its forms.
+//! Decodes the JSON value of one attachment's `content` while the request streams in.
+//!
+//! The value is a base64 string, a list of bytes such as `[104,105]`, or a serialised Node.js `Buffer`. In lenient
+//! mode, a string may also be plain text. That shows only when base64 decoding fails, so the start of the raw string is
+//! kept beside the decoded bytes.
 
 use super::{FileForms, JsonString, Upload};
 use crate::mail::message::attachment::bytes::{Base64Decoder, Bytes};
 
-/// What may stand around a list of bytes: nothing (Python), or what `JSON.stringify` makes of a `Buffer`.
+/// The accepted shapes of a byte list with its numbers removed: a bare list (Python), or a serialised `Buffer`.
 const LIST_FORMS: [&[u8]; 3] = [
     b"[]",
     br#"{"type":"Buffer","data":[]}"#,
     br#"{"data":[],"type":"Buffer"}"#,
 ];
 
-/// Bytes of such a form that are kept: more than the longest has.
+/// How much of a list's shape is kept for comparison. It exceeds the longest of `LIST_FORMS`.
 const FORM_BYTES_MAX: usize = 32;
 
-/// Bytes of a string, as JSON, that is kept as text if it is no base64 (4 MiB).
+/// The maximum JSON size of a string that is kept as plain text (4 MiB).
 const TEXT_BYTES_MAX: usize = 4 * 1024 * 1024;
 
-/// A string that is base64 for this many bytes is no text (64 KiB).
+/// A string that is valid base64 up to this length (64 KiB) is not plain text, so its raw copy is dropped.
 const UNDECIDED_BYTES_MAX: usize = 64 * 1024;
 
-/// The value of a `content` that is being read.
+/// The decoder's state for one `content` value.
 #[derive(Debug)]
 pub(super) struct File {
     pub(super) upload: Upload,
     form: Form,
     string: JsonString,
-    /// A string as it was sent, for as long as it may turn out to be text.
+    /// The raw JSON string, kept as long as it may turn out to be plain text.
     json: Option<Vec<u8>>,
 }
 
@@ -34,14 +38,14 @@ enum Form {
     /// A string.
     Base64 {
         decoder: Base64Decoder,
-        /// An escape that has begun, with its backslash.
+        /// An incomplete JSON escape, including its backslash.
         escape: Vec<u8>,
         takes_line_breaks: bool,
     },
     /// A list of numbers, or an object around one.
     List {
         depth: usize,
-        /// All but the numbers, their commas and white space.
+        /// The value's shape: everything except the numbers, their commas and white space.
         around: Vec<u8>,
         number: Option<u16>,
     },
@@ -69,15 +73,17 @@ impl File {
         }
     }
 
-    /// The memory that it takes.
+    /// The number of bytes held in memory.
     pub(super) fn held_bytes(&self) -> usize {
         let decoded = self.upload.bytes().map_or(0, Bytes::len);
         decoded.saturating_add(self.json.as_ref().map_or(0, Vec::len))
     }
 
-    /// Reads on, and keeps at most `bytes_max`. Returns what follows the value, once that has ended.
+    /// Consumes the next chunk. Returns the rest of the chunk if the value ends in it, and otherwise `None`. A file
+    /// larger than `bytes_max` is discarded.
     pub(super) fn read<'a>(&mut self, part: &'a [u8], bytes_max: usize) -> Option<&'a [u8]> {
-        // Where the decision falls must not depend on the size of the parts.
+        // Split the chunk exactly at `UNDECIDED_BYTES_MAX`, so that the choice between text and base64 does not depend
+        // on how the body was chunked.
         let undecided = self
             .json
             .as_ref()
@@ -104,7 +110,7 @@ impl File {
         part.get(end..)
     }
 
-    /// Returns how many of these bytes belong to the value, once that has ended.
+    /// Decodes `piece`. If the value ends in it, returns how many of its bytes belong to the value.
     fn read_piece(&mut self, piece: &[u8], bytes_max: usize) -> Option<usize> {
         // Digits of base64, or the bytes themselves.
         let mut found = Vec::new();
@@ -139,13 +145,14 @@ impl File {
 }
 
 impl Form {
-    /// Takes one byte of the value; `None` if it cannot stand there.
+    /// Consumes one byte, and appends any completed base64 character or list element to `found`. Returns `None` if the
+    /// byte is invalid here. `before` is the string state before this byte.
     fn take(&mut self, byte: u8, before: JsonString, found: &mut Vec<u8>) -> Option<()> {
         match self {
             Self::Base64 { escape, .. } if escape.is_empty() && byte != b'\\' => {
                 found.extend((byte != b'"').then_some(byte));
             }
-            // Some writers escape `/` and `+`.
+            // A JSON escape. Some serialisers escape `/` and `+`.
             Self::Base64 {
                 escape,
                 takes_line_breaks,
@@ -193,7 +200,7 @@ impl Form {
         Some(())
     }
 
-    /// Appends what was found to the file; `None` if the value is in no form that is taken.
+    /// Decodes `found` and appends it to the file; `None` if it is invalid base64.
     fn decode(&mut self, found: &[u8], bytes: &mut Bytes) -> Option<()> {
         match self {
             Self::Base64 { decoder, .. } => decoder.push(found, bytes)?,
@@ -202,7 +209,7 @@ impl Form {
         Some(())
     }
 
-    /// The same at the end of the value.
+    /// Completes the value; `None` if the last base64 group or the list's shape is invalid.
     fn finish(&mut self, bytes: &mut Bytes) -> Option<()> {
         match self {
             Self::Base64 { decoder, .. } => decoder.finish(bytes),

@@ -1,8 +1,8 @@
-//! Takes the files out of a JSON body while it arrives.
+//! Extracts attachments from a JSON request body while it streams in.
 //!
-//! A body with 20 MiB of files has 27 MB in base64, and up to 100 MB where an SDK writes each byte as a number. Parsed as a whole, it
-//! would not fit into a Worker. So the `content` of each attachment is decoded at once, and a short placeholder takes its place. What is
-//! left is parsed as usual, and that parser finds all mistakes outside the files.
+//! A body with 20 MiB of files has 27 MB in base64, and up to 100 MB where an SDK writes each byte as a number. Parsed
+//! as a whole, it would not fit into a Worker. So the `content` of each attachment is decoded at once, and a short
+//! placeholder takes its place. What is left is parsed as usual, and that parser finds all mistakes outside the files.
 
 mod file;
 
@@ -10,22 +10,23 @@ use self::file::File;
 use super::ATTACHMENT_BYTES_MAX;
 use super::bytes::Bytes;
 
-/// The most files that are taken out of one body: 500 mails of a replay with 20 each. Further ones stay in the text.
+/// The maximum number of files extracted from one body: the largest request has 500 mails with 20 each. Further files
+/// stay in the JSON.
 const UPLOADS_MAX: usize = 10_000;
 
-/// The longest name that is compared, in bytes: `attachments`.
+/// The length of `attachments`, the longest member name that the scanner has to recognise.
 const NAME_BYTES_MAX: usize = 11;
 
-/// The content of one attachment, as it was taken out.
+/// The extracted content of one attachment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Upload {
-    /// It was read whole.
+    /// The decoded bytes.
     Read(Bytes),
-    /// It is a string that is not base64 in its canonical form. The kind of file decides what it means.
+    /// A string that is not canonical base64. It is interpreted later, when the file's type is known.
     Text(Bytes),
-    /// It is in no form that is taken.
+    /// The value has no supported encoding.
     Invalid,
-    /// With it, the files of the request are more than [`ATTACHMENT_BYTES_MAX`].
+    /// The file was discarded, because the request's files would exceed [`ATTACHMENT_BYTES_MAX`].
     TooLarge,
 }
 
@@ -44,13 +45,13 @@ impl Upload {
         }
     }
 
-    /// The upload for which this text is the placeholder. It begins with NUL, which base64 never has.
+    /// Resolves a placeholder: a NUL, which base64 never contains, followed by an index into `uploads`.
     pub(crate) fn named_by<'a>(text: &str, uploads: &'a [Self]) -> Option<&'a Self> {
         uploads.get(text.strip_prefix('\0')?.parse::<usize>().ok()?)
     }
 }
 
-/// The forms in which a file is taken.
+/// The accepted encodings of a file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum FileForms {
     /// Base64 without line breaks.
@@ -60,10 +61,10 @@ pub enum FileForms {
     Lenient,
 }
 
-/// Reads a body in parts of any size.
+/// A streaming JSON scanner that finds each attachment's `content`. The body may arrive in chunks of any size.
 #[derive(Debug, Default)]
 pub struct Extractor {
-    /// How many objects and lists are open directly inside a mail's own object: 1 where the body is the mail.
+    /// The nesting depth of a mail's members: 1 if the body itself is the mail.
     mail_depth: usize,
     forms: FileForms,
     depth: usize,
@@ -79,7 +80,7 @@ pub struct Extractor {
     uploads: Vec<Upload>,
 }
 
-/// Where a reader is in relation to JSON strings.
+/// Whether the scanner is inside a JSON string.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum JsonString {
     #[default]
@@ -100,7 +101,7 @@ impl JsonString {
 }
 
 impl Extractor {
-    /// An extractor for bodies whose mails are this deep.
+    /// Creates an extractor for bodies that have their mails at this nesting depth.
     pub fn new(mail_depth: usize, forms: FileForms) -> Self {
         Self {
             mail_depth,
@@ -160,7 +161,7 @@ impl Extractor {
         part.len()
     }
 
-    /// Takes a byte outside of strings.
+    /// Updates the nesting depth and the current member for a byte outside of strings.
     fn follow(&mut self, byte: u8) {
         match byte {
             b'"' => self.name.clear(),
@@ -170,6 +171,7 @@ impl Extractor {
                 self.is_in_attachments = self.depth == self.mail_depth && self.name == b"attachments";
             }
             b':' => {
+                // An attachment's members are two levels below the mail's: the list, and the attachment's object.
                 let is_attachment = self.is_in_attachments && self.depth == self.mail_depth.saturating_add(2);
                 self.expects_file = is_attachment && self.name == b"content";
             }

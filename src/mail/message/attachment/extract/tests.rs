@@ -1,3 +1,6 @@
+//! Tests the streaming extraction of attachments from a JSON body: each file is decoded and replaced by a placeholder,
+//! however the body is chunked. `Lenient` is the mode of the Resend-compatible API.
+
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use proptest::prelude::*;
@@ -12,7 +15,7 @@ fn extract(body: &[u8], part_bytes: usize, forms: FileForms) -> (Vec<u8>, Vec<Up
     (text, extractor.finish())
 }
 
-/// What becomes of this content. The text around it must come through whole.
+/// Extracts one attachment with this `content`, and asserts that the surrounding JSON is unchanged.
 fn upload_of(content: &str, forms: FileForms) -> Upload {
     let body = format!(r#"{{"attachments":[{{"content": {content},"filename":"a"}}],"to":"b"}}"#);
     let (text, mut uploads) = extract(body.as_bytes(), 1, forms);
