@@ -1,10 +1,10 @@
-//! The media type and charset of a file, for the providers that have to name them.
+//! Determines an attachment's media type and charset, for providers that do not detect them.
 
 use crate::mail::message::attachment::{Attachment, Bytes, FileContent};
 
 /// The media type of a file for which neither the caller nor its name gives one.
 pub(super) const TYPE_DEFAULT: &str = "application/octet-stream";
-/// The types of common files by their endings. Mail programs show a file by it.
+/// Media types by file extension. Mail clients use the type to decide how to show a file.
 const TYPES: [(&str, &str); 22] = [
     ("csv", "text/csv"),
     (
@@ -46,7 +46,7 @@ pub(super) fn type_of(file: &Attachment) -> &str {
         .unwrap_or_else(|| suggested_by(&file.file_name))
 }
 
-/// The same, with the charset of a text that names none, if its bytes are at hand.
+/// Like `type_of`, but adds the detected charset to a text type that lacks one, if the file's bytes are in memory.
 pub(super) fn type_with_charset(file: &Attachment) -> String {
     let (given, lower) = (type_of(file), type_of(file).to_ascii_lowercase());
     if lower.starts_with("text/")
@@ -59,12 +59,13 @@ pub(super) fn type_with_charset(file: &Attachment) -> String {
     given.to_owned()
 }
 
-/// The charset that the bytes of a text prove. A wrong one is worse than none, for which mail programs guess.
+/// Detects a text file's charset, but only if it is certain. Without a charset mail clients guess, which is better than
+/// a wrong one.
 pub(super) fn charset_of(bytes: &Bytes) -> Option<&'static str> {
     match bytes.pieces().next()? {
         [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Some("utf-32"),
         [0xff, 0xfe, ..] | [0xfe, 0xff, ..] => return Some("utf-16"),
-        // UTF-16 without its mark and ISO 2022 would pass for UTF-8.
+        // UTF-16 without a byte order mark, and ISO 2022, could be mistaken for UTF-8.
         start if start.windows(2).any(|pair| matches!(pair, [0, _] | [0x1b, b'$'])) => return None,
         _ => {}
     }

@@ -1,8 +1,8 @@
-//! Reading mails back at the provider: one mail, or a page of the list.
+//! The results of a look-up: a query of the provider's sent mails, made when it is unknown whether a mail was accepted.
 //!
-//! What is read may prove that a mail went out, and never that it did not: a list has an end, a mail may be removed,
-//! and a call that still runs may be taken later. So whatever cannot be read is no proof of anything. Names, addresses
-//! and subjects are compared and then forgotten.
+//! A look-up can prove that a mail was sent, but never that it was not: the provider's list is limited, records may be
+//! removed, and a running call may still be accepted. The names, addresses and subjects in the results are only
+//! compared, never stored.
 
 use core::time::Duration;
 
@@ -11,18 +11,18 @@ use crate::mail::message::address;
 use crate::mail::message::tags::restore;
 use crate::mail::time::Millis;
 
-/// What a response to a look-up says.
+/// The outcome of one look-up request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LookUpResult<T> {
-    /// It was read.
+    /// The provider returned the record or page.
     Found(T),
     /// There is no such mail.
     NotFound,
-    /// The key may not read.
+    /// The API key has no permission to read mails.
     Restricted,
-    /// Too many requests.
+    /// The request hit a rate limit; retry after this time.
     Throttled(Duration),
-    /// Nothing can be said now: no response, a failure of the provider, something that cannot be read.
+    /// There was no response, a server error, or an unreadable response.
     NotNow,
 }
 
@@ -36,7 +36,7 @@ pub struct ProviderRecord {
     pub to: Vec<String>,
     /// Its subject.
     pub subject: Option<String>,
-    /// When the provider took it.
+    /// When the provider accepted the mail.
     pub created_at: Option<Millis>,
     /// The tag with the outbox id.
     pub outbox_id: Option<String>,
@@ -62,18 +62,19 @@ pub struct Page {
 /// Whether a provider's record is that of our mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum IsOurs {
-    /// Its tags, or without any of ours its Message-ID, name the row and its environment.
+    /// The record's tags name our mail and environment. If it has no Sealpost tags, its Message-ID does.
     Yes,
-    /// They name something else.
+    /// The record has tags, but nothing in it names our mail.
     No,
-    /// It has none that we could compare.
+    /// The record has no tags to compare, and no matching Message-ID.
     CannotSay,
 }
 
 impl ProviderRecord {
-    /// Whether this mail, read whole, is that of the row `outbox_id` of `environment`. Where it has a tag of ours, the
-    /// tags alone decide; without one, its Message-ID does. Recipient and subject prove nothing: a neighbour may have
-    /// both. Of an item of a list nothing can be said in this way, because a list has no tags.
+    /// Whether this is the record of the mail `outbox_id` in `environment`.
+    ///
+    /// Sealpost's tags decide if there are any; otherwise the Message-ID does. Recipient and subject prove nothing,
+    /// because another mail may share both. Use this only on a full record, since list entries have no tags.
     pub fn is_of(&self, outbox_id: &str, environment: &str) -> IsOurs {
         let named =
             |tag: &Option<String>, wanted: &str| tag.as_deref().and_then(restore).is_some_and(|is| is == wanted);
@@ -92,8 +93,10 @@ impl ProviderRecord {
         }
     }
 
-    /// Whether the Message-ID names the mail and its environment. In a list that is only a reason to read the record in
-    /// full: anybody who got the mail, or a copy of the database, could write the same header.
+    /// Whether the Message-ID names the mail and its environment.
+    ///
+    /// In a list that is only a reason to read the record in full: anybody who got the mail, or a copy of the database,
+    /// could write the same header.
     pub fn is_named(&self, outbox_id: &str, environment: &str) -> bool {
         self.message_id.as_deref().and_then(message_id_names) == Some((outbox_id, environment))
     }

@@ -1,7 +1,8 @@
-//! The providers: each is a folder behind one trait, [`Provider`], and an entry in [`ALL`].
+//! The mail providers. Each has a folder that implements [`Provider`], and an entry in [`ALL`].
 //!
-//! A provider only says how its requests, answers and events look, and only it reads its frozen bodies. What follows
-//! for a mail is decided in `pipeline`, and the platform makes the calls.
+//! A provider does no IO. It encodes requests and interprets responses and events; the Worker makes the calls, and
+//! `pipeline` decides what happens to a mail. An encoded request is *frozen*: stored before the first call, so that
+//! every retry sends the same bytes. Only the provider that wrote a frozen body parses it.
 
 pub mod cloudflare;
 mod file_types;
@@ -42,85 +43,90 @@ use crate::render::{Draft, Message, RenderError, Sender, compose};
 /// Every provider.
 pub static ALL: [&dyn Provider; 4] = [&resend::Resend, &cloudflare::Cloudflare, &ses::Ses, &smtp::Smtp];
 
-/// Mails that one request carries at most, where a provider takes several.
+/// The maximum number of mails in one batch request.
 pub const MAILS_MAX: usize = 100;
 /// The longest body of a batch request, in bytes: a hundred mails of 40 kB. It has to fit into one value of the database.
 pub const BATCH_BYTES_MAX: usize = 4_000_000;
 
 /// A mail provider.
 pub trait Provider: Debug + Sync {
-    /// Its name in settings and in the database. It is stored: never change one.
+    /// The provider's name in settings and in the database. It is stored, so it must never change.
     fn name(&self) -> &'static str;
 
-    /// Reads the settings that say how to reach it.
+    /// Reads the provider's connection settings and credentials.
     ///
     /// # Errors
-    /// The first that is missing or wrong. Mails cannot go out through it then.
+    /// The first missing or invalid setting. The provider cannot be used until that is fixed.
     fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting>;
 
-    /// The setting that gives it another pace than `PACE_PER_SECOND`.
+    /// The name of the setting that overrides the general rate limit (`PACE_PER_SECOND`) for this provider.
     fn rate_limit_setting(&self) -> &'static str;
 
-    /// Whether a call is a dialogue that takes the mail only at its last step, so that a crash before it leaves no doubt.
+    /// Whether a call has several steps of which only the last submits the mail, as in SMTP. After a crash before that
+    /// step, the mail was certainly not sent.
     fn has_dialogue(&self) -> bool {
         false
     }
 
-    /// How long it recognises a request that is repeated under the same key. Zero: it has no keys, and nothing that may have been
-    /// accepted is ever repeated. A part of that time is left unused, since clocks differ.
+    /// How long the provider remembers an idempotency key.
+    ///
+    /// Zero means that it has no such keys, so a request that may have been accepted is never repeated. Callers leave a
+    /// safety margin, because clocks differ.
     fn honours_keys_for(&self) -> Duration {
         Duration::ZERO
     }
 
-    /// How it puts up to [`MAILS_MAX`] mails into one request; `None` where it has no batch calls.
+    /// The format for up to [`MAILS_MAX`] mails in one request, or `None` if the provider has no batch calls.
     fn batching(&self) -> Option<&dyn Batching> {
         None
     }
 
-    /// Whether it has batch calls.
+    /// Whether the provider has batch calls.
     fn takes_batches(&self) -> bool {
         self.batching().is_some()
     }
 
-    /// Whether it sends a `Message-ID` that it is given.
+    /// Whether the provider accepts a custom `Message-ID`.
     fn takes_message_id(&self) -> bool {
         true
     }
 
-    /// Whether it makes a text part for a mail that has only HTML.
+    /// Whether the provider generates a text part for a mail that has only HTML.
     fn makes_text_part(&self) -> bool {
         false
     }
 
-    /// The first field of a mail that it cannot carry, with its path from the intent on.
+    /// Returns an error for the first field that this provider does not support, with its path in the app's request.
     fn cannot_carry(&self, _mail: &Outline<'_>) -> Option<FieldError> {
         None
     }
 
-    /// Whether it has events about deliveries at all.
+    /// Whether the provider has delivery events at all.
     fn reports_delivery(&self) -> bool {
         true
     }
 
-    /// The rates of bounces and complaints at which it says that it reviews or stops an account.
+    /// The published bounce and complaint rates at which the provider reviews or suspends an account.
     fn tolerance(&self) -> Option<Tolerance> {
         None
     }
 
-    /// Whether nothing is missing for its events to arrive.
+    /// Whether the deployment is set up to receive this provider's events.
     fn is_heard(&self, access: &Access, ways: EventWays) -> bool;
 
-    /// Whether its events always say which of several recipients they are about. Otherwise that depends on the mail
+    /// Whether every event identifies which of several recipients it is about. Otherwise that depends on the mail
     /// (`fragments/event_is_about_one.sql`).
     fn events_name_their_recipient(&self) -> bool {
         false
     }
 
-    /// What a person does about a mistake in the set-up, by the code under which it is recorded.
+    /// Returns advice for the operator on how to fix the configuration error with this code.
     fn remedy(&self, code: &str) -> Option<&'static str>;
 
-    /// The body of the request for one message, with its senders, reply address, headers and files. The same message
-    /// always gives the same bytes. Sender, recipient and subject must come early enough for [`Self::summarize`].
+    /// The body of the request for one message, with its senders, reply address, headers and files.
+    ///
+    /// The same message always gives the same bytes. Sender, recipient and subject must come early enough for
+    /// [`Self::summarize`].
     ///
     /// # Errors
     /// If the message has no JSON form, which cannot happen.
@@ -136,10 +142,10 @@ pub trait Provider: Debug + Sync {
         serde_json::json!({ "from": from, "to": [], "subject": "Health check", "text": "Health check" }).to_string()
     }
 
-    /// The call that sends a frozen request now; `None` if the body is not its own.
+    /// Describes the call that sends a frozen request. Returns `None` if the body is not in this provider's format.
     fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>>;
 
-    /// What the response means for each mail of the request with this body. `batch_size` is `None` for a single mail.
+    /// Classifies the response for each mail in the request `body`. `batch_size` is `None` for a single mail.
     fn classify(
         &self,
         response: &CallResult,
@@ -148,12 +154,13 @@ pub trait Provider: Debug + Sync {
         now: Millis,
     ) -> Vec<ProviderResponse>;
 
-    /// Whether it may allow one sender of a domain and refuse another.
+    /// Whether the provider may allow one sender of a domain and refuse another.
     fn judges_each_sender(&self) -> bool {
         false
     }
 
-    /// Personal data: its own words, if it did not take a single mail, or not for everybody. The default is the `message` of a JSON body.
+    /// Extracts the provider's error text if it rejected a single mail or some of its recipients. The text may contain
+    /// personal data. By default it is the `message` of a JSON body.
     fn reply(&self, response: &CallResult) -> Option<String> {
         let CallResult::Response {
             status: 300..,
@@ -166,12 +173,12 @@ pub trait Provider: Debug + Sync {
         details_in(body, &[("", "/message"), ("", "/Message")]).remove("")
     }
 
-    /// The recipients whom the response to a single mail refuses for good, or without whom the mail went out.
+    /// The recipients of a single mail who were rejected permanently, or were left out when the mail was sent.
     fn refused_recipients(&self, _response: &CallResult) -> Vec<RefusedRecipient> {
         Vec::new()
     }
 
-    /// The address of the certificate with which a webhook is checked, if it needs one.
+    /// The URL of the certificate that verifies a webhook, if one is needed.
     ///
     /// # Errors
     /// [`WebhookRefusal`], if the webhook cannot be ours or names an address that is not the provider's.
@@ -199,37 +206,37 @@ pub trait Provider: Debug + Sync {
         })
     }
 
-    /// The address to get, if a verified webhook asks whether we want the events.
+    /// If a verified webhook is a subscription request, returns the URL that must be fetched to confirm it.
     fn confirmation_url(&self, _body: &[u8]) -> Option<String> {
         None
     }
 
-    /// What an event says. `environment` is the one that this program sends for.
+    /// Parses an event. `environment` is this deployment's, so that events of other environments are recognised.
     fn event(&self, _body: &[u8], _environment: &str) -> Reading {
         Reading::NotAboutAMail
     }
 
-    /// What an event of this type says beyond that, for the app and for support.
+    /// Extracts an event's details, such as a bounce message, for the app and for support.
     fn event_details(&self, _body: &[u8], _event_type: EventKind) -> Details {
         Details::new()
     }
 
-    /// What an event is about, if it can be forwarded to an app and has no label of any Sealpost.
+    /// Parses an event that carries no Sealpost id or environment, if such an event can be forwarded to an app.
     fn foreign_event(&self, _body: &[u8]) -> Option<ForeignEvent> {
         None
     }
 
-    /// The call that reads mails back; `None` where it cannot be asked.
+    /// Describes the call that queries sent mails. Returns `None` if the provider has no such API.
     fn looking_up(&self, _access: &Access, _query: &LookUp<'_>) -> Option<Call<'static>> {
         None
     }
 
-    /// Reads the response to a look at one mail.
+    /// Parses the response to a query for one mail.
     fn mail(&self, _response: &CallResult, _now: Millis) -> LookUpResult<ProviderRecord> {
         LookUpResult::NotNow
     }
 
-    /// Reads the response to a look at a page.
+    /// Parses the response to a query for a page of sent mails.
     fn page(&self, _response: &CallResult, _now: Millis) -> LookUpResult<Page> {
         LookUpResult::NotNow
     }
@@ -244,13 +251,13 @@ pub trait Batching {
     fn overhead_bytes(&self, mails: usize) -> usize;
 }
 
-/// What the platform reports as thrown where there is no such binding.
+/// The error code that the Worker reports if the sending binding does not exist.
 pub const BINDING_MISSING: &str = "BINDING_MISSING";
 
-/// One call of a provider, for the platform to make.
+/// Describes one call to a provider, which the Worker then makes.
 #[allow(missing_debug_implementations, reason = "it has keys and personal data")]
 pub enum Call<'a> {
-    /// A request over HTTP; one that sends has the frozen bytes as its body.
+    /// An HTTP request. If it sends a mail, its body is the frozen request, unchanged.
     Http {
         /// The method.
         method: &'static str,
@@ -270,10 +277,12 @@ pub enum Call<'a> {
         /// The body.
         pieces: Box<dyn Iterator<Item = String> + 'a>,
     },
-    /// A mail for this server, to which [`smtp::Client`] speaks. It reports the dialogue's end as the body of the response.
+    /// A message that [`smtp::Client`] sends to this server. The client reports the outcome as the response's body.
     Smtp(smtp::Server, Box<mime::Mime<'a>>),
-    /// `send` of a binding of this name, with the frozen bytes as an object, in which the `content` of each of the `attachments`
-    /// is decoded from base64. What it gives comes back as `{"messageId"}` of a 200, what it throws as `{"code", "message"}` of a 400.
+    /// A call of `send` on the Worker binding with this name.
+    ///
+    /// The argument is the frozen JSON, with each attachment's `content` decoded from base64. A result is reported as
+    /// status 200 with `{"messageId"}`, and an exception as status 400 with `{"code", "message"}`.
     Binding(&'static str),
 }
 
@@ -289,7 +298,7 @@ pub fn lowest_tolerance(names: impl Iterator<Item = &'static str>) -> Option<Tol
         .min_by_key(|tolerance| tolerance.bounces)
 }
 
-/// The provider that wrote a parked event: the first that recognises its form.
+/// Finds the provider that sent a quarantined event: the first that recognises its format, or else Resend.
 pub fn author_of(event: &[u8], environment: &str) -> &'static dyn Provider {
     let foreign = [Reading::NotAboutAMail, Reading::NotUnderstood("receipt_unreadable")];
     let is_its_own = |provider: &&dyn Provider| !foreign.contains(&provider.event(event, environment));
@@ -302,22 +311,23 @@ pub fn without_reports() -> Vec<&'static str> {
     silent.map(Provider::name).collect()
 }
 
-/// The final body of the request for one letter, ready to be frozen.
+/// Renders a mail and encodes it as the provider's request body, ready to be frozen.
 ///
 /// # Errors
-/// [`RenderError`]; none of them can be cured by trying the same draft again with the same templates.
+/// [`RenderError`]. Retrying with the same draft and templates gives the same error.
 pub fn build_request(provider: &dyn Provider, sender: &Sender, draft: &Draft<'_>) -> Result<String, RenderError> {
     let message = compose(sender, draft)?;
     let with_text = (!provider.makes_text_part())
         .then(|| message.with_text_part())
         .flatten();
-    // The intake has measured the mail without that part, so one that has no room for it goes as it is.
+    // The mail's size was validated without the generated text part, so omit that part if it does not fit.
     let body = with_text.and_then(|message| checked_body(provider, &message, draft).ok());
     body.map_or_else(|| checked_body(provider, &message, draft), Ok)
 }
 
 fn checked_body(provider: &dyn Provider, message: &Message<'_>, draft: &Draft<'_>) -> Result<String, RenderError> {
-    // The family may have got another provider since the intake. Headers are left to it: it says which one it refuses.
+    // Check the limits again, because the family's provider may have changed since the mail was recorded. Headers are
+    // not checked, because the provider's own error names the header that it rejects.
     let outline = Outline {
         head: &Head {
             headers: Default::default(),

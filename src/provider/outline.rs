@@ -1,4 +1,5 @@
-//! What a provider has to know of a mail to tell whether it can carry it.
+//! The input of `Provider::cannot_carry`, which checks a mail against one provider's limits on headers, size and
+//! attachments.
 
 use crate::mail::codes::FieldCode;
 use crate::mail::message::attachment::Attachment;
@@ -13,9 +14,9 @@ const NO_PATH: Fault = Fault::new(
 /// The parts of a mail for which providers have different limits. Each has passed the rules that hold for all providers.
 #[derive(Clone, Copy)]
 pub struct Outline<'a> {
-    /// The caller's own head.
+    /// The sender, reply addresses and headers that the app gave.
     pub head: &'a Head,
-    /// Whether the two headers of our unsubscribe link come on top.
+    /// Whether Sealpost will add its two `List-Unsubscribe` headers.
     pub has_unsubscribe_link: bool,
     /// The number of reply addresses, which may be the family's.
     pub reply_addresses: usize,
@@ -26,7 +27,7 @@ pub struct Outline<'a> {
 }
 
 impl Outline<'_> {
-    /// The error for its first file that is given by an address, for a provider that fetches none.
+    /// Returns an error for the first attachment given as a URL. Used by providers that cannot download attachments.
     pub(super) fn file_to_fetch(&self) -> Option<FieldError> {
         let index = self.attachments.iter().position(|file| file.content.url().is_some())?;
         Some(NO_PATH.at(&Pointer::default().field("attachments").index(index).field("path")))

@@ -1,7 +1,8 @@
-//! What a response of a provider means, independent of its format.
+//! The provider-independent classification of a response to a send, from which the mail's next state is decided.
 //!
-//! Three questions are kept apart: may the provider have taken the mail, is it this mail's fault, and would the same bytes do
-//! better later. A refusal for good needs proof that the provider judged this mail; only a message id is an acceptance.
+//! It separates three questions: may the provider have accepted the mail, is this mail at fault, and could a retry
+//! succeed? A mail counts as accepted only with a message id, and as permanently refused only with evidence that the
+//! mail itself is at fault.
 
 use core::time::Duration;
 
@@ -9,10 +10,12 @@ use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode;
 use crate::mail::message::address::Address;
 
-/// The wait after any quota. Nobody knows when it has room again: it may count the last 24 hours, or be raised, and a `Retry-After`
-/// beside it may be that of a rate limit. A code that is valid for ten minutes still gets an attempt.
+/// How long to wait after a daily or monthly quota is exceeded.
+///
+/// The reset time is unknown: the quota may be rolling or be raised, and a `Retry-After` header may refer to the rate
+/// limit instead. With five minutes, a one-time code that is valid for ten still gets another attempt.
 pub const QUOTA_WAIT: Duration = Duration::from_secs(5 * 60);
-/// The longest wait that a provider can ask for: an absurd value must not silence a mail for good.
+/// The cap on a wait that a provider requests, so that an absurd value cannot delay a mail forever.
 pub const WAIT_CAP: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// Which limit throttled us: it decides how much is paused, and for how long.
@@ -37,7 +40,7 @@ impl ThrottleKind {
     }
 }
 
-/// What a response means for the mail it answers.
+/// The outcome of a provider call for one mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProviderResponse {
     /// The provider has the mail.
@@ -45,53 +48,56 @@ pub enum ProviderResponse {
         /// The provider's id of it: 1 to [`MESSAGE_ID_CHARS_MAX`](crate::mail::id::MESSAGE_ID_CHARS_MAX) letters, digits, `.`, `_` and `-`.
         message_id: String,
     },
-    /// This mail is refused for good; it was not taken, and the same bytes will not be.
+    /// Permanently rejected. A retry of the same request would be rejected too.
     Refused {
         /// Why.
         code: ProviderCode,
     },
-    /// Refused for good, for a fault that lies in the request's bytes alone. So no earlier call with these bytes was taken
-    /// either, and none that still runs will be.
+    /// Permanently rejected because the request itself is invalid. This proves that no earlier or still running call
+    /// with the same bytes can have been accepted.
     Malformed {
         /// Why.
         code: ProviderCode,
     },
-    /// Not taken, for a reason of this mail or of a recipient that may pass. It affects no other mail, and counts as a try.
+    /// Rejected for a possibly temporary problem with this mail or a recipient. Other mails are unaffected. Counts
+    /// towards the retry limit.
     Declined {
         /// Why.
         code: ProviderCode,
     },
-    /// Not taken, and nothing shows whose fault that is. Every refusal without such a proof belongs here: the mail is kept, and
-    /// the responses to other mails tell.
+    /// Rejected without evidence of whether the mail or our account is at fault. The mail is kept, and the responses to
+    /// other mails decide.
     Unexplained {
         /// The best guess.
         code: ProviderCode,
     },
-    /// Not taken, and not the mail's fault: wait. No try is used up.
+    /// Rejected by a rate limit or quota. Does not count towards the retry limit.
     Throttled {
         /// Which limit.
         kind: ThrottleKind,
         /// How long, at most a day.
         wait: Duration,
     },
-    /// Not taken, because our side is set up wrongly: pause and call a person. No try is used up.
+    /// Rejected because of our configuration, so sending pauses and an operator must act. Does not count towards the
+    /// retry limit.
     Misconfigured {
         /// What is wrong.
         code: ProviderCode,
     },
-    /// Certainly not taken, because the provider cannot be reached or takes nothing now: pause briefly. No try is used up.
+    /// Certainly not accepted, because the provider is unreachable or down, so sending pauses briefly. Does not count
+    /// towards the retry limit.
     Unavailable {
         /// What happened.
         code: ProviderCode,
     },
-    /// The first request with this key still runs: ask again with the same bytes.
+    /// An earlier request with this idempotency key is still running. Retry with the same bytes.
     InProgress {
         /// How long to wait first.
         wait: Duration,
     },
-    /// The key was used with other bytes: what was frozen is not what went out first. Nobody may send again.
+    /// The idempotency key was already used with a different body, so the mail must not be sent again.
     PayloadConflict,
-    /// Nobody can know whether the mail was taken.
+    /// The provider may or may not have accepted the mail, as after a timeout.
     Ambiguous {
         /// What happened.
         code: ProviderCode,
@@ -113,7 +119,7 @@ impl ProviderResponse {
 /// A recipient who did not get the mail, whatever became of the others.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RefusedRecipient {
-    /// Who.
+    /// The recipient's address.
     pub address: Address,
     /// Whether the provider says that the address does not exist.
     pub is_unknown: bool,

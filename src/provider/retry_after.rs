@@ -1,4 +1,4 @@
-//! `Retry-After` as the provider sends it (RFC 9110, section 10.2.3): seconds, or a date.
+//! Parses a provider's `Retry-After` header, which is a number of seconds or a date (RFC 9110, section 10.2.3).
 
 use core::time::Duration;
 use std::time::UNIX_EPOCH;
@@ -10,13 +10,13 @@ use crate::provider::response::WAIT_CAP;
 pub const HEADER: &str = "retry-after";
 /// The shortest wait: "0" and dates that have passed must not make a tight loop.
 pub const RETRY_AFTER_FLOOR: Duration = Duration::from_secs(1);
-/// The longest wait: one day covers every quota's reset, and an absurd value must not silence a mail for good.
+/// The longest wait, so that an absurd value cannot delay a mail forever.
 pub const RETRY_AFTER_CAP: Duration = WAIT_CAP;
 /// Longest header that is looked at, in bytes: dates have 29, no sane number of seconds has more.
 const HEADER_BYTES_MAX: usize = 64;
 
-/// The wait that the header asks for, between [`RETRY_AFTER_FLOOR`] and [`RETRY_AFTER_CAP`]; `None` where it asks for
-/// nothing that can be understood. A date needs the time now.
+/// Returns the requested wait, clamped between [`RETRY_AFTER_FLOOR`] and [`RETRY_AFTER_CAP`], or `None` for an invalid
+/// header. `now` converts a date into a wait.
 pub fn parse(header: &str, now: Millis) -> Option<Duration> {
     let header = header.trim_ascii();
     if header.is_empty() || header.len() > HEADER_BYTES_MAX {
@@ -33,7 +33,7 @@ pub fn parse(header: &str, now: Millis) -> Option<Duration> {
     Some(asked.clamp(RETRY_AFTER_FLOOR, RETRY_AFTER_CAP))
 }
 
-/// The headers of a response that has only this one, or none.
+/// Builds a header list with only `Retry-After`, or an empty list without a value.
 pub fn as_headers(value: Option<impl Into<String>>) -> Vec<(String, String)> {
     Vec::from_iter(value.map(|value| (HEADER.to_owned(), value.into())))
 }

@@ -1,4 +1,5 @@
-//! How a provider reads its own settings.
+//! The interface through which a provider reads its settings, such as its URL and API key, and the struct that holds
+//! them.
 
 use std::collections::BTreeMap;
 
@@ -7,10 +8,10 @@ pub trait Settings {
     /// A setting's value; `None` if it is not set or empty.
     fn optional(&self, name: &str) -> Option<String>;
 
-    /// An `https://` address, or an `http://` one on this machine, without a trailing slash.
+    /// Reads a URL setting, without a trailing slash. It must be `https://`, or `http://` on this machine.
     ///
     /// # Errors
-    /// If it is missing, or no such address.
+    /// If the setting is missing or is not such a URL.
     fn address(&self, name: &'static str) -> Result<String, BadSetting>;
 
     /// A setting's value.
@@ -22,25 +23,26 @@ pub trait Settings {
     }
 }
 
-/// A setting with which a provider cannot be reached. It never has the value.
+/// A missing or invalid provider setting. The value is never included, because it may be a secret.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BadSetting {
-    /// This one is not set.
+    /// The name of a setting that is not set.
     Missing(&'static str),
-    /// This one breaks this rule.
+    /// The name of a setting, and the rule that its value breaks.
     Invalid(&'static str, &'static str),
 }
 
 /// The values of a provider's settings.
 #[derive(Clone, Default)]
 pub struct Access {
-    /// Its address, without a trailing slash.
+    /// The provider's URL, without a trailing slash.
     pub url: String,
-    /// Its key.
+    /// The key used for sending.
     pub key: String,
-    /// The key that may read mails back. Without it, only an operator's look-up reads, with the sending key.
+    /// The API key for looking up sent mails. Without it, look-ups run only at an operator's request, with the sending
+    /// key.
     pub reading_key: Option<String>,
-    /// Further settings of its own, by their names.
+    /// Provider-specific settings, by name.
     pub others: BTreeMap<&'static str, String>,
 }
 

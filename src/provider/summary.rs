@@ -1,4 +1,6 @@
-//! What the rest of the program may know of a frozen body. Only its provider reads the body itself.
+//! Extracts the sender, recipients and subject from a frozen request (the stored body of a provider call). Each
+//! provider has its own body format, so the rest of the program uses this summary, for example to check the recipient
+//! allow list.
 
 use core::fmt;
 
@@ -28,7 +30,7 @@ pub struct MailSummary {
 }
 
 impl MailSummary {
-    /// Whether the mail names only people who may be mailed, in its headers too.
+    /// Whether the allow list permits every recipient, and every address in the headers.
     pub fn is_within(&self, allowed: &AllowList) -> bool {
         let admits = |mailbox: &String| address::parse(mailbox).is_ok_and(|address| allowed.admits(&address.email));
         self.recipients.iter().all(admits)
@@ -60,7 +62,7 @@ fn recipients(mail: &Map<String, Json>) -> Vec<String> {
     entries.filter_map(Json::as_str).map(str::to_owned).collect()
 }
 
-/// Writes a list of one as that one, and any other as a list.
+/// Serialises a list with one element as a string, and any other list as an array.
 pub(super) fn one_or_list<S: Serializer>(list: &[String], out: S) -> Result<S::Ok, S::Error> {
     match list {
         [one] => out.serialize_str(one),

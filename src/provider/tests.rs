@@ -1,4 +1,4 @@
-//! The contract: what holds for every provider in [`ALL`].
+//! Contract tests that every provider in [`ALL`] must pass.
 
 use serde_json::json;
 
@@ -10,7 +10,7 @@ use crate::mail::message::content::MailContent;
 use crate::mail::proof::frozen::{Assembled, freeze};
 
 const SECRET: &str = "s3cret";
-/// Settings with which every provider can be reached. Add those of a new one.
+/// Valid settings for every provider. Extend them when you add a provider.
 const SETTINGS: [(&str, &str); 8] = [
     ("PROVIDER_URL", "https://api.example.com"),
     ("RESEND_API_KEY", SECRET),

@@ -1,4 +1,4 @@
-//! What an endpoint hands to a provider to have an event checked, and what it gets back.
+//! The types with which the webhook endpoint has a provider's code verify and parse an incoming event.
 
 use super::Access;
 use super::webhook_secrets::WebhookSecrets;
@@ -15,7 +15,7 @@ pub struct Webhook<'a> {
     pub body: &'a [u8],
 }
 
-/// The ways for events that the deployment has set up, beside a provider's own settings.
+/// The channels for provider events that the deployment has configured, apart from a provider's own settings.
 #[derive(Clone, Copy, Debug)]
 pub struct EventWays {
     /// Whether `WEBHOOK_SECRETS` is set.
@@ -24,14 +24,14 @@ pub struct EventWays {
     pub has_queue: bool,
 }
 
-/// What a webhook can be checked against.
+/// The secrets, settings and certificate used to verify a webhook.
 #[derive(Clone, Copy, Debug)]
 pub struct Trust<'a> {
     /// `WEBHOOK_SECRETS`.
     pub secrets: &'a WebhookSecrets,
     /// The provider's settings, if it is configured.
     pub access: Option<&'a Access>,
-    /// What is at the provider's `certificate_url`; empty without one.
+    /// The certificate fetched from the provider's `certificate_url`; empty if none is needed.
     pub certificate: &'a [u8],
 }
 
@@ -48,7 +48,7 @@ impl<'a> Verified<'a> {
     }
 }
 
-/// Why a webhook is refused, as its sender is told.
+/// The error response for a rejected webhook.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WebhookRefusal {
     /// The code of the response.
@@ -57,15 +57,15 @@ pub struct WebhookRefusal {
     pub detail: &'static str,
 }
 
-/// An event that no Sealpost has labelled. It has no `Debug`, because it is personal data.
+/// An event that carries no Sealpost id or environment. It has no `Debug`, because it is personal data.
 pub struct ForeignEvent {
-    /// Its type, in the provider's word.
+    /// The event type, as the provider names it.
     pub event_type: String,
-    /// Its mail, if that may be one of ours all the same.
+    /// The sent mail that the event describes, if it could still be one of ours.
     pub mail: Option<UnlabelledMail>,
 }
 
-/// What an event says of a mail that was sent.
+/// The fields by which an event without Sealpost's tags can be matched to a mail.
 pub struct UnlabelledMail {
     /// The provider's id of it.
     pub message_id: String,

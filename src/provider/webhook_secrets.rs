@@ -1,4 +1,4 @@
-//! The setting `WEBHOOK_SECRETS`: the keys with which a provider checks the signatures of its events.
+//! Parses the setting `WEBHOOK_SECRETS`: the keys with which Sealpost verifies the signatures of provider events.
 
 use core::fmt;
 
@@ -7,25 +7,24 @@ use base64::engine::general_purpose::STANDARD;
 use hmac::{Hmac, KeyInit as _};
 use sha2::Sha256;
 
-/// Secrets that are accepted at the same time: two while one is rotated, and some to spare; each costs a hash of the body.
+/// The maximum number of secrets. Rotation needs two, and each one costs a hash of the body.
 pub const WEBHOOK_SECRETS_MAX: usize = 8;
-/// Bytes of a secret at least: 128 bits, which nobody guesses.
+/// The minimum length of a secret: 128 bits.
 pub const WEBHOOK_SECRET_BYTES_MIN: usize = 16;
-/// Bytes of a secret at most: longer ones are hashed down and gain nothing.
+/// The maximum length of a secret. HMAC hashes longer keys down, so they add no security.
 pub const WEBHOOK_SECRET_BYTES_MAX: usize = 256;
 /// The optional beginning of a signing secret.
 const SECRET_PREFIX: &str = "whsec_";
 
 /// The secrets that events may be signed with. `Debug` shows none of them.
 ///
-/// A wrong value closes the webhook endpoint and is no error of the configuration: mails are still sent, but no events
-/// are recorded.
+/// An invalid value disables only the webhook endpoint: mails are still sent, but no events are recorded.
 #[derive(Clone, Debug, Default)]
 pub enum WebhookSecrets {
     /// No secret is set: the endpoint is closed.
     #[default]
     Closed,
-    /// What is set is no list of secrets: the endpoint is closed too.
+    /// The setting is invalid: the endpoint is closed too.
     Malformed,
     /// Events signed with one of these are accepted.
     Open(SigningKeys),
@@ -42,9 +41,11 @@ impl fmt::Debug for SigningKeys {
 }
 
 impl WebhookSecrets {
-    /// Reads a setting such as `whsec_base64,whsec_base64`: the standard alphabet, padded, the prefix optional.
-    /// Spaces and line ends around an entry are cut. Every entry must be right: with one left out, the events of a
-    /// secret that somebody believes to be set would be refused without a trace.
+    /// Parses a setting such as `whsec_base64,whsec_base64` (standard padded base64, optional prefix, whitespace
+    /// trimmed).
+    ///
+    /// One invalid entry invalidates the whole setting. Skipping it would silently reject the events signed with a
+    /// secret that the operator believes to be set.
     pub fn parse(setting: Option<&str>) -> Self {
         let Some(setting) = setting else {
             return Self::Closed;

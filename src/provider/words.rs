@@ -1,18 +1,22 @@
-//! What the words of a refusal prove. A mail fails only for a phrase that is listed here or by its provider, so a missing phrase
-//! keeps a mail, and never loses one.
+//! Searches a provider's error text for keywords, to decide whether the mail is at fault ("message too large") or our
+//! account is ("sending quota exceeded").
+//!
+//! A text makes a mail fail only through a phrase listed here or in the provider's module. A gap in the lists therefore
+//! keeps a mail waiting, and never loses one.
 
 use core::net::Ipv4Addr;
 
-/// Words of a limit on sending.
+/// Keywords for a rate limit or quota.
 pub(super) const LIMIT: &str = "limit|quota|exceed|too many|rate |hour|daily|day |month|credit";
-/// Words about us, who send.
+/// Keywords for a problem on our side: the account, sender or IP address.
 const US: &str =
     "account|sender|sending|ip |client|auth|api key|plan |suspend|verif|reputation|listed|blacklist|blocklist";
 const SIZE: &str = "too large|too big|message size|mail size|message length|message too long|message is too long";
 const CONTENT: &str = "virus|malware|infected|phishing|content |attachment|field|header|tag |tags |line too long|\
     illegal address|illegal char|missing final|invalid email address|invalid domain name|address contains|domain contains";
 
-/// Fixed phrases whose words would mislead, and what they stand for. Postfix rejects "the recipient address" for any reason.
+/// Misleading stock phrases, and their replacements. For example, Postfix writes "recipient address rejected" whatever
+/// the reason is.
 const IDIOMS: [(&str, &str); 7] = [
     (" your account ", " client "),
     (" mailbox size limit exceeded ", " mailbox full "),
@@ -27,7 +31,8 @@ const IDIOMS: [(&str, &str); 7] = [
 pub(super) struct Words(String);
 
 impl Words {
-    /// Quoted addresses, hosts and links say nothing, whatever their names. An IP address counts as the word "ip".
+    /// Normalises a text. Addresses, host names and links are dropped, because they may contain keywords by chance. An
+    /// IP address becomes the word "ip".
     pub(super) fn of(text: &str) -> Self {
         let mut words = String::from(" ");
         for token in text.split_whitespace() {
@@ -45,30 +50,32 @@ impl Words {
         Self(IDIOMS.into_iter().fold(words.to_ascii_lowercase(), plain))
     }
 
-    /// Whether a word begins one of these phrases, which `|` separates. A phrase that ends with a space ends with a whole word.
+    /// Whether the text contains one of the `|`-separated phrases at the start of a word. A phrase with a trailing
+    /// space must also end at the end of a word.
     pub(super) fn say(&self, phrases: &str) -> bool {
         phrases.split('|').any(|phrase| self.0.contains(&format!(" {phrase}")))
     }
 
-    /// The text without the words that begin so.
+    /// Removes the words that start with one of the `|`-separated prefixes.
     pub(super) fn without(&self, beginnings: &str) -> Self {
         let stays = |word: &&str| !beginnings.split('|').any(|beginning| word.starts_with(beginning));
         Self(self.0.split_inclusive(' ').filter(stays).collect())
     }
 
-    /// Whether they speak of our account, sender, address or limits. They then prove nothing about a mail.
+    /// Whether the text mentions our account, sender, IP address or limits. If so, it is no evidence against the mail.
     pub(super) fn may_be_about_us(&self) -> bool {
         self.say(US) || self.say(LIMIT)
     }
 
-    /// Whether they prove that the mail is too large.
+    /// Whether the text shows that the mail is too large.
     pub(super) fn blame_the_size(&self) -> bool {
         self.say(SIZE) && !self.without("limit|exceed").may_be_about_us()
     }
 
-    /// Whether they prove a fault in the mail's size, content or fields.
+    /// Whether the text shows a fault in the mail's size, content or fields.
     pub(super) fn blame_the_mail(&self) -> bool {
-        // An account is closed for spam too, and in any language.
+        // "Spam" also appears when an account is suspended, in any language. So it counts only alone, or beside a word
+        // about the message.
         let is_spam = self.0 == " spam " || (self.say("spam ") && self.say("message|mail |email |score|reject|like"));
         self.blame_the_size() || ((is_spam || self.say(CONTENT)) && !self.may_be_about_us())
     }

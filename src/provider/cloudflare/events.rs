@@ -1,7 +1,9 @@
-//! Reads the events of a sending domain.
+//! Parses the delivery events of Cloudflare Email Service.
 //!
-//! Source: <https://developers.cloudflare.com/email-service/reference/event-subscriptions/>. They name the mail by its message id
-//! alone; recipient and subject are compared where nobody knows that id, and then forgotten.
+//! An event identifies its mail only by Cloudflare's message id. If we never received that id, the recipient and
+//! subject are used to match the mail, and are not stored.
+//!
+//! Source: <https://developers.cloudflare.com/email-service/reference/event-subscriptions/>.
 
 use serde_json::Value as Json;
 
@@ -10,12 +12,12 @@ use crate::mail::id::stored_message_id;
 use crate::mail::message::address;
 use crate::mail::time::Millis;
 
-/// What the events about a mail begin with.
+/// The prefix of all event types that concern a mail.
 const PREFIX: &str = "cf.email.sending.message.";
 /// Longest body that is read, in bytes. A real one has about a thousand.
 const BODY_BYTES_MAX: usize = 128 * 1024;
 
-/// What an event says.
+/// Parses one event.
 pub(super) fn read(body: &[u8]) -> Reading {
     let event = (body.len() <= BODY_BYTES_MAX)
         .then(|| serde_json::from_slice::<Json>(body).ok())
@@ -50,7 +52,7 @@ pub(super) fn read(body: &[u8]) -> Reading {
             Some("soft") => BounceKind::Transient,
             _ => BounceKind::Undetermined,
         }),
-        // A soft bounce is reported when the provider has given up.
+        // Even a soft bounce is final, because Cloudflare reports it only after it has stopped retrying.
         is_refusal: event_type == EventKind::Bounced,
         at,
         message_id,
@@ -63,7 +65,7 @@ pub(super) fn read(body: &[u8]) -> Reading {
     })
 }
 
-/// Where an event of this type has its details. A failure's reason stands in one of two places.
+/// Returns (detail name, JSON pointer) pairs for an event type. A failure's reason can be in either of two places.
 pub(super) const fn detail_pointers(event_type: EventKind) -> &'static [(&'static str, &'static str)] {
     match event_type {
         EventKind::Bounced => &[("message", "/payload/bounce/reason")],

@@ -1,4 +1,5 @@
-//! The limits for which the service refuses a mail, so that the intake can refuse it first.
+//! Checks a mail against the limits of Cloudflare Email Service, so that an app gets an error when it submits the mail,
+//! instead of a failed mail later.
 //!
 //! Sources: <https://developers.cloudflare.com/email-service/reference/headers/> and
 //! <https://developers.cloudflare.com/email-service/platform/limits/>.
@@ -13,9 +14,9 @@ use crate::render::template::{CONTENT_BYTES_MAX, SUBJECT_BYTES_MAX};
 
 /// Bytes of all headers, each with `: ` and its line break.
 const HEADERS_BYTES_MAX: usize = 16 * 1024;
-/// Headers whose names do not begin with `X-`.
+/// The maximum number of headers whose names do not begin with `X-`.
 const LISTED_HEADERS_MAX: usize = 20;
-/// Bytes of our header that names the mail, with the longest id and environment.
+/// The size of `X-Sealpost-Id`, with the longest id and environment.
 const ID_HEADER_BYTES: usize = 146;
 /// Bytes of the two headers of an unsubscribe link, with the longest `PUBLIC_URL`.
 const LINK_HEADERS_BYTES: usize = 700;
@@ -24,13 +25,13 @@ const LINK_HEADERS_BYTES: usize = 700;
 const VALUE_BYTES_MAX: usize = 2_048;
 /// Bytes of a whole message as it is sent.
 const MESSAGE_BYTES_MAX: usize = 5 * 1024 * 1024;
-/// Bytes of a message beside its parts and files: the headers, 50 recipients, and the headers of 22 parts.
+/// The allowance for everything but bodies and files: the headers, 50 recipients, and the headers of 22 MIME parts.
 const FRAME_BYTES: usize = 64 * 1024;
 
 // The service's other limits are wider than those that hold for every mail.
 const _: () = assert!(HEADER_NAME_BYTES_MAX <= 100 && SUBJECT_BYTES_MAX <= 998 && ATTACHMENTS_MAX <= 32);
 
-/// Headers that it takes beside those that begin with `X-`, in lower case.
+/// The headers that the service accepts besides those beginning with `X-`, in lower case.
 const HEADERS_TAKEN: [&str; 22] = [
     "archived-at",
     "auto-submitted",
@@ -56,7 +57,7 @@ const HEADERS_TAKEN: [&str; 22] = [
     "sensitivity",
 ];
 
-/// Those of them that take certain values only.
+/// Headers with restricted values: (name, allowed values, error).
 const VALUES_TAKEN: [(&str, [&str; 3], Fault); 5] = [
     (
         "auto-submitted",
@@ -129,6 +130,7 @@ pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
     if let Some(error) = mail.file_to_fetch() {
         return Some(error);
     }
+    // For a template that is not rendered yet, assume the largest output, tripled by quoted-printable.
     let parts = mail.parts.map_or(CONTENT_BYTES_MAX * 3, |parts| {
         parts.into_iter().map(encoded_text_bytes).sum()
     });
@@ -141,6 +143,7 @@ pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
     (parts.saturating_add(files) > MESSAGE_BYTES_MAX - FRAME_BYTES).then(|| MESSAGE_TOO_LARGE.at(&field(largest)))
 }
 
+/// The encoded size: every 57 bytes become a line of 76 characters and CRLF.
 const fn in_base64_lines(bytes: usize) -> usize {
     bytes.div_ceil(57).saturating_mul(78)
 }
@@ -152,14 +155,14 @@ fn encoded_text_bytes(text: &str) -> usize {
     in_base64_lines(text.len()).max(quoted.div_ceil(75).saturating_mul(78))
 }
 
-/// The first header that the service would refuse, or with which all of them together pass a limit.
+/// Returns the first header that the service would refuse, or that takes the total size or count over its limit.
 fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
     let (mut bytes, mut listed): (usize, usize) = if mail.has_unsubscribe_link {
         (ID_HEADER_BYTES + LINK_HEADERS_BYTES, 2)
     } else {
         (ID_HEADER_BYTES, 0)
     };
-    // The service takes any sender and reply addresses as members of its own.
+    // The sender and reply addresses are separate fields of the request, so they do not count as headers.
     let Head {
         from: _,
         reply_to: _,
@@ -181,7 +184,7 @@ fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
     })
 }
 
-/// What is wrong with one header, whose name is in lower case.
+/// Validates one header, whose name is in lower case.
 fn fault_of(name: &str, value: &str) -> Option<Fault> {
     let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
     let is_taken = match name.strip_prefix("x-") {

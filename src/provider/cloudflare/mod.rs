@@ -1,7 +1,8 @@
-//! Cloudflare Email Service: a Worker sends through a binding, without a key or another account.
+//! The provider for Cloudflare Email Service. The Worker sends through a binding, so no API key or other account is
+//! needed.
 //!
-//! It has no idempotency keys, so a mail that may have been accepted is never repeated, and it has no look-ups. Its
-//! events come through a queue and carry no id of ours.
+//! The service has no idempotency keys, so a request that may have been accepted is never repeated. Sent mails cannot
+//! be looked up. Events arrive through a queue, and do not carry Sealpost's mail id.
 //!
 //! Source: <https://developers.cloudflare.com/email-service/api/send-emails/workers-api/>.
 
@@ -40,7 +41,7 @@ const ID_HEADER: &str = "X-Sealpost-Id";
 #[derive(Clone, Copy, Debug)]
 pub struct Cloudflare;
 
-/// What the binding is given, in the order in which its fields are written.
+/// The argument of the binding's `send`. Fields are serialised in this order.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct BindingMessage<'a> {
@@ -172,14 +173,15 @@ impl Provider for Cloudflare {
             text,
             headers,
             message_id,
-            // As headers, the recipient could read them.
+            // Tags could only be sent as headers, which the recipient can read.
             tags: _,
             outbox_id,
             environment,
             attachments,
             date: _,
         } = message;
-        // The service sets that header itself, and Rails sends one with every mail.
+        // The service sets `Message-ID` itself. Drop the app's instead of rejecting it, because Rails sends one with
+        // every mail.
         let taken = headers
             .iter()
             .filter(|(name, _)| !name.eq_ignore_ascii_case(MESSAGE_ID));
@@ -229,8 +231,8 @@ impl Provider for Cloudflare {
         vec![responses::classify(response)]
     }
 
-    /// Cloudflare itself sends no webhooks. `POST /v1/receipts/cloudflare` is a released route all the same, and takes an event
-    /// that is signed as Resend's are.
+    /// Cloudflare sends no webhooks. `POST /v1/receipts/cloudflare` exists for compatibility, and accepts events signed
+    /// like Resend's.
     fn verify_webhook<'a>(
         &self,
         trust: Trust<'_>,

@@ -1,4 +1,5 @@
-//! What the binding gives or throws.
+//! Classifies the result or exception of Cloudflare's sending binding as accepted, refused, throttled, misconfigured,
+//! or ambiguous (the mail may have been sent).
 
 use core::time::Duration;
 
@@ -11,10 +12,10 @@ use crate::provider::BINDING_MISSING;
 use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
 use crate::provider::words::Words;
 
-/// The wait after a rate limit, which names none.
+/// The wait after a rate limit error, for which Cloudflare gives no retry time.
 const RATE_WAIT: Duration = Duration::from_secs(5);
 
-/// Classifies one answer.
+/// Classifies one response.
 pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     let body = match response {
         CallResult::TimedOut => return ambiguous(Code::TimedOut),
@@ -27,7 +28,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     let words = Words::of(text("message").unwrap_or_default());
     match (text("messageId").and_then(stored_message_id), code) {
         (Some(message_id), _) => ProviderResponse::Accepted { message_id },
-        // The other codes name the fault themselves.
+        // This code is generic, so only its message shows whether our account is at fault rather than the mail.
         (None, Some("E_VALIDATION_ERROR")) if words.may_be_about_us() && !words.blame_the_size() => {
             ProviderResponse::Unexplained {
                 code: Code::RefusalUnexplained,
@@ -39,8 +40,10 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     }
 }
 
-/// The code for an error that has none, where its sentence proves that nothing was taken. Miniflare refuses so what the binding's
-/// own lists of addresses exclude, and the runtime a service binding that has no `send`.
+/// Derives a code for an error without one, if its message proves that nothing was sent.
+///
+/// Miniflare throws "… not allowed" for addresses outside the binding's allow lists. The runtime throws the last
+/// message if the binding is a service binding without `send`.
 fn code_of(message: &str) -> Option<&'static str> {
     let is_not_allowed = |beginning| message.starts_with(beginning) && message.ends_with(" not allowed");
     if is_not_allowed("email to ") {
@@ -54,8 +57,8 @@ fn code_of(message: &str) -> Option<&'static str> {
     }
 }
 
-/// What an error means. Source: "Error codes" on the page that the parent module cites. Five codes that older copies of
-/// the page lack are known from public projects that met them.
+/// Classifies an error code. Source: "Error codes" on the page that the parent module cites. Five codes that older
+/// copies of the page lack come from public projects.
 fn thrown(code: &str) -> ProviderResponse {
     let refused = |code| ProviderResponse::Refused { code };
     let misconfigured = |code| ProviderResponse::Misconfigured { code };
@@ -83,7 +86,7 @@ fn thrown(code: &str) -> ProviderResponse {
             wait: QUOTA_WAIT,
         },
         "E_INTERNAL_SERVER_ERROR" => ambiguous(Code::InternalServerError),
-        // It is about this mail's recipients, but nothing says whether it was taken before it failed.
+        // Delivery to a recipient failed, but the error does not show whether the mail was accepted first.
         "E_DELIVERY_FAILED" => ambiguous(Code::UnclearDelivery),
         _ if code.starts_with("E_HEADER") => refused(Code::InvalidParameter),
         _ => ambiguous(Code::StatusUnexpected),

@@ -1,4 +1,4 @@
-//! What the binding is given, what its responses mean, and what its events say.
+//! Tests the Cloudflare provider: request encoding, header limits, classification of responses, and event parsing.
 
 use serde_json::{Value as Json, json};
 
@@ -34,7 +34,7 @@ fn a_request_has_the_fields_of_the_binding() {
         attachments: &[],
     };
     let body = build_request(&Cloudflare, &sender, &draft).unwrap();
-    // Tags are the provider's own business elsewhere; here they would be headers that the recipient can read.
+    // Tags are omitted, because they could only be sent as headers that the recipient can read.
     assert_eq!(
         serde_json::from_str::<Json>(&body).unwrap(),
         json!({
@@ -84,7 +84,7 @@ fn only_headers_that_it_takes_are_taken() {
 
 #[test]
 fn headers_leave_room_for_ours() {
-    // Sixteen lines of 1,000 bytes and one of 238: with our 146 they are 16 KB.
+    // Sixteen header lines of 1,000 bytes, one of 238, and the 146 reserved for `X-Sealpost-Id` make exactly 16 KB.
     let mut headers: BTreeMap<_, _> = (10..26)
         .map(|number| (format!("X-{number}"), "a".repeat(992)))
         .collect();

@@ -1,6 +1,8 @@
-//! A file's type, name and encoding, which for a text or an attached mail depend on its bytes.
+//! Writes an attachment's MIME headers and content. For text files and attached mails, the headers depend on the bytes
+//! (charset, calendar method, transfer encoding).
 //!
-//! The bytes of a stored file are at hand only when it is sent. So a change here changes requests that are frozen already.
+//! A large file's bytes are loaded only at send time, so this code runs then too. Changing it therefore also changes
+//! the mails whose requests are already stored.
 
 use std::borrow::Cow;
 
@@ -15,10 +17,10 @@ use crate::provider::file_types::{TYPE_DEFAULT, charset_of, type_of};
 
 /// Digits in a line of base64 (RFC 2045, section 6.8).
 const LINE_DIGITS: usize = 76;
-/// Bytes of a calendar's method; the longest has 14.
+/// The maximum length of an iCalendar `METHOD`. The longest standard one has 14 bytes.
 const METHOD_BYTES_MAX: usize = 32;
 
-/// What is known of a file without its bytes. It has no `Debug`, because it is personal data.
+/// The metadata from which an attachment's headers are written. It has no `Debug`, because it is personal data.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Label {
     /// In lower case, as are the parameters' keys.
@@ -28,7 +30,7 @@ pub(super) struct Label {
     is_inline: bool,
 }
 
-/// A stretch of a message.
+/// A section of the outgoing message: finished text, or a file that is encoded while it is sent.
 #[derive(Clone)]
 pub(super) enum Stretch<'a> {
     Text(String),
@@ -38,9 +40,11 @@ pub(super) enum Stretch<'a> {
 }
 
 impl Label {
-    /// Leaves out the caller's parameters that are malformed or repeated, or would give the file a second name.
+    /// Parses an attachment's content type. Malformed and repeated parameters are dropped, as is `name`, which would
+    /// compete with the file name.
     pub(super) fn of(file: &Attachment, is_inline: bool) -> Self {
-        // Not in `type_of`: a provider that writes the message itself might encode a file of this type.
+        // `.eml` is not handled in `type_of`, because a provider that builds the MIME itself might encode this type,
+        // which is not allowed.
         let is_mail = file.content_type.is_none() && file.file_name.to_ascii_lowercase().ends_with(".eml");
         let given = if is_mail { "message/rfc822" } else { type_of(file) };
         let (media_type, mut rest) = given.split_once(';').unwrap_or((given, ""));
@@ -72,17 +76,20 @@ impl Label {
         }
     }
 
-    /// Whether the file's bytes may give it another head than [`Self::head`].
+    /// Whether the file's headers depend on its bytes.
     pub(super) fn needs_bytes(&self) -> bool {
         self.is("text/") || self.is("message/")
     }
 
-    /// The last headers of a file in base64, with the empty line. `found` are parameters for which the caller's own come first.
+    /// Writes the headers of a base64 attachment and the empty line after them. `found` has detected parameters, which
+    /// are added unless the app gave them.
     pub(super) fn head(&self, found: &[(&str, Option<&str>)]) -> String {
-        // What has parts or headers of its own must not be encoded (RFC 2045, section 6.4), so it goes as mere bytes.
+        // Composite types must not be base64-encoded (RFC 2045, section 6.4), so they are sent as a generic binary
+        // file.
         let is_composite = self.is("multipart/") || self.is("message/");
         let media_type = if is_composite { TYPE_DEFAULT } else { &self.media_type };
-        // Then only its ending tells that it is a mail. That of a name in encoded words is not known.
+        // Only the extension then identifies an attached mail, so add `.eml`. A name ending in `?=` is already encoded,
+        // and its extension is unknown.
         let has_ending = [".eml", "?="]
             .iter()
             .any(|end| self.name.to_ascii_lowercase().ends_with(end));
@@ -94,7 +101,7 @@ impl Label {
         self.headers(&format!("{}{ending}", self.name), media_type, found) + "Content-Transfer-Encoding: base64\r\n\r\n"
     }
 
-    /// The last headers and the content of a file that [`Self::needs_bytes`].
+    /// Returns the headers and content of a file for which [`Self::needs_bytes`] is true.
     pub(super) fn with<'a>(&self, bytes: Cow<'a, Bytes>) -> [Stretch<'a>; 2] {
         if self.is("message/") && is_7bit_mail(&bytes) {
             let head = self.headers(&self.name, &self.media_type, &[]) + "Content-Transfer-Encoding: 7bit\r\n";
@@ -127,7 +134,7 @@ impl Label {
 }
 
 impl<'a> Stretch<'a> {
-    /// Its text in pieces, each made when it is asked for.
+    /// Generates the encoded text lazily, in chunks.
     pub(super) fn pieces(self) -> Box<dyn Iterator<Item = String> + 'a> {
         match self {
             Self::Text(text) => Box::new(core::iter::once(text)),
@@ -154,7 +161,8 @@ pub(super) fn in_lines(base64: &str) -> String {
     lines.flat_map(|line| [line, "\r\n"]).collect()
 }
 
-/// Whether a file begins with headers, and every server takes its lines as they are (RFC 2045, section 2.7).
+/// Whether a file is a mail that can be attached without encoding: it begins with headers and is 7bit data (RFC 2045,
+/// section 2.7).
 fn is_7bit_mail(bytes: &Bytes) -> bool {
     let start = String::from_utf8_lossy(bytes.pieces().next().unwrap_or_default());
     let is_name = |name: &str| !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_graphic());

@@ -1,7 +1,9 @@
-//! Writes headers in ASCII and in short lines, so that a mail program reads what was given.
+//! Encodes MIME header values as ASCII and folds them into short lines, so that mail clients decode exactly the
+//! original text.
 //!
-//! A subject or a name is encoded as a whole (RFC 2047), because some programs drop the spaces beside an encoded word. Elsewhere only
-//! the words that need it are, so that ids, links and addresses stay readable, also in a header that is unknown here.
+//! Non-ASCII text becomes RFC 2047 *encoded words* (`=?utf-8?B?…?=`). A subject or display name is encoded as a whole,
+//! because some clients drop the spaces beside an encoded word. Elsewhere only the words that need it are encoded, so
+//! that ids, links and addresses stay readable, even in unknown headers.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, STANDARD_NO_PAD};
@@ -10,17 +12,17 @@ use percent_encoding::{AsciiSet, CONTROLS, NON_ALPHANUMERIC, utf8_percent_encode
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::headers::{MESSAGE_ID, is_of_ids_or_links};
 
-/// Bytes of any line of a message (RFC 5322, section 2.1.1).
+/// The hard limit on a line's length (RFC 5322, section 2.1.1).
 pub(super) const LINE_BYTES_MAX: usize = 998;
-/// Bytes of a line that can be folded (RFC 2047, section 2).
+/// The length at which lines are folded where possible (RFC 2047, section 2).
 const FOLD_BYTES: usize = 76;
-/// Bytes of text that an encoded word has room for, however long the header's name is.
+/// The minimum capacity of an encoded word, however long the header's name is.
 const ENCODED_BYTES_MIN: usize = 12;
-/// Bytes of text in a section of a parameter. With three characters for each, it fits a line.
+/// The bytes in one RFC 2231 section of a parameter. It fits a line even if every byte is percent-encoded.
 const SECTION_BYTES: usize = 18;
 const ESCAPED_IN_PARAMETER: &AsciiSet = &NON_ALPHANUMERIC.remove(b'.').remove(b'-').remove(b'_');
 
-/// The subject, or a header that the caller has added.
+/// Writes the subject or a custom header, choosing the encoding by the header's name.
 pub(super) fn given(name: &str, value: &str) -> String {
     let lower = name.to_ascii_lowercase();
     let is_of_addresses = lower.ends_with("-to") && !lower.starts_with("x-");
@@ -30,7 +32,7 @@ pub(super) fn given(name: &str, value: &str) -> String {
         && !phrase.is_ascii()
         && !phrase.starts_with('"')
     {
-        // It has one name, whatever commas and brackets are in that.
+        // A `List-Id` has a single display name, so commas and brackets in it are ordinary text.
         format!(
             "{} {}",
             encoded(name, phrase.trim()),
@@ -102,7 +104,7 @@ const fn capacity(name: &str) -> usize {
     (LINE_BYTES_MAX - ": ".len()).saturating_sub(name.len())
 }
 
-/// Splits at each single space between two words. Only there do all readers undo a fold alike.
+/// Splits at single spaces between words, the only places where all mail clients unfold a line in the same way.
 fn words(text: &str) -> impl Iterator<Item = &str> {
     let triples = text.as_bytes().windows(3).zip(1..);
     let gaps = triples.filter(|(bytes, _)| matches!(bytes, [b'!'..=u8::MAX, b' ', b'!'..=u8::MAX]));
@@ -126,7 +128,8 @@ fn encoded(header: &str, text: &str) -> String {
     Vec::from_iter(chunks.map(|chunk| format!("=?utf-8?B?{}?=", STANDARD.encode(chunk)))).join(" ")
 }
 
-/// Whether a text is ASCII, and each `=?` in it opens a well-formed encoded word. Many libraries hand texts over like that.
+/// Whether a text needs no encoding: it is ASCII, and each `=?` opens a valid encoded word. Many libraries pass in text
+/// that is already encoded.
 fn is_ready(mut text: &str) -> bool {
     let is_ascii = text.is_ascii();
     while let Some((_, opened)) = text.split_once("=?") {
@@ -138,7 +141,7 @@ fn is_ready(mut text: &str) -> bool {
     is_ascii
 }
 
-/// What follows `charset?encoding?text?=`.
+/// Parses `charset?encoding?text?=` and returns the rest, or `None` if it is malformed.
 fn after_encoded_word(opened: &str) -> Option<&str> {
     let mut parts = opened.splitn(4, '?');
     let (charset, encoding, text) = (parts.next()?, parts.next()?, parts.next()?);
@@ -155,7 +158,7 @@ fn after_encoded_word(opened: &str) -> Option<&str> {
     parts.next()?.strip_prefix('=').filter(|_| is_charset && is_text)
 }
 
-/// Text in which every character counts, also a space at its ends, unless the caller has encoded it.
+/// Encodes a free-text value. Leading and trailing spaces are preserved, unless the app has already encoded the text.
 fn unstructured(name: &str, text: &str) -> String {
     let is_encoded = text.contains("=?") && is_ready(text);
     let words = Vec::from_iter(words(if is_encoded { text.trim() } else { text }));
@@ -163,10 +166,10 @@ fn unstructured(name: &str, text: &str) -> String {
     if words.iter().copied().all(fits) && (is_ready(text) || !text.contains("?=")) {
         return words.join(" ");
     }
-    // Services that read JSON from a header are known to take it only when it is encoded as a whole.
+    // Services that read JSON from a header are only known to accept it when it is encoded as a whole.
     let is_one_piece = name == "Subject" || text.starts_with('{');
     let stays = |word: &str| !is_one_piece && fits(word) && !word.contains("=?");
-    // Neighbours are encoded together, because readers drop the space between two encoded words.
+    // Adjacent words are encoded together, because decoders drop the space between two encoded words.
     let runs = words.chunk_by(|one, next| !stays(one) && !stays(next));
     let runs = runs.map(|run| match run {
         [word] if stays(word) => (*word).to_owned(),
@@ -175,7 +178,8 @@ fn unstructured(name: &str, text: &str) -> String {
     Vec::from_iter(runs).join(" ")
 }
 
-/// Ids, links or addresses, with names and comments. What is ASCII is taken to be in the header's own syntax.
+/// Encodes a list of ids, links or addresses, with names and comments. ASCII tokens are assumed to be valid, and are
+/// left unchanged.
 fn structured(name: &str, text: &str) -> String {
     let (mut ascii, mut rest) = (String::new(), text);
     while !rest.is_empty() {
@@ -219,7 +223,7 @@ fn token_bytes(text: &str) -> usize {
     bytes.or_else(next).unwrap_or(text.len())
 }
 
-/// A link, an address or an id, with its domain in Punycode and percent signs for the rest.
+/// Converts a link, address or id to ASCII: Punycode for the domain, and percent-encoding for the rest.
 fn ascii_id(id: &str) -> String {
     let link = url::Url::parse(id).map(String::from);
     link.or_else(|_| address::from_parts(id, None).map(|address| address.email))

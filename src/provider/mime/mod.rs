@@ -1,7 +1,8 @@
-//! A whole message in MIME, frozen with its envelope, for the providers that take one.
+//! Builds raw MIME messages for SES and SMTP.
 //!
-//! The frozen body is JSON. Its `parts` are MIME text or the base64 of a file, so that a stored file can be a reference
-//! as in any other request. The files are broken into lines only when the message is sent.
+//! A request is *frozen* (stored) before the first call, so that retries send the same message. The frozen body is JSON
+//! with the envelope and a list of `parts`, each either MIME text or a file's base64. Files are separate parts so that
+//! a large one can be a reference to R2. They are broken into lines only when the message is sent.
 
 mod file;
 mod header;
@@ -26,10 +27,10 @@ use crate::ports::CallResult;
 use crate::render::Message;
 use crate::render::message::REQUEST_BYTES_MAX;
 
-/// Bytes of a frozen body beside its parts and files, as a rule: envelope and headers.
+/// The allowance for the envelope and headers in a frozen body.
 const FRAME_BYTES: usize = 64 * 1024;
 
-/// What a health check has in the place of a mail's id and environment.
+/// The dummy mail id and environment of a health check.
 pub(super) const HEALTH_CHECK_ID: &str = "health-check";
 
 const TOO_LARGE: Fault = Fault::new(
@@ -55,8 +56,10 @@ pub(super) struct Frozen {
     #[serde(default)]
     headers: Map<String, Json>,
     parts: Vec<Part>,
-    /// One for each file. With the file's bytes, a label replaces the text before the file. A body without labels is sent as it
-    /// is, and a version that ignores them still sends a whole message.
+    /// One entry for each file; `Some` if the file's MIME headers depend on its bytes.
+    ///
+    /// At send time, those headers are regenerated from the label and replace the text part before the file. The parts
+    /// form a complete message without labels too, so older bodies and older Worker versions still work.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     labels: Vec<Option<Label>>,
 }
@@ -76,7 +79,7 @@ pub struct Mime<'a> {
     stretches: Vec<Stretch<'a>>,
 }
 
-/// The body that is frozen for a message.
+/// Encodes a message as a frozen body.
 pub(super) fn encode(message: &Message<'_>) -> serde_json::Result<String> {
     let emails = |role| message.recipients.of(role).map(|one| one.email.clone()).collect();
     let (parts, labels) = write::parts(message);
@@ -98,9 +101,9 @@ pub(super) fn encode(message: &Message<'_>) -> serde_json::Result<String> {
     })
 }
 
-/// The first field with which a mail could not be frozen or sent.
+/// Returns an error if an attachment is given as a URL, or if the frozen body would be too large.
 pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
-    // The shorter of base64 and quoted-printable, with line breaks and the escapes of JSON.
+    // Estimate the shorter of base64 and quoted-printable, with JSON escapes. A fourteenth is added for line breaks.
     let encoded = |text: &str| {
         let escaped = text
             .bytes()
@@ -112,7 +115,7 @@ pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
             .min(base64_len(text.len()));
         bytes.saturating_add(bytes / 14)
     };
-    // Larger files are in the store.
+    // Larger attachments are kept in R2, so they add nothing to the body.
     let files = Some(total_bytes(mail.attachments)).filter(|bytes| *bytes <= DATABASE_BYTES_MAX);
     let bytes: usize = mail
         .parts
@@ -141,8 +144,8 @@ pub(super) fn health_check(from: &str) -> String {
     serde_json::to_string(&frozen).unwrap_or_default()
 }
 
-/// SES has the same errors for a sender and for recipients that are not verified or not allowed, by its API and by SMTP. The
-/// addresses in them tell which.
+/// Reclassifies "unverified recipient" (the SES sandbox) as "unverified sender" if the error names the sender. SES uses
+/// the same errors for both, over its API and over SMTP.
 pub(super) fn sender_or_sandbox(
     classification: ProviderResponse,
     response: &CallResult,
@@ -166,7 +169,8 @@ fn names_sender(response: &CallResult, body: &str) -> bool {
         .replace("\\u003c", " ")
         .replace("\\u003e", " ");
     if let Some((_, rest)) = said.split_once("identity/") {
-        // An identity is an address or a domain. One above the sender's domain may as well be a recipient's.
+        // An SES identity is an address or a domain. A parent of the sender's domain does not count, because it could
+        // be a recipient's.
         let identity = rest
             .split([' ', '\'', '`', '"', '\\'])
             .next()
@@ -191,7 +195,8 @@ pub(super) fn summarize(body: &str) -> Vec<MailSummary> {
     vec![summary]
 }
 
-/// The added headers of a body that 0.4.0 has frozen. It has them only in its message, where they may be encoded.
+/// Reads the custom headers from the MIME text, where they may be encoded. Bodies frozen by 0.4.0 have no `headers`
+/// member.
 fn written_headers(members: &Map<String, Json>) -> Option<Vec<(String, String)>> {
     let start = members.get("parts")?.pointer("/0/text")?.as_str()?;
     let (head, _) = start.split_once("\r\nMIME-Version:")?;
@@ -205,7 +210,7 @@ fn written_headers(members: &Map<String, Json>) -> Option<Vec<(String, String)>>
 }
 
 impl<'a> Mime<'a> {
-    /// `None` unless [`encode`] has written the body.
+    /// Parses a frozen body and inserts its files. Returns `None` unless [`encode`] wrote the body.
     pub(super) fn of(body: Assembled<'a>) -> Option<Self> {
         let (text, files) = body.apart();
         let mut frozen: Frozen = serde_json::from_str(text).ok()?;
@@ -218,6 +223,7 @@ impl<'a> Mime<'a> {
                 }
                 Part::File(content) => content,
             };
+            // A leading NUL marks a reference to a stored file.
             let stored = if content.starts_with('\0') {
                 Some(Cow::Borrowed(files.next()?))
             } else {
@@ -241,7 +247,8 @@ impl<'a> Mime<'a> {
         Some(Self { frozen, stretches })
     }
 
-    /// The message in pieces, each made when it is asked for. Each begins at the start of a line or with a line break, and none with a dot.
+    /// Generates the message lazily in chunks. Each begins at the start of a line or with a line break, and never with
+    /// a dot, so SMTP can escape dots chunk by chunk.
     pub(super) fn pieces(&self) -> impl Iterator<Item = String> + use<'a> {
         self.stretches.clone().into_iter().flat_map(Stretch::pieces)
     }

@@ -1,4 +1,5 @@
-//! Lays a message out in MIME, with nothing from a clock or from chance. `mail-builder` encodes its texts.
+//! Builds a message's MIME structure for SES and SMTP. It uses no clock or randomness, so the same mail always gives
+//! the same bytes. The crate `mail-builder` encodes the text parts.
 
 use std::borrow::Cow;
 
@@ -14,7 +15,8 @@ use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
 use crate::render::{Message, inline};
 
-/// The message as texts with each file's base64 between them, and the files' labels in the same order.
+/// Returns the message as MIME text with the files' base64 in between. The second list has, for each file, the metadata
+/// for headers that must be rewritten at send time.
 pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<Label>>) {
     let Message {
         from,
@@ -28,7 +30,7 @@ pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<Label>>) {
         outbox_id,
         attachments,
         date,
-        // As headers, the recipient could read them.
+        // Tags could only be sent as headers, which the recipient can read.
         tags: _,
         environment: _,
     } = message;
@@ -49,7 +51,8 @@ pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<Label>>) {
     head.extend(headers.iter().map(|(name, value)| header::given(name, value)));
     head += "MIME-Version: 1.0\r\n";
 
-    // No text and no attached mail can contain its own hash, so none ends a part.
+    // The multipart boundary is a hash of the content. No content can contain its own hash, so it cannot end a part
+    // early.
     let texts = [html.as_deref(), text.as_deref(), Some(*outbox_id)];
     let hash = texts.into_iter().flatten().fold(Sha256::new(), Sha256::chain_update);
     let label = |file, is_shown| Some(Label::of(file, is_shown)).filter(Label::needs_bytes);
@@ -83,7 +86,7 @@ pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<Label>>) {
     )
 }
 
-/// A mailbox that has been checked before.
+/// Parses a mailbox that has already been validated.
 pub(super) fn mailbox(text: &str) -> Address {
     address::parse(text).unwrap_or_else(|_| Address {
         email: text.to_owned(),
@@ -91,7 +94,7 @@ pub(super) fn mailbox(text: &str) -> Address {
     })
 }
 
-/// A mailbox as its header has it, unfolded.
+/// Returns the encoded value of the `From` header, on one line.
 pub(super) fn sender(text: &str) -> String {
     match mailbox(text) {
         Address { email, name: None } => email,
@@ -99,7 +102,7 @@ pub(super) fn sender(text: &str) -> String {
     }
 }
 
-/// An only child stands for itself.
+/// Wraps the children in a `multipart/{kind}` container. A single child is returned without a container.
 fn multipart(kind: &str, mark: &str, mut children: Vec<Vec<Part>>) -> Vec<Part> {
     if children.len() < 2 {
         return children.pop().unwrap_or_default();
@@ -116,7 +119,7 @@ fn multipart(kind: &str, mark: &str, mut children: Vec<Vec<Part>>) -> Vec<Part> 
     parts
 }
 
-/// A carriage return by itself becomes a line break, because servers refuse it or take it for one.
+/// Encodes a text part. A bare carriage return becomes a line break, because servers reject it or treat it as one.
 fn text_part(content_type: &'static str, text: &str) -> Vec<Part> {
     let text = if text.contains('\r') {
         Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n"))
@@ -129,7 +132,7 @@ fn text_part(content_type: &'static str, text: &str) -> Vec<Part> {
 }
 
 fn file_part((file, is_shown): (&Attachment, bool)) -> Vec<Part> {
-    // Outlook takes any part with an id for inline, and does not list it.
+    // Outlook treats any part with a `Content-ID` as inline, and hides it from the list of attachments.
     let id = inline::id_of(file).filter(|_| is_shown);
     vec![
         Part::Text(

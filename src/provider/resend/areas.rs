@@ -1,6 +1,10 @@
-//! The areas of Resend's API beside sending, and which of their requests may be passed on with the account's key.
+//! Decides which requests to the rest of Resend's API (contacts, domains and so on) Sealpost may proxy for an app.
+//!
+//! Proxied requests use the account's API key, so the API is divided into *areas*, and an app may use only those listed
+//! after `resend=` in its rule. Paths that could escape their area are rejected.
 
-/// The areas that a rule may name. Each is the first segment of its paths, but for `receiving`, which is below `/emails`.
+/// The areas that an app can be granted. Each is the first segment of its paths, except `receiving`, which is below
+/// `/emails`.
 const AREAS: [&str; 13] = [
     "contacts",
     "audiences",
@@ -16,14 +20,14 @@ const AREAS: [&str; 13] = [
     "events",
     "inboxes",
 ];
-/// What a setting is told that names another.
+/// The error message for a setting that names an unknown area.
 pub const RULE: &str = "must have after resend= some of contacts, audiences, segments, topics, contact-properties, domains, templates, suppressions, receiving, broadcasts, automations, events, inboxes";
 
 /// Areas in which a change can make Resend send mail.
 const SENDING: [&str; 4] = ["broadcasts", "automations", "events", "inboxes"];
-/// Segments that mean the same in any area.
+/// Path segments that can make Resend send mail, in any area.
 const SENDING_STEPS: [&str; 4] = ["send", "test", "reply", "forward"];
-/// Areas that give access to the whole account, or show the bodies of all its mails.
+/// Areas that are never proxied, because they give access to the whole account or show the bodies of all its mails.
 const CLOSED: [&str; 4] = ["api-keys", "webhooks", "oauth", "logs"];
 
 /// The area of this name.
@@ -31,12 +35,12 @@ pub fn named(name: &str) -> Option<&'static str> {
     AREAS.into_iter().find(|area| *area == name)
 }
 
-/// What a path asks of Resend's account.
+/// Whether a path of Resend's API may be proxied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target<'a> {
-    /// Something that a rule can allow.
+    /// The path may be proxied for an app that is granted its area.
     Open(OpenPath<'a>),
-    /// Something that is never passed on.
+    /// The path is never proxied.
     Closed,
 }
 
@@ -71,8 +75,10 @@ impl<'a> Target<'a> {
 }
 
 impl OpenPath<'_> {
-    /// Whether a rule with these areas allows it. Resend has renamed audiences to segments, and SDKs take either path for the same
-    /// call. Older ones reach contacts below their audience.
+    /// Whether one of the granted `areas` covers this path.
+    ///
+    /// Resend renamed audiences to segments and SDKs use either path, so the two are equivalent. Older SDKs reach
+    /// contacts under `/audiences/ID/contacts`.
     pub fn is_among(&self, areas: &[&str]) -> bool {
         let is_list = |area: &str| matches!(area, "audiences" | "segments");
         let is_contact = is_list(self.area) && self.path.split('/').nth(2) == Some("contacts");
@@ -82,7 +88,7 @@ impl OpenPath<'_> {
         areas.iter().any(allows)
     }
 
-    /// Whether this method on it may make Resend send mail.
+    /// Whether a request with this method to this path may make Resend send mail.
     pub fn may_send(&self, method: &str) -> bool {
         let mut steps = self
             .path
@@ -92,16 +98,16 @@ impl OpenPath<'_> {
     }
 }
 
-/// A part of a URL without its percent-encoding. Bytes that are no UTF-8 become U+FFFD.
+/// Percent-decodes a part of a URL. Invalid UTF-8 becomes U+FFFD.
 pub(crate) fn percent_decoded(segment: &str) -> String {
-    // The decoder of forms would end a name at these, or read a space.
+    // The form decoder would treat `&` and `=` as separators, and `+` as a space.
     let escaped = segment.replace('&', "%26").replace('=', "%3D").replace('+', "%2B");
     form_urlencoded::parse(escaped.as_bytes())
         .map(|(name, _)| name)
         .collect()
 }
 
-/// Whether no server can take a decoded segment for several, for a step upwards, or for the end of the path.
+/// Whether a decoded segment is safe: no server could read it as several segments, as `..`, or as the end of the path.
 fn is_plain(segment: &str) -> bool {
     let is_odd = |character: char| character.is_control() || "/\\%;\u{fffd}".contains(character);
     !segment.contains(is_odd) && segment.starts_with(|first: char| !matches!(first, '.' | ' ' | '?' | '#'))

@@ -1,4 +1,5 @@
-//! The batch endpoint: it takes a JSON array of mails and answers with a list of ids.
+//! Builds requests for Resend's batch endpoint, and classifies its responses. The request is a JSON array of mails, and
+//! the response lists their ids.
 
 use std::collections::BTreeSet;
 
@@ -25,11 +26,11 @@ impl Batching for JsonArray {
     }
 }
 
-/// What the response to a batch request means for each of its mails, in their order.
+/// Classifies the response to a batch request for each of its mails, in order.
 ///
-/// An error applies to the whole batch, because the provider takes all or nothing. A success lists one id for each
-/// mail, in order. If that list has another length, no id is trusted. A mail is also ambiguous if its position has no
-/// usable id, or an id that occurs twice.
+/// An error applies to the whole batch, because Resend accepts all mails or none. A success lists one id for each mail.
+/// If that list has the wrong length, every mail is ambiguous (it may have been sent). So is a mail whose id is
+/// unusable or occurs twice.
 pub(super) fn classify_batch(response: &CallResult, mails: usize, now: Millis) -> Vec<ProviderResponse> {
     if let CallResult::Response { status, body, .. } = response
         && (200..=299).contains(status)
@@ -74,7 +75,7 @@ mod tests {
         }
     }
 
-    /// The ids that the mails got, `-` for none, `?` for anything else.
+    /// Returns each mail's id if it was accepted, `-` if it is ambiguous, and `?` otherwise.
     fn read(status: u16, body: &str, mails: usize) -> Vec<String> {
         classify_batch(&responded(status, body), mails, Millis::new(0))
             .into_iter()

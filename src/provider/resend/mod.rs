@@ -1,6 +1,7 @@
-//! Resend: `POST /emails` with an idempotency key, signed events, and reading back.
+//! The provider for Resend. It sends with `POST /emails` and an idempotency key, receives signed webhook events, and
+//! can look up sent mails.
 //!
-//! It compares whole bodies under one key, so the fields have a fixed order and maps are ordered.
+//! Resend requires a repeated key to come with the same body, so fields have a fixed order and maps are sorted.
 
 pub mod areas;
 mod batch;
@@ -33,7 +34,7 @@ use crate::mail::time::Millis;
 use crate::ports::{CallResult, LookUp, MailRequest};
 use crate::render::Message;
 
-/// Its name in settings and in the database.
+/// The provider's name in settings and in the database.
 pub const NAME: &str = "resend";
 
 /// The provider.
@@ -118,6 +119,7 @@ impl Provider for Resend {
     fn tolerance(&self) -> Option<Tolerance> {
         Some(Tolerance {
             provider: "Resend",
+            // In hundredths of a percent: 4% and 0.08%.
             bounces: 400,
             complaints: 8,
         })

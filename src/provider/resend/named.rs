@@ -1,14 +1,16 @@
-//! Finds the recipient that an event is about. That address may be suppressed, so it is never guessed.
+//! Finds which recipient a Resend event is about. A bounce or complaint can put that address on the suppression list,
+//! so the recipient is never guessed.
 
 use serde_json::{Map, Value as Json};
 
 use crate::mail::delivery::{EventKind, Named};
 use crate::mail::message::address::{self, Address};
 
-/// Recipients of one event that are looked at: as many as the provider takes on one mail.
+/// The maximum number of recipients read from an event, which is Resend's limit for one mail.
 pub(super) const RECIPIENTS_MAX: usize = 50;
 
-/// The recipients that `to` lists, or the one of several that the event's own detail mentions.
+/// Returns the only recipient in `to`. If there are several, returns the only one that the event's details mention, if
+/// any.
 pub(super) fn named(data: &Map<String, Json>, event_type: EventKind) -> Named {
     let mut list = Recipients::default();
     match data.get("to") {
@@ -41,10 +43,10 @@ pub(super) fn named(data: &Map<String, Json>, event_type: EventKind) -> Named {
     }
 }
 
-/// What `to` lists.
+/// The parsed entries of an event's `to`.
 #[derive(Default)]
 struct Recipients {
-    /// Each person once.
+    /// The valid addresses, without duplicates.
     readable: Vec<Address>,
     /// Whether some entry was unreadable, or beyond the limit.
     has_unread: bool,
@@ -62,7 +64,7 @@ impl Recipients {
                 }
                 Err(_) => self.has_unread = true,
             },
-            // `null` is no recipient, but any other value may stand for one.
+            // `null` is ignored, but any other value may represent a recipient.
             Json::Null => {}
             Json::Bool(_) | Json::Number(_) | Json::Array(_) | Json::Object(_) => self.has_unread = true,
         }
@@ -85,7 +87,7 @@ const fn detail_of(event_type: EventKind) -> Option<&'static str> {
     }
 }
 
-/// All texts in a value, names included.
+/// Collects all strings in a JSON value, including object keys.
 fn texts(value: &Json) -> Vec<&str> {
     let mut found = Vec::new();
     let mut left = vec![value];

@@ -1,55 +1,56 @@
-//! The table of answers that are not 2xx. The first matching line decides, so specific lines stand above general ones.
+//! The table that classifies Resend's error responses by status, error name and message. The first matching rule
+//! applies, so specific rules come before general ones.
 //!
-//! The provider's pages disagree on the status of a bad key (400, 401 or 403), hence the lines that look at the
-//! message. The sentences are compared in lower case.
+//! Resend's documentation disagrees with itself on the status for a bad API key (400, 401 or 403), so some rules match
+//! on the message. Messages are compared in lower case.
 
 use crate::mail::codes::provider::ProviderCode;
 use crate::provider::response::ThrottleKind;
 
-/// What a line of the table decides; waits are filled in when it is applied.
+/// The result of a rule. `classify` turns it into a `ProviderResponse` and adds the wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Classification {
-    /// The status or the name blames this mail. It is refused for good, unless the message speaks of our account.
+    /// The status or error name blames this mail. It is refused permanently, unless the message mentions our account.
     Refuse(ProviderCode),
-    /// Not taken. This mail is refused for good only if the message blames it.
+    /// The mail was not accepted. It is refused permanently only if the message blames it.
     NotTaken(ProviderCode),
-    /// This mail is refused, perhaps not for good.
+    /// This mail is refused, but a retry may succeed.
     Decline(ProviderCode),
     /// Our set-up is wrong, and a person must act.
     Misconfigured(ProviderCode),
-    /// A limit.
+    /// A rate limit or quota was exceeded.
     Throttle(ThrottleKind),
-    /// The first request with this key still runs.
+    /// An earlier request with this idempotency key is still running.
     InProgress,
-    /// The key was used with other bytes.
+    /// The idempotency key was already used with a different body.
     PayloadConflict,
     /// The mail may have been accepted.
     Ambiguous(ProviderCode),
 }
 
-/// One line of the table.
+/// One rule of the table. All its conditions must match.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Rule {
-    /// The first status of the line.
+    /// The lowest matching status.
     pub(crate) from: u16,
-    /// The last status of the line.
+    /// The highest matching status.
     pub(crate) to: u16,
-    /// The error's `name`, where the line asks for one.
+    /// The `name` that the error must have, if any.
     pub(crate) name: Option<&'static str>,
-    /// Words in the error's `message`, in lower case, where the line asks for some.
+    /// Lower-case text that the error's `message` must contain, if any.
     pub(crate) says: Option<&'static str>,
-    /// The line asks for a body that is a JSON object.
+    /// Whether the body must be a JSON object.
     pub(crate) readable: bool,
-    /// What it decides.
+    /// The result if the rule matches.
     pub(crate) classification: Classification,
 }
 
-/// A line for one status, whatever the body.
+/// Matches one status, with any body.
 const fn any(status: u16, classification: Classification) -> Rule {
     range(status, status, classification)
 }
 
-/// A line for a range of statuses, whatever the body.
+/// Matches a range of statuses, with any body.
 const fn range(from: u16, to: u16, classification: Classification) -> Rule {
     Rule {
         from,
@@ -61,7 +62,7 @@ const fn range(from: u16, to: u16, classification: Classification) -> Rule {
     }
 }
 
-/// A line for a status with a name.
+/// Matches a status and an error name.
 const fn named(status: u16, name: &'static str, classification: Classification) -> Rule {
     Rule {
         name: Some(name),
@@ -69,7 +70,7 @@ const fn named(status: u16, name: &'static str, classification: Classification) 
     }
 }
 
-/// A line for a status with words in the message, whatever the name.
+/// Matches a status and a part of the message.
 const fn says(status: u16, words: &'static str, classification: Classification) -> Rule {
     Rule {
         says: Some(words),
@@ -77,7 +78,7 @@ const fn says(status: u16, words: &'static str, classification: Classification) 
     }
 }
 
-/// A line for a range of statuses with a body that the provider's application wrote.
+/// Matches a range of statuses if the body is a JSON object, which shows that Resend wrote it rather than a proxy.
 const fn readable(from: u16, to: u16, classification: Classification) -> Rule {
     Rule {
         readable: true,
@@ -85,19 +86,21 @@ const fn readable(from: u16, to: u16, classification: Classification) -> Rule {
     }
 }
 
-/// The words with which the provider refuses a recipient of an account that may only send tests. They come under the
-/// same status and name as an unverified domain, and even mention verifying one, but some recipients are taken.
+/// The message for a recipient that a test-only account may not mail. The error has the same status and name as for an
+/// unverified domain, but here some recipients are still accepted.
 const TESTING_WORDS: &str = "only send testing emails to your own email address";
 
-/// The words of a refusal that follows from the request's bytes alone: an address that Resend takes from nobody, or a
-/// missing field. Only these say something about earlier calls. The error's name does not: `validation_error` is also
-/// about keys and domains, and `invalid_attachment` about a URL that may have worked before.
+/// Messages which show that the request itself is invalid, so that earlier calls with the same bytes cannot have been
+/// accepted either.
+///
+/// The error's name cannot show this: `validation_error` also covers keys and domains, and `invalid_attachment` covers
+/// a URL that may have worked before.
 pub(crate) const MALFORMED_WORDS: [&str; 9] = [
     "invalid `to` field",
     "invalid `cc` field",
     "invalid `bcc` field",
     "invalid `reply_to` field",
-    // A sender can also be invalid for this account only, so here the reason counts.
+    // A sender can also be invalid for this account only, so match the reason too.
     "invalid `from` field. the email address needs to follow",
     "missing `from` field",
     "missing `to` field",
@@ -110,11 +113,11 @@ use ProviderCode as Code;
 
 /// The table.
 pub(crate) static RULES: &[Rule] = &[
-    // A redirect means that our URL is wrong, and that nothing was taken.
+    // A redirect means that our URL is wrong, and that nothing was accepted.
     range(300, 399, Misconfigured(Code::EndpointWrong)),
-    // 400: the message shows a bad key, and the name a bad mail. An unreadable body proves nothing.
+    // 400: either the API key or the mail is invalid. An unreadable body proves nothing.
     says(400, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
-    // A key for one domain, and that domain is not verified: no sender would do.
+    // The API key is restricted to an unverified domain, so every sender would fail.
     says(
         400,
         "with your api key is not verified",
@@ -135,7 +138,7 @@ pub(crate) static RULES: &[Rule] = &[
     any(402, Misconfigured(Code::PaymentRequired)),
     // 403: our set-up.
     says(403, TESTING_WORDS, Misconfigured(Code::TestingRecipient)),
-    // A key for one domain, whatever the name: another sender is no more ours than one that is not verified.
+    // The API key is restricted to another domain. As with an unverified domain, other senders may still work.
     says(
         403,
         "not authorized to send emails from",
@@ -151,16 +154,16 @@ pub(crate) static RULES: &[Rule] = &[
     range(404, 405, Misconfigured(Code::EndpointWrong)),
     any(407, Misconfigured(Code::EndpointWrong)),
     any(408, Ambiguous(Code::RequestInterrupted)),
-    // 409: only the provider's own two names mean something; neither means "sent".
+    // 409: two idempotency errors are known. Neither proves that the mail was sent.
     named(409, "concurrent_idempotent_requests", InProgress),
     named(409, "invalid_idempotent_request", PayloadConflict),
-    // Somebody else works on what the request needs: it was not taken.
+    // Another request holds a lock, so this mail was not accepted.
     named(409, "resource_locked", Throttle(ThrottleKind::Rate)),
     any(409, Ambiguous(Code::ConflictUnknown)),
     any(410, Misconfigured(Code::EndpointWrong)),
     any(413, Refuse(Code::RequestTooLarge)),
     any(421, Ambiguous(Code::RequestInterrupted)),
-    // 422: only the application reads that far.
+    // 422: only Resend itself validates the body, so the mail was not accepted even if the response is unreadable.
     named(422, "invalid_attachment", Refuse(Code::InvalidAttachment)),
     named(422, "invalid_from_address", NotTaken(Code::InvalidFromAddress)),
     named(422, "invalid_access", NotTaken(Code::InvalidAccess)),
@@ -172,11 +175,11 @@ pub(crate) static RULES: &[Rule] = &[
     any(422, NotTaken(Code::Unprocessable)),
     named(423, "resource_locked", Throttle(ThrottleKind::Rate)),
     any(425, Ambiguous(Code::RequestInterrupted)),
-    // 429: the two quotas by name; everything else is the rate.
+    // 429: the two quotas have their own names; anything else is the rate limit.
     named(429, "daily_quota_exceeded", Throttle(ThrottleKind::Day)),
     named(429, "monthly_quota_exceeded", Throttle(ThrottleKind::Month)),
     any(429, Throttle(ThrottleKind::Rate)),
-    // Something about this mail looked wrong: the others go on.
+    // Resend found this mail suspicious. Other mails are unaffected.
     named(451, "security_error", Decline(Code::SecurityError)),
     any(451, NotTaken(Code::RequestRefused)),
     any(499, Ambiguous(Code::RequestInterrupted)),

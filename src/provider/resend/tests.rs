@@ -1,4 +1,5 @@
-//! The bytes of a request: exact, the same every time, and nothing in them that the draft does not say.
+//! Tests the encoding of requests to Resend: the bytes are exact and deterministic, and invalid input cannot inject
+//! headers.
 
 use proptest::prelude::*;
 use serde_json::{Value as Json, json};
@@ -22,7 +23,8 @@ fn sender() -> Sender {
     }
 }
 
-/// A letter with these stored members, which are not checked. It has ready content unless they have data.
+/// Builds a mail's content from stored JSON members, without validation. Adds a default recipient and, unless there is
+/// template `data`, a default subject and text.
 fn content(mut members: Json) -> MailContent {
     let has_data = members.get("data").is_some();
     let object = members.as_object_mut().unwrap();
@@ -143,7 +145,7 @@ fn the_senders_reply_address_is_the_default() {
 #[test]
 fn ready_content_obeys_the_rules_of_a_content() {
     let long = "a".repeat(PART_BYTES_MAX + 1);
-    // Within the letter's limit, but JSON spells each of these bytes with six.
+    // This is within the content limit, but JSON escapes each of these bytes as six.
     let escaped = "\u{1}".repeat(PART_BYTES_MAX / 2);
     for (content, error) in [
         (

@@ -1,7 +1,7 @@
-//! Reads the event within a message of SNS.
+//! Parses an SES delivery event, which arrives as a JSON string inside an SNS message. Identity notifications are
+//! accepted too; they have the same format, without tags.
 //!
-//! Source: <https://docs.aws.amazon.com/ses/latest/dg/event-publishing-retrieving-sns-contents.html>. The notifications of an identity
-//! have the same form, without tags.
+//! Source: <https://docs.aws.amazon.com/ses/latest/dg/event-publishing-retrieving-sns-contents.html>.
 
 use serde_json::Value as Json;
 
@@ -19,7 +19,7 @@ fn message(body: &[u8]) -> Option<String> {
     envelope.get("Message")?.as_str().map(str::to_owned)
 }
 
-/// What an event says.
+/// Parses an event. `environment` is this deployment's, so that events of other environments are recognised.
 pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     // The notices about the topic itself are plain text.
     let event: Json = serde_json::from_str(&message(body).unwrap_or_default()).unwrap_or_default();
@@ -32,6 +32,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         return Reading::OtherEnvironment;
     }
     let subtype = text("/bounce/bounceSubType").unwrap_or_default();
+    // `member` is the JSON object that describes the event, and `list` is its array of recipients, if it has one.
     let (event_type, member, list) = match kind {
         "Send" => (EventKind::Sent, "mail", ""),
         "Delivery" => (EventKind::Delivered, "delivery", "recipients"),
@@ -71,7 +72,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
             Some("Transient") => BounceKind::Transient,
             _ => BounceKind::Undetermined,
         }),
-        // An out-of-office reply has the subtype `General`, and no response of a mail server.
+        // An out-of-office reply also arrives as a bounce, with the subtype `General` and no diagnostic code.
         is_refusal: is_bounce && (subtype != "General" || listed.iter().any(|one| one.get("diagnosticCode").is_some())),
         at,
         message_id: message_id.to_owned(),
@@ -80,7 +81,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
             ([], 0) => Named::Nobody,
             ([one], 1) => Named::One(one.clone()),
             ([], _) => Named::Several,
-            // If the mailbox provider does not say who has complained, SES lists all recipients there.
+            // If the mailbox provider hides who complained, SES lists all recipients at that provider.
             _ if event_type == EventKind::Complained => Named::Several,
             _ => Named::Each(each),
         },
@@ -89,7 +90,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     })
 }
 
-/// What an event of this type says beyond that, for the app and for support.
+/// Extracts an event's details, such as a bounce message, for the app and for support.
 pub(super) fn details(body: &[u8], event_type: EventKind) -> Details {
     let pointers: &[_] = match event_type {
         EventKind::Bounced => &[

@@ -1,7 +1,7 @@
-//! Amazon SES, by `SendEmail` of its API v2 with the whole message in MIME.
+//! The provider for Amazon SES. It sends raw MIME messages with `SendEmail` of the API v2.
 //!
-//! It has no idempotency keys, so a mail that may have been accepted is never repeated, and it has no look-ups. Its events come from
-//! SNS and carry our tags.
+//! SES has no idempotency keys, so a request that may have been accepted is never repeated. Sent mails cannot be looked
+//! up. Events arrive through SNS, and carry our tags with the mail's id and environment.
 
 mod events;
 mod responses;
@@ -97,6 +97,7 @@ impl Provider for Ses {
     fn tolerance(&self) -> Option<Tolerance> {
         Some(Tolerance {
             provider: "Amazon SES",
+            // In hundredths of a percent: 5% and 0.1%.
             bounces: 500,
             complaints: 10,
         })
@@ -159,7 +160,8 @@ impl Provider for Ses {
         mime::health_check(from)
     }
 
-    /// The body is made twice, once for its hash, so that large files are never in memory in base64.
+    /// The body is streamed twice, first to hash it for the signature, so that a large file's base64 is never held in
+    /// memory.
     fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>> {
         let mail = Mime::of(request.body)?;
         let (mut hash, mut bytes) = (Sha256::new(), 0usize);
@@ -212,7 +214,8 @@ impl Provider for Ses {
     }
 }
 
-/// The request's JSON in pieces. SES puts `FromEmailAddress` in the place of the message's `From`, so it has the name too.
+/// Generates the request's JSON in chunks. SES replaces the message's `From` with `FromEmailAddress`, so that field
+/// includes the display name.
 fn body<'a>(access: &Access, mail: &Mime<'a>) -> Option<impl Iterator<Item = String> + use<'a>> {
     let frozen = &mail.frozen;
     let tag = |name: &str, value: &str| Some(json!({ "Name": name, "Value": tags::clean(value).ok()? }));

@@ -1,4 +1,5 @@
-//! What a response of SES means. Only an error that AWS has named proves that the mail was not taken.
+//! Classifies SES's response to a send. Only an AWS error name or a specific status proves that the mail was not
+//! accepted. Timeouts, 5xx and unreadable responses are ambiguous: the mail may have been sent.
 
 use core::time::Duration;
 
@@ -13,7 +14,7 @@ use crate::provider::words::Words;
 /// The wait after too many calls a second.
 const RATE_WAIT: Duration = Duration::from_secs(1);
 
-/// Classifies one answer.
+/// Classifies one response.
 pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     let ambiguous = |code| ProviderResponse::Ambiguous { code, wait: None };
     let (status, body) = match response {

@@ -1,4 +1,4 @@
-//! AWS Signature Version 4, for one POST without a query.
+//! Signs requests to SES with AWS Signature Version 4. Only a POST without a query string is supported.
 //!
 //! Source: <https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_sigv-create-signed-request.html>.
 
@@ -12,13 +12,13 @@ use crate::provider::Access;
 
 const ALGORITHM: &str = "AWS4-HMAC-SHA256";
 
-/// The headers of a request to this address whose body has this SHA-256, `authorization` among them.
+/// Returns the request's headers, including `authorization`. `body_hash` is the body's SHA-256 in hex.
 pub(super) fn headers(access: &Access, url: &str, body_hash: &str, now: Millis) -> Option<Vec<(&'static str, String)>> {
     let url = Url::parse(url).ok()?;
     let digits: String = now.to_string().chars().filter(char::is_ascii_digit).collect();
     let day = digits.get(..8)?;
     let time = format!("{day}T{}Z", digits.get(8..14)?);
-    // In the order of their names.
+    // The canonical request needs the headers sorted by name.
     let mut headers = vec![
         ("content-type", "application/json".to_owned()),
         ("host", url[Position::BeforeHost..Position::AfterPort].to_owned()),
@@ -41,6 +41,7 @@ pub(super) fn headers(access: &Access, url: &str, body_hash: &str, now: Millis) 
         scope.join("/"),
         hex::encode(Sha256::digest(request))
     );
+    // The four HMACs over the scope derive the signing key, and the fifth is the signature.
     let mut key = format!("AWS4{}", access.key).into_bytes();
     for text in scope.into_iter().chain([signed.as_str()]) {
         let mac = Hmac::<Sha256>::new_from_slice(&key).ok()?;

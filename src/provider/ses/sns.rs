@@ -1,7 +1,9 @@
-//! Whether a message comes from our topic at SNS.
+//! Verifies that a webhook request is an SNS message from the configured topic, through which SES delivers its events.
 //!
-//! Source: <https://docs.aws.amazon.com/sns/latest/dg/sns-verify-signature-of-message.html>. Anybody's topic has a valid signature, so
-//! the topic is compared too. The certificate is trusted because it comes over HTTPS from SNS's own host.
+//! SNS signs the messages of every AWS customer, so the topic is checked as well as the signature. The certificate is
+//! trusted because it is fetched over HTTPS from SNS's own host.
+//!
+//! Source: <https://docs.aws.amazon.com/sns/latest/dg/sns-verify-signature-of-message.html>.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -51,7 +53,7 @@ struct Envelope<'a> {
 }
 
 impl<'a> Envelope<'a> {
-    /// Reads a message that names our topic, and no address outside SNS.
+    /// Parses a message, and checks that it names our topic and that its URLs point to SNS (or to `SES_URL`, if set).
     fn of(access: Option<&Access>, body: &'a [u8]) -> Result<Self, WebhookRefusal> {
         let (access, topic) = access
             .and_then(|access| Some((access, access.other(TOPIC)?)))
@@ -64,7 +66,7 @@ impl<'a> Envelope<'a> {
                 .flatten();
             hosts.find_map(|host| Some(url.strip_prefix(host)?.strip_prefix('/')?.to_owned()))
         };
-        // With a query, the host's API could be made to repeat a certificate that the sender has chosen.
+        // Allow no query string: with one, an attacker could make the SNS API echo a certificate of their choice.
         let is_file = |path: String| {
             path.ends_with(".pem")
                 && path
@@ -81,7 +83,7 @@ impl<'a> Envelope<'a> {
         if is_ours { Ok(envelope) } else { Err(INVALID) }
     }
 
-    /// The bytes that are signed: each member that is there, with its name.
+    /// Builds the signed string: the name and value of each member that is present.
     fn signed(&self) -> String {
         let members = [
             ("Message", Some(self.message.as_str())),
@@ -119,7 +121,7 @@ pub(super) fn certificate_url(access: Option<&Access>, body: &[u8]) -> Result<St
     Envelope::of(access, body).map(|envelope| envelope.signing_cert_url)
 }
 
-/// A message's age is not checked: a repeated event changes nothing.
+/// Verifies a message's topic and signature. Its age is not checked, because a replayed event changes nothing.
 pub(super) fn verify<'a>(trust: Trust<'_>, body: &'a [u8]) -> Result<Verified<'a>, WebhookRefusal> {
     let envelope = Envelope::of(trust.access, body)?;
     envelope.is_signed_by(trust.certificate).ok_or(INVALID)?;
@@ -128,7 +130,8 @@ pub(super) fn verify<'a>(trust: Trust<'_>, body: &'a [u8]) -> Result<Verified<'a
     })
 }
 
-/// The notice that a subscription has ended has such an address too, and getting it would subscribe again.
+/// Returns the URL that confirms a new subscription. An unsubscribe notice has such a URL too, but fetching that one
+/// would subscribe again.
 pub(super) fn confirmation_url(body: &[u8]) -> Option<String> {
     let envelope: Envelope<'_> = serde_json::from_slice(body).ok()?;
     envelope

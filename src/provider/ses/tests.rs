@@ -1,4 +1,5 @@
-//! What SES's responses and events mean. `tests/providers/` holds the signatures against AWS's signer and a certificate.
+//! Tests the classification of SES responses, event parsing, and the check of SNS certificate URLs. Signatures are
+//! tested in `tests/providers/`, against AWS's own signer and a certificate.
 
 use serde_json::{Value as Json, json};
 

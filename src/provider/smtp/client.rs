@@ -1,4 +1,8 @@
-//! The dialogue for one mail: which connection it gets, and how long each part may take.
+//! The SMTP client. It gets a pooled connection for each mail, runs the SMTP dialogue, and applies the timeouts.
+//!
+//! A server can accept a mail only after the final dot that ends the message. Just before writing that dot, the client
+//! calls the caller's `Handover`, which records the attempt in the database or cancels it. After a crash before that
+//! point, the mail can safely be retried.
 
 use core::cell::Cell;
 use core::pin::pin;
@@ -16,7 +20,7 @@ use crate::ports::socket::Sockets;
 use crate::ports::{CallResult, Clock};
 use crate::provider::mime::Mime;
 
-/// How long a new connection may take while another one gets mails done.
+/// How long to wait for a new connection before abandoning it in favour of another that is completing mails.
 const OPENING_PATIENCE: Duration = Duration::from_secs(1);
 
 /// Sends mails to one server, several at once. Its connections stay open for the invocation's next mails.
@@ -28,10 +32,10 @@ pub struct Client<S: Sockets> {
     has_connected: Cell<bool>,
 }
 
-/// A connection that one mail has for itself.
+/// A connection in use by one mail, with its pool slot.
 type Held<'a, S> = (Slot<'a, Connection<S>>, Connection<S>);
 
-/// The handover of a call that stores nothing, with its wait for the last reply.
+/// A `Handover` that records nothing and always proceeds. The duration is the timeout for the final reply.
 struct Unrecorded(Duration);
 
 impl Handover for Unrecorded {
@@ -54,13 +58,14 @@ impl<S: Sockets> Client<S> {
         }
     }
 
-    /// A dialogue without a consumer to ask, such as a health check.
+    /// Runs a dialogue without recording an attempt, as for a health check.
     pub async fn send(&self, server: &Server, mail: &Mime<'_>, clock: &impl Clock, timeout: Duration) -> CallResult {
         self.send_in_dialogue(server, mail, clock, timeout, &Unrecorded(timeout))
             .await
     }
 
-    /// Offers a mail once. `timeout` limits all that comes before the handover, with the wait for a connection.
+    /// Makes one attempt to send a mail. `timeout` covers everything before the final dot, including the wait for a
+    /// connection; `handover` supplies the timeout for the final reply.
     pub async fn send_in_dialogue(
         &self,
         server: &Server,
@@ -88,7 +93,7 @@ impl<S: Sockets> Client<S> {
             },
             Some(Err(stop)) => Some(Err(stop)),
             None => {
-                // A new connection has hung while the others were busy.
+                // If a new connection hung while others work, report the server as busy rather than unreachable.
                 report.has_waited |= report.step == Step::Greeting && self.has_connected.get() && self.pool.size() > 0;
                 None
             }
@@ -107,8 +112,10 @@ impl<S: Sockets> Client<S> {
         report.into_response()
     }
 
-    /// Returns a connection on which the mail's sender is accepted. A new connection that fails says nothing about the server while
-    /// there are others: the mail waits for one of those.
+    /// Returns a connection on which `MAIL FROM` has succeeded.
+    ///
+    /// If a new connection fails while others are open, the server probably limits connections. The pool then shrinks,
+    /// and the mail waits for one of the others.
     async fn begin(
         &self,
         server: &Server,
@@ -122,7 +129,7 @@ impl<S: Sockets> Client<S> {
             let slot = pool.slot().await;
             report.step = Step::Sender;
             if let Some(mut idle) = pool.take_idle()
-                // The server may have closed it meanwhile, or allow no further mail on it.
+                // This fails if the server has closed the idle connection, or allows no more mails on it.
                 && idle.name_sender(mail).await.is_ok()
             {
                 return Ok((slot, idle));
@@ -140,6 +147,7 @@ impl<S: Sockets> Client<S> {
             };
             let stop = match before(another_works, open).await {
                 Some(Ok(connection)) => return Ok((slot, connection)),
+                // The server rejects this mail's sender or size, so another connection would not help.
                 Some(Err(Stop::Reply(reply)))
                     if report.step == Step::Sender && reply.code != 421 && !limits_connections(&reply) =>
                 {

@@ -1,4 +1,5 @@
-//! The commands on one connection to a mail server. Nothing here has a time limit.
+//! Runs the SMTP commands on one connection: greeting, TLS, login, envelope and message. Timeouts are applied by
+//! `client.rs`.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -10,28 +11,28 @@ use crate::ports::handover::Waited;
 use crate::ports::socket::{Broken, Security, Socket, Sockets};
 use crate::provider::mime::Mime;
 
-/// Bytes of a message that are worth a write of their own. A small write after another can wait for the server's delayed ACK.
+/// Message text is buffered up to this size, because consecutive small writes can stall on the server's delayed ACK.
 const WRITE_BYTES_MIN: usize = 16 * 1024;
 
 pub(super) struct Connection<S> {
     socket: S,
-    /// What has arrived and is not read yet.
+    /// Bytes received but not parsed yet.
     unread: Vec<u8>,
-    /// Whether the server wants to know a mail's size first.
+    /// Whether the server offers the SIZE extension.
     takes_size: bool,
     /// Whether the server offers PIPELINING (RFC 2920).
     takes_groups: bool,
-    /// Commands that were written in a group, and whose replies are not read yet.
+    /// The number of pipelined commands whose replies have not been read yet.
     written_ahead: usize,
     /// Whether a mail was begun and not accepted.
     is_in_transaction: bool,
 }
 
-/// Why a dialogue does not go on.
+/// Why a dialogue stopped early.
 pub(super) enum Stop {
     Reply(Reply),
     Broken,
-    /// The server can be reached, and not with TLS.
+    /// The server is reachable, but TLS is not offered or has failed.
     Insecure,
 }
 
@@ -42,7 +43,7 @@ impl From<Broken> for Stop {
 }
 
 impl<S: Socket> Connection<S> {
-    /// Connects and logs in.
+    /// Connects and logs in. `step` is kept up to date, so that the caller can report where a failure happened.
     pub(super) async fn open(
         sockets: &impl Sockets<Socket = S>,
         server: &Server,
@@ -52,7 +53,8 @@ impl<S: Socket> Connection<S> {
         *step = Step::Greeting;
         let connect = |security| sockets.connect(&server.host, server.port, security);
         let socket = match connect(server.security).await {
-            // Only a second connection tells a bad certificate from a server that is down. Nothing is written to it.
+            // Open a plain connection, only to distinguish a bad certificate from a server that is down. Nothing is
+            // written to it.
             Err(Broken) if server.security == Security::Tls => {
                 connect(Security::Plain).await?;
                 return Err(Stop::Insecure);
@@ -67,13 +69,14 @@ impl<S: Socket> Connection<S> {
             written_ahead: 0,
             is_in_transaction: false,
         };
+        // Here and in `command`, the number is the expected first digit of the reply code.
         expect(connection.reply().await?, 2)?;
         let hello = format!("EHLO {}", mail.frozen.from.rsplit('@').next().unwrap_or_default());
         let mut offer = connection.command(&hello, 2).await?;
         if server.security == Security::StartTls {
             offer.extension("STARTTLS").ok_or(Stop::Insecure)?;
             connection.command("STARTTLS", 2).await?;
-            // Whoever is on the way may have added replies to the plain text.
+            // Discard input from before the handshake, where an attacker could have injected replies.
             connection.unread.clear();
             connection.socket.start_tls().await.map_err(|_| Stop::Insecure)?;
             offer = connection.command(&hello, 2).await?;
@@ -97,7 +100,8 @@ impl<S: Socket> Connection<S> {
         Ok(connection)
     }
 
-    /// Begins a mail. A server that refuses it for its size does so here. Later it may just close the connection.
+    /// Starts a mail with `MAIL FROM`, and pipelines the next commands if possible. The size is announced so that the
+    /// server can reject a large mail here; later it might just disconnect.
     pub(super) async fn name_sender(&mut self, mail: &Mime<'_>) -> Result<Reply, Stop> {
         if self.is_in_transaction {
             self.reset().await?;
@@ -120,7 +124,8 @@ impl<S: Socket> Connection<S> {
         self.command(&sender, 2).await
     }
 
-    /// Names the recipients, and writes the message but for its end, which it returns. A health check stops before both.
+    /// Sends `RCPT TO`, `DATA` and the message, but holds back the last chunk with the final dot, and returns it for
+    /// `finish`. A health check has no recipients, and stops at once.
     pub(super) async fn offer(&mut self, mail: &Mime<'_>, waited: Waited, report: &mut Report) -> Result<String, Stop> {
         let mut all = recipients::of(&mail.frozen);
         if all.is_empty() {
@@ -147,14 +152,14 @@ impl<S: Socket> Connection<S> {
         self.command("DATA", 3).await?;
         let (mut rest, mut has_line_end) = (String::new(), true);
         for piece in mail.pieces().filter(|piece| !piece.is_empty()) {
-            // RFC 5321, section 4.5.2. No piece begins with a dot.
+            // Double each dot at the start of a line (RFC 5321, section 4.5.2). No chunk begins with a dot.
             rest.push_str(&piece.replace("\n.", "\n.."));
             has_line_end = piece.ends_with('\n');
             if rest.len() >= WRITE_BYTES_MIN {
                 self.socket.write(core::mem::take(&mut rest).as_bytes()).await?;
             }
         }
-        // A reply that is here already would be taken for the one to the dot.
+        // A premature reply would be mistaken for the reply to the final dot.
         if !self.unread.is_empty() {
             return Err(Stop::Broken);
         }
@@ -175,7 +180,7 @@ impl<S: Socket> Connection<S> {
 
     async fn reset(&mut self) -> Result<Reply, Stop> {
         for _ in 0..core::mem::take(&mut self.written_ahead) {
-            // Only a dot or a cut ends DATA.
+            // The server accepted a pipelined DATA, which can only be aborted by disconnecting.
             if self.reply().await?.code / 100 == 3 {
                 return Err(Stop::Broken);
             }
@@ -184,7 +189,7 @@ impl<S: Socket> Connection<S> {
         self.command("RSET", 2).await
     }
 
-    /// Sends a line unless it was written ahead, and expects a reply whose code begins with this digit.
+    /// Sends a command unless it was already pipelined, and expects a reply whose code begins with the digit `class`.
     async fn command(&mut self, line: &str, class: u16) -> Result<Reply, Stop> {
         match self.written_ahead.checked_sub(1) {
             Some(left) => self.written_ahead = left,

@@ -1,7 +1,8 @@
-//! Any mail server, by SMTP (RFC 5321).
+//! The provider for any mail server, over SMTP (RFC 5321).
 //!
-//! A server has taken a mail with its 250 after the final dot, and at no earlier point. It has no idempotency keys, so a mail whose
-//! last reply is lost is never repeated. It has no events and no look-ups either.
+//! A mail is accepted only by the server's 250 after the final dot, which ends the message. SMTP has no idempotency
+//! keys, so a mail is never repeated if that reply is lost. There are no delivery events, and sent mails cannot be
+//! looked up.
 
 mod client;
 mod connection;
@@ -63,6 +64,7 @@ impl Provider for Smtp {
         false
     }
 
+    /// SMTP has no events, so there is nothing to set up.
     fn is_heard(&self, _access: &Access, _ways: EventWays) -> bool {
         true
     }

@@ -1,22 +1,23 @@
-//! The connections of one invocation, and how many of them the server allows.
+//! The pool of SMTP connections for one Worker invocation. Mails wait in order for a slot, and reuse idle connections.
+//! The pool's limit shrinks when the server refuses further connections.
 
 use core::cell::{Cell, RefCell};
 use core::future::poll_fn;
 use core::task::{Poll, Waker};
 use std::rc::{Rc, Weak};
 
-/// Connections to the server. A Worker may have six, and the database needs one.
+/// The initial limit. A Worker may have six connections open, and the database needs one.
 const CONNECTIONS_MAX: usize = 5;
 
 pub(super) struct Pool<C> {
-    /// Connections between two mails.
+    /// Open connections that no mail is using.
     idle: RefCell<Vec<C>>,
     /// Connections that are in use or being opened.
     busy: Cell<usize>,
     limit: Cell<usize>,
-    /// How often a connection was left to the next mail.
+    /// How many times a connection has been returned for reuse. An increase shows that the server is responding.
     returns: Cell<usize>,
-    /// Those who wait for a slot, in the order in which they came. The entry of one who has left is dead.
+    /// The callers waiting for a slot, in order of arrival. An entry's `Rc` is dropped when its caller stops waiting.
     queue: RefCell<Vec<Weak<()>>>,
     waiting: RefCell<Vec<Waker>>,
 }
@@ -46,6 +47,7 @@ impl<C> Pool<C> {
         self.is_full_before(&Weak::new())
     }
 
+    /// Whether the busy connections and the callers queued ahead of `place` use up the limit.
     fn is_full_before(&self, place: &Weak<()>) -> bool {
         let mut queue = self.queue.borrow_mut();
         queue.retain(|other| other.strong_count() > 0);
@@ -83,13 +85,14 @@ impl<C> Pool<C> {
 }
 
 impl<C> Slot<'_, C> {
-    /// Leaves the connection to the next mail.
+    /// Returns the connection to the pool for reuse.
     pub(super) fn keep(self, connection: C) {
         self.0.idle.borrow_mut().push(connection);
         self.0.returns.set(self.0.returns().saturating_add(1));
     }
 
-    /// This connection was one too many: from now on the others must do.
+    /// Releases the slot of a connection that the server refused, and lowers the limit to the number of other
+    /// connections.
     pub(super) fn give_up(self) {
         let others = self.0.size().min(self.0.limit.get()).saturating_sub(1);
         self.0.limit.set(others.max(1));

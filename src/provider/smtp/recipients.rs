@@ -1,5 +1,7 @@
-//! Whether a mail goes on when a server has refused some of its recipients. Whoever is left out never gets it: another try would
-//! bring the others a second mail.
+//! Decides whether to send a mail anyway when the SMTP server has refused some of its recipients.
+//!
+//! A recipient who is left out never gets the mail, because a later attempt would send the others a duplicate. So if a
+//! refusal may be temporary, the whole mail is retried for a while first.
 
 use super::refusal::{about_us, is_final_for_the_recipient, may_be_ours};
 use super::reply::Reply;
@@ -10,12 +12,13 @@ use crate::provider::mime::Frozen;
 /// One address of the envelope.
 pub(super) struct Recipient<'a> {
     pub(super) email: &'a str,
+    /// Whether the address is in `cc` or `bcc` rather than `to`.
     pub(super) is_copy: bool,
-    /// The reply to its RCPT, unless that accepts it.
+    /// The server's reply to `RCPT TO`, if it refused this address.
     pub(super) refusal: Option<Reply>,
 }
 
-/// Each address of a mail once, with those in `to` first.
+/// Lists a mail's recipients without duplicates, those in `to` first.
 pub(super) fn of(mail: &Frozen) -> Vec<Recipient<'_>> {
     let mut all: Vec<Recipient<'_>> = Vec::new();
     for (place, email) in mail.to.iter().chain(&mail.cc).chain(&mail.bcc).enumerate() {
@@ -30,12 +33,14 @@ pub(super) fn of(mail: &Frozen) -> Vec<Recipient<'_>> {
     all
 }
 
-/// Whether a reply to RCPT holds the mail whatever the other recipients get.
+/// Whether a reply to `RCPT TO` stops the whole mail: it is a protocol error, concerns our account or the server, or
+/// limits the number of recipients.
 pub(super) fn holds_everybody(reply: &Reply) -> bool {
     reply.code < 400 || about_us(Step::Recipient, reply).is_some() || reply.words().say("too many recipients")
 }
 
-/// The reply for which nobody gets the mail now, once each RCPT is answered.
+/// Returns the refusal that stops this attempt, or `None` to send to the accepted recipients. `waited` is how long the
+/// mail has already been retried.
 pub(super) fn obstacle<'a>(all: &'a [Recipient<'_>], waited: Waited) -> Option<&'a Reply> {
     let last_accepted = all.iter().rposition(|one| one.refusal.is_none());
     let reaches_to = all.iter().any(|one| !one.is_copy && one.refusal.is_none());
@@ -44,9 +49,13 @@ pub(super) fn obstacle<'a>(all: &'a [Recipient<'_>], waited: Waited) -> Option<&
             .refusal
             .as_ref()
             .filter(|reply| !is_final_for_the_recipient(reply))?;
-        // A limit of our account may spare a local address, and may begin between two recipients.
+        // How long the mail must have waited before this recipient is left out. It waits longer for `to` than for a
+        // copy, and longer if our account may be the cause. Other accepted recipients do not rule that out: a sending
+        // limit may exempt local addresses, or be reached between two recipients.
         let needed = match (one.is_copy, may_be_ours(reply)) {
+            // Nobody was accepted, or this recipient is in `to` and only copies were accepted.
             _ if last_accepted.is_none() || !(one.is_copy || reaches_to) => return Some(reply),
+            // A permanent refusal followed by an accepted recipient is specific to this address.
             (_, false) if reply.is_permanent() && last_accepted > Some(place) => Waited::Briefly,
             (true, false) => Waited::Tries,
             (true, true) | (false, false) => Waited::Minutes,

@@ -1,4 +1,8 @@
-//! Whose fault a server's 4xx or 5xx is. Codes alone prove little: hosts say 552 of their quotas, and 5.2.2 of the sender's mailbox.
+//! Classifies an SMTP 4xx or 5xx reply by its cause: the recipient, the mail, our account or the server. A mail fails
+//! permanently only if the recipient or the mail is clearly at fault.
+//!
+//! Codes alone are unreliable: servers also use 552 for sending quotas, and 5.2.2 (mailbox full) for the sender's
+//! mailbox. So the reply's text is searched for keywords too, which are written here as `|`-separated lists.
 
 use core::time::Duration;
 
@@ -8,13 +12,13 @@ use crate::mail::codes::provider::ProviderCode as Code;
 use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
 use crate::provider::words::{LIMIT, Words};
 
-/// The response for a mail that has found the server busy with our other mails.
+/// The result when our other mails have used up the server's connections or rate limit.
 pub(super) const BUSY: ProviderResponse = ProviderResponse::Throttled {
     kind: ThrottleKind::Rate,
     wait: Duration::from_secs(1),
 };
 
-/// Further words with which a mail server speaks of us or of itself.
+/// SMTP-specific keywords which suggest that our side or the server is at fault.
 const US_OR_THE_SERVER: &str =
     "you|from |relay|helo|ptr |reverse|spf |dkim|dmarc|rbl |login|logged|activity|suspicion|temporar|later|internal";
 const NO_SUCH_USER: &str = "user unknown|unknown user|recipient unknown|unknown recipient|no such|not exist|doesn t exist|\
@@ -23,7 +27,7 @@ const GREYLISTING: &str = "greylist|graylist";
 const SENDER: &str =
     "sender address|sender identity|sender verif|sendasdenied|send as this|sending domain|from address";
 
-/// What a refusal means for the mail, if it is the one that ends the dialogue.
+/// Classifies the refusal that ended the dialogue at `step`.
 pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
     if let Some(response) = about_us(step, reply) {
         return response;
@@ -55,7 +59,8 @@ pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
     }
 }
 
-/// What a refusal means if it is about the server or our set-up. Where one mail could have caused it, it is only a guess.
+/// Classifies a refusal caused by the server or our configuration, and returns `None` for any other. If this mail could
+/// also be the cause, the result is `Unexplained`.
 pub(super) fn about_us(step: Step, reply: &Reply) -> Option<ProviderResponse> {
     let (words, status) = (reply.words(), reply.status().unwrap_or_default());
     let misconfigured = |code| ProviderResponse::Misconfigured { code };
@@ -74,13 +79,13 @@ pub(super) fn about_us(step: Step, reply: &Reply) -> Option<ProviderResponse> {
             kind: ThrottleKind::Day,
             wait: QUOTA_WAIT,
         },
-        // MAIL FROM has two things of the mail's own: its sender, and its size, for which a 452 has no room.
+        // A temporary error at MAIL FROM affects all mails, unless it concerns this mail's sender or its size (452).
         (Step::Sender, code @ ..500) if code != 452 && !names_sender => unavailable,
         (_, 421) => unexplained(Code::ServiceUnavailable),
         _ if words.say(LIMIT) => return None,
         (Step::Recipient, _) if denies_relay => misconfigured(Code::TestingRecipient),
         (_, ..500) => return None,
-        // These are the sentences of SES.
+        // The next three match the wording of Amazon SES.
         _ if words.say("identities failed") || reply.text.contains("identity/") => {
             misconfigured(Code::TestingRecipient)
         }
@@ -105,17 +110,18 @@ pub(super) fn limits_connections(reply: &Reply) -> bool {
         && words.say("too many|limit|exceed|maximum")
 }
 
-/// Of a reply to RCPT: whether it is shown to be about that address or its mailbox, for now or for good.
+/// Whether a reply to `RCPT TO`, temporary or permanent, is clearly about that address or its mailbox.
 fn is_about_the_recipient(reply: &Reply) -> bool {
     let words = reason(reply);
     let is_closed = words.say("full |quota|overquota|storage|disabled|inactive");
     let is_clear = |words: &Words| {
         !words.may_be_about_us() && !words.say(US_OR_THE_SERVER) && !words.say("send|spam|block|polic|denied")
     };
+    // Match the enhanced status code without its first digit: 1.x is a bad address, and 2.2 is a full mailbox.
     match reply.status().and_then(|status| status.get(2..)) {
-        // Exchange says "authentication required" of a group that takes no mail from outside.
+        // Exchange replies "authentication required" for a group that accepts no outside mail.
         _ if words.say("resolver rst") => true,
-        // RFC 7504: their domain takes no mail.
+        // RFC 7504: the recipient's domain accepts no mail.
         _ if reply.code == 556 => true,
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") if words.say(NO_SUCH_USER) => {
             is_clear(&words.without("you|account|verif"))
@@ -128,10 +134,10 @@ fn is_about_the_recipient(reply: &Reply) -> bool {
     }
 }
 
-/// Of a reply to RCPT: whether it gives a sign that the cause is with us or the server, and so may pass.
+/// Whether a reply to `RCPT TO` suggests that our side or the server is the cause, so that a later attempt may succeed.
 pub(super) fn may_be_ours(reply: &Reply) -> bool {
     let words = match reply.status().and_then(|status| status.get(2..)) {
-        // Beside a status of the recipient's address or mailbox, these words are expected.
+        // Ignore keywords that are normal in a reply about the recipient's address or mailbox.
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => reason(reply).without("you|from|account|verif"),
         Some("2.1" | "2.2") => reason(reply).without("quota|exceed"),
         _ => reply.words(),
@@ -139,7 +145,7 @@ pub(super) fn may_be_ours(reply: &Reply) -> bool {
     words.may_be_about_us() || words.say(US_OR_THE_SERVER) || words.say(GREYLISTING)
 }
 
-/// A refusal's words, without those by which any 4xx asks to come back.
+/// Returns a reply's words. For a 4xx, "temporary" and "later" are removed, because they do not indicate a cause.
 fn reason(reply: &Reply) -> Words {
     if reply.is_permanent() {
         reply.words()
@@ -148,12 +154,13 @@ fn reason(reply: &Reply) -> Words {
     }
 }
 
-/// Of a reply to RCPT: whether it is shown that this recipient cannot get the mail.
+/// Whether a reply to `RCPT TO` proves that this recipient can never get the mail.
 pub(super) fn is_final_for_the_recipient(reply: &Reply) -> bool {
     reply.is_permanent() && is_about_the_recipient(reply) && about_us(Step::Recipient, reply).is_none()
 }
 
-/// Of a reply to RCPT: whether the address does not exist. It is suppressed for that, so a refusal by policy must never count.
+/// Whether a reply to `RCPT TO` proves that the address does not exist. The address is then suppressed, so a refusal by
+/// policy must never count.
 pub(super) fn denies_the_recipient(reply: &Reply) -> bool {
     is_final_for_the_recipient(reply)
         && match reply.status() {

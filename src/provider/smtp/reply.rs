@@ -1,28 +1,28 @@
-//! A server's replies, and how they are read.
+//! Parses an SMTP server's replies, including multi-line replies, EHLO extensions and enhanced status codes.
 
 use serde::{Deserialize, Serialize};
 
 use crate::provider::words::Words;
 
-/// Bytes of one reply. A real one has less than a thousand.
+/// The maximum size of one reply. Real replies have less than a thousand bytes.
 pub(super) const REPLY_BYTES_MAX: usize = 32 * 1024;
 
 /// One reply. It has no `Debug`, because its text may quote an address.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Reply {
-    /// Its three digits; 0 for none.
+    /// The three-digit reply code, or 0 if no reply arrived.
     pub(super) code: u16,
     /// Its lines without their codes.
     pub(super) text: String,
 }
 
-/// What the bytes from a server begin with.
+/// The result of parsing the start of the received bytes.
 pub(super) enum Read {
-    /// A reply of this many bytes.
+    /// A complete reply, and its length in bytes.
     Whole(Reply, usize),
-    /// The start of one, perhaps.
+    /// More bytes are needed.
     Partial,
-    /// Something else.
+    /// The bytes are not an SMTP reply.
     Garbled,
 }
 
@@ -58,7 +58,7 @@ impl Reply {
         self.code / 100 == 5
     }
 
-    /// Of a reply to EHLO: the parameters of an extension, in upper case, if it is offered.
+    /// Looks up an extension in a reply to EHLO. Returns its parameters in upper case, or `None` if it is not offered.
     pub(super) fn extension(&self, name: &str) -> Option<String> {
         let mut lines = self
             .text

@@ -1,4 +1,7 @@
-//! What the end of a dialogue means for the mail.
+//! Classifies the outcome of an SMTP dialogue, from the client's `Report` of the last step and reply.
+//!
+//! A server can accept a mail only after the final dot that ends the message. So a lost reply to that dot is ambiguous
+//! (the mail may have been sent), while any earlier failure means that it was not sent.
 
 use serde::{Deserialize, Serialize};
 
@@ -10,7 +13,7 @@ use crate::ports::CallResult;
 use crate::provider::mime::HEALTH_CHECK_ID;
 use crate::provider::response::{ProviderResponse, RefusedRecipient};
 
-/// Characters of the server's own name for a mail that become part of the message id.
+/// The maximum length of a server's queue id that is included in the message id.
 const QUEUE_ID_CHARS_MAX: usize = 60;
 
 /// A step of the dialogue.
@@ -29,19 +32,20 @@ pub(super) enum Step {
     End,
 }
 
-/// Where and how a dialogue has ended. It is the body of the response.
+/// Where and how a dialogue ended. It is passed as the JSON body of a `CallResult`, so that SMTP has the same interface
+/// as the HTTP providers.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct Report {
     /// The mail's id.
     pub(super) id: String,
     pub(super) step: Step,
-    /// The reply at that step; without a code if there was none.
+    /// The reply at that step. Its code is 0 if none arrived.
     pub(super) reply: Reply,
     /// The recipients that were not accepted, each with its reply.
     pub(super) refused: Vec<(String, Reply)>,
     #[serde(default)]
     pub(super) has_timed_out: bool,
-    /// Whether a part of the mail's time went into waiting for a connection.
+    /// Whether part of the timeout was spent waiting for a connection.
     #[serde(default)]
     pub(super) has_waited: bool,
     /// Whether the server has accepted somebody in `to`.
@@ -50,7 +54,8 @@ pub(super) struct Report {
 }
 
 impl Report {
-    /// Whether the server has given a reply that fits, and waits for the next command.
+    /// Whether the connection can be reused: the server ended with a success or a refusal other than 421 (closing), and
+    /// awaits the next command.
     pub(super) fn is_in_step(&self) -> bool {
         matches!((self.step, self.reply.code), (Step::Sender | Step::End, 200..=299) | (_, 400..=420 | 422..))
     }
@@ -71,7 +76,7 @@ impl Report {
     }
 }
 
-/// Classifies one answer.
+/// Classifies the outcome of one dialogue.
 pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     let ambiguous = |code| ProviderResponse::Ambiguous { code, wait: None };
     let Some(Report {
@@ -99,11 +104,12 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         (Step::Login, 200..=399) => ProviderResponse::Misconfigured {
             code: Code::Unauthorized,
         },
-        // The good end of a health check.
+        // A successful health check stops after MAIL FROM. Report it as the HTTP providers do: refused for lack of a
+        // recipient.
         (Step::Sender, 200..=299) => ProviderResponse::Refused {
             code: Code::MissingRequiredField,
         },
-        // It may be this mail's recipient or size that ends each connection.
+        // This mail's recipient or size may be what breaks the connection, so do not report the server as down.
         (Step::Recipient | Step::Content, ..400) => ProviderResponse::Unexplained {
             code: Code::Unreachable,
         },
@@ -120,7 +126,8 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         (&ProviderResponse::Unexplained { code }, Step::Sender) if id == HEALTH_CHECK_ID => {
             ProviderResponse::Unavailable { code }
         }
-        // The account works, so one address that stands in every mail pauses nothing, and fails the mail for nobody else.
+        // The server accepted another recipient, so the account works. Retry only this mail: one bad address, such as a
+        // `bcc` on every mail, must neither pause sending nor fail the mail for the others.
         (ProviderResponse::Unexplained { .. } | ProviderResponse::Refused { .. }, Step::Recipient)
             if reaches_to && reply.code >= 400 && refusal::about_us(step, &reply).is_none() =>
         {
@@ -132,7 +139,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     }
 }
 
-/// Those without whom the mail may have gone out. If it has not, those who are refused for good.
+/// Returns every refused recipient if the mail may have been sent. Otherwise returns only the permanently refused ones.
 pub(super) fn refused_recipients(response: &CallResult) -> Vec<RefusedRecipient> {
     let report = Report::of(response).unwrap_or_default();
     let may_be_taken = report.step == Step::End && report.reply.code < 400;
@@ -150,7 +157,8 @@ pub(super) fn refused_recipients(response: &CallResult) -> Vec<RefusedRecipient>
     each.collect()
 }
 
-/// The replies that refuse the mail or one of its recipients, each on a line. One to the login is left out: it may quote the password.
+/// Returns the replies that refused the mail or a recipient, one per line. A reply to the login is omitted, because it
+/// may quote the password.
 pub(super) fn refusing_replies(response: &CallResult) -> Option<String> {
     let Report {
         step, reply, refused, ..
@@ -163,7 +171,8 @@ pub(super) fn refusing_replies(response: &CallResult) -> Option<String> {
     (!lines.is_empty()).then(|| lines.join("\n"))
 }
 
-/// Our id, and the server's if its reply ends with one. A server's own ids repeat, so they are not enough.
+/// Builds the message id from our mail id and, if the reply ends with one, the server's queue id. Queue ids alone are
+/// not unique.
 fn message_id(id: &str, reply: &Reply) -> String {
     let word = reply.text.split([' ', '=', '\n']).next_back().unwrap_or_default();
     let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || b"_-".contains(&byte);

@@ -1,4 +1,5 @@
-//! The setting `SMTP_URL`.
+//! Parses the setting `SMTP_URL` into a host, port, TLS mode and login. Only a server on this machine may be used
+//! without TLS.
 
 use percent_encoding::percent_decode_str;
 use url::Url;
@@ -30,7 +31,8 @@ impl Server {
             ("smtp", None | Some("starttls")) => (Security::StartTls, 587),
             _ => return Err(FORM),
         };
-        // A slash or a hash in the password ends the host early, and a part of the password would be taken for it.
+        // An unescaped `/` or `#` in the password ends the host early, so part of the login would be mistaken for the
+        // host.
         if !matches!(url.path(), "" | "/") || url.fragment().is_some() || host.is_empty() || host.contains('%') {
             return Err(FORM);
         }

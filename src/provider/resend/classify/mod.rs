@@ -1,15 +1,13 @@
-//! What a response of Resend means. The first matching line of the table in `rules.rs` decides.
+//! Classifies Resend's response to a send, using the table in `rules.rs`. The principles are:
 //!
-//! Three questions are kept apart: may the provider have taken the mail, is it this mail's fault, and would the same
-//! bytes do better later. Two rules answer most of them:
+//! - A mail is refused permanently only if the error's name or message blames it, or the status is 413. Any other JSON
+//!   error, and the statuses 422 and 451, prove only that the mail was not accepted.
+//! - An unlisted 4xx with a proxy's page or an incomplete body proves nothing. The request is retried with the same
+//!   idempotency key, which is safe and reveals the reason.
+//! - A mail is accepted only if the response has a message id. A 2xx without one is retried with the same key, and
+//!   Resend then returns the original id.
 //!
-//! - A refusal for good needs a name or a message that blames this mail, or the status 413. Any other JSON object, and
-//!   the statuses 422 and 451, prove only that the mail was not taken. Another 4xx with a page of a proxy, or with a body
-//!   that never arrived whole, proves nothing: it is repeated under the same key, which costs nothing and brings the reason.
-//! - Only a message id is an acceptance. A 2xx without one is repeated under the same key; the provider then gives
-//!   the first response's id.
-//!
-//! Names and messages of the provider are compared and then forgotten: what is kept is a [`ProviderCode`].
+//! The result contains only a [`ProviderCode`], never Resend's own error name or message.
 
 use core::time::Duration;
 
@@ -24,14 +22,14 @@ use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
 use crate::provider::retry_after;
 use crate::provider::words::Words;
 
-/// The wait after a rate limit that names none: the provider counts by the second.
+/// The wait after a rate limit error without `Retry-After`. Resend's limit is per second.
 pub const RATE_WAIT_DEFAULT: Duration = Duration::from_secs(1);
-/// The wait after "the first request with this key still runs": longer than a call takes as a rule.
+/// The default wait while an earlier request with the same key is still running. Most calls finish within it.
 pub const IN_PROGRESS_WAIT_DEFAULT: Duration = Duration::from_secs(5);
-/// How much of an error's message is looked at, in bytes: the sentences we know are shorter.
+/// How many bytes of an error's message are examined. All known messages are shorter.
 const MESSAGE_BYTES_MAX: usize = 1024;
 
-/// Classifies one answer. `now` serves to read dates.
+/// Classifies one response. `now` converts a date in `Retry-After` into a wait.
 pub fn classify(response: &CallResult, now: Millis) -> ProviderResponse {
     match response {
         CallResult::TimedOut => ambiguous(ProviderCode::TimedOut),
@@ -65,7 +63,7 @@ pub fn classify(response: &CallResult, now: Millis) -> ProviderResponse {
     }
 }
 
-/// What an error body says, as far as the table asks.
+/// The parts of an error body that the rules match on.
 #[derive(Debug, Default)]
 struct ErrorBody<'a> {
     /// The body is a JSON object: the provider's application wrote it.
@@ -91,7 +89,7 @@ impl<'a> ErrorBody<'a> {
     }
 }
 
-/// The first line of the table that fits, with its number.
+/// Returns the first matching rule, with its index.
 fn first_rule(status: u16, body: &ErrorBody<'_>) -> Option<(usize, &'static Rule)> {
     RULES.iter().enumerate().find(|(_, rule)| {
         (rule.from..=rule.to).contains(&status)
@@ -101,7 +99,7 @@ fn first_rule(status: u16, body: &ErrorBody<'_>) -> Option<(usize, &'static Rule
     })
 }
 
-/// Whether a refusal is one of Resend's check of the fields, which looks at nothing but the request.
+/// Whether the error comes from Resend's field validation, which depends only on the request.
 fn is_malformed(status: u16, body: &ErrorBody<'_>) -> bool {
     matches!(status, 400 | 422) && MALFORMED_WORDS.iter().any(|words| body.message.contains(words))
 }
@@ -132,7 +130,7 @@ fn apply(classification: Classification, words: &Words, asked: Option<Duration>)
     }
 }
 
-/// What a limit makes of the wait that was asked for.
+/// Chooses the wait. `Retry-After` is ignored for quotas, because it may refer to the rate limit.
 fn throttle_wait(kind: ThrottleKind, asked: Option<Duration>) -> Duration {
     match kind {
         ThrottleKind::Rate => asked.unwrap_or(RATE_WAIT_DEFAULT),

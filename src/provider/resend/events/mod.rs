@@ -1,13 +1,11 @@
-//! Reads an event's body.
+//! Parses the body of a Resend webhook event, after its signature has been verified.
 //!
-//! The signature has been checked, so the writer is the provider; what may still be strange is the shape, because the
-//! provider adds members, leaves some out and changes their form without a version. So everything that is not asked
-//! for is skipped, and a member of an unexpected form counts as one that is not there. Two things are never guessed:
-//! when something happened, and to whom.
+//! Resend adds, omits and changes members without versioning, so parsing is lenient: unknown members are ignored, and a
+//! member of an unexpected type counts as missing. The event's time and recipient are never guessed.
 //!
-//! The body is read by `serde_json` alone and not by [`crate::mail::json`]: that reader refuses a name that stands
-//! twice, a deep value or a long number anywhere, which is right for what a caller means to say and wrong for members
-//! that nobody here looks at. Size is bounded by [`BODY_BYTES_MAX`], depth by `serde_json`'s own limit of 128 levels.
+//! This uses plain `serde_json`. The strict parser for apps' requests ([`crate::mail::json`]) would reject duplicate
+//! names, deep nesting or long numbers even in ignored members. Size is bounded by [`BODY_BYTES_MAX`], and depth by
+//! `serde_json`'s limit of 128 levels.
 
 use serde_json::{Map, Value as Json};
 
@@ -19,21 +17,20 @@ use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
 use crate::provider::webhook::{ForeignEvent, UnlabelledMail};
 
-/// Longest body that is read, in bytes. A real one has a few thousand: addresses, a subject, tags, headers. Read into
-/// memory, small values take many times their bytes.
+/// The maximum body size. A real event has a few kilobytes, and parsed JSON can need many times its size in memory.
 pub(super) const BODY_BYTES_MAX: usize = 512 * 1024;
 /// Tags of one event that are looked at; a mail has at most 75.
 const TAGS_LOOKED_AT_MAX: usize = 100;
 /// Headers of one event that are looked at; a mail of ours has few.
 const HEADERS_LOOKED_AT_MAX: usize = 100;
 
-/// What the events about a mail begin with.
+/// The prefix of event types that concern a mail.
 const MAIL_PREFIX: &str = "email.";
-/// What the events about anything but a mail begin with.
+/// The prefixes of event types that do not concern a mail.
 const OTHER_PREFIXES: [&str; 3] = ["contact.", "domain.", "suppression."];
-/// A mail that somebody sent to us.
+/// The event type for an inbound mail.
 const RECEIVED: &str = "email.received";
-/// The header that names a mail for good (RFC 5322, section 3.6.4).
+/// The header with a mail's unique id (RFC 5322, section 3.6.4). Ours contains the mail's id and environment.
 const MESSAGE_ID_HEADER: &str = "message-id";
 
 const UNREADABLE: Reading = Reading::NotUnderstood("receipt_unreadable");
@@ -41,8 +38,8 @@ const TYPE_UNKNOWN: Reading = Reading::NotUnderstood("receipt_type_unknown");
 const TIME_INVALID: Reading = Reading::NotUnderstood("receipt_time_invalid");
 const WITHOUT_MAIL: Reading = Reading::NotUnderstood("receipt_without_mail");
 
-/// What an event says. `environment` is the one this program sends for: the provider tells every environment of one
-/// account about the mails of all.
+/// Parses an event. `environment` is this deployment's; it is needed because deployments that share a Resend account
+/// receive each other's events.
 pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     if body.len() > BODY_BYTES_MAX {
         return UNREADABLE;
@@ -73,7 +70,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         .or_else(|| header.map(|(id, _)| id.to_owned()));
     let is_ours = tagged_id.is_some() || tag(data, ENVIRONMENT_TAG).is_some();
     let Some(event_type) = kind.strip_prefix(MAIL_PREFIX).and_then(event_type_of) else {
-        // A new event type about other programs' mails on the account must not fill the list of unreadable input.
+        // Ignore an unknown event type about another program's mail, so that such events do not fill the quarantine.
         return if is_ours { TYPE_UNKNOWN } else { Reading::NotAboutAMail };
     };
     let Some(at) = event.get("created_at").and_then(Json::as_str).and_then(event_time) else {
@@ -112,7 +109,8 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     })
 }
 
-/// What an event without a label of any Sealpost is about. A mail that we receive may quote anything, and is never ours.
+/// Parses an event that has no Sealpost tag or `Message-ID`; returns `None` for the others. An inbound mail's headers
+/// are not checked, because its sender controls them.
 pub(super) fn foreign(body: &[u8]) -> Option<ForeignEvent> {
     let event: Json = serde_json::from_slice(body).ok()?;
     let event_type = event.get("type")?.as_str()?;
@@ -139,13 +137,14 @@ pub(super) fn foreign(body: &[u8]) -> Option<ForeignEvent> {
     })
 }
 
-/// Whether a mail has a tag or the `Message-ID` of any Sealpost. Other programs write such headers too, but not with our kinds of id.
+/// Whether a mail has a tag or `Message-ID` from any Sealpost deployment. Other programs write similar headers, so the
+/// id's format is checked too.
 fn has_label(data: &Map<String, Json>) -> bool {
     let names = header(data, MESSAGE_ID_HEADER).and_then(message_id_names);
     tag(data, OUTBOX_ID_TAG).or(tag(data, ENVIRONMENT_TAG)).is_some() || names.is_some_and(|(id, _)| has_our_shape(id))
 }
 
-/// Where an event of this type has its details.
+/// Returns (detail name, JSON pointer) pairs for an event type.
 pub(super) const fn detail_pointers(event_type: EventKind) -> &'static [(&'static str, &'static str)] {
     match event_type {
         EventKind::Bounced => &[
@@ -176,7 +175,7 @@ pub(super) const fn detail_pointers(event_type: EventKind) -> &'static [(&'stati
     }
 }
 
-/// The event type for the provider's word.
+/// Maps Resend's event name, without `email.`, to our event type.
 fn event_type_of(word: &str) -> Option<EventKind> {
     Some(match word {
         "scheduled" => EventKind::Scheduled,
@@ -193,7 +192,7 @@ fn event_type_of(word: &str) -> Option<EventKind> {
     })
 }
 
-/// A bounce is permanent only where the provider says so: a recipient is suppressed for it.
+/// A bounce counts as permanent only if Resend states it, because a permanent bounce suppresses the recipient.
 fn bounce_kind(data: &Map<String, Json>) -> BounceKind {
     let kind = data
         .get("bounce")
@@ -205,7 +204,8 @@ fn bounce_kind(data: &Map<String, Json>) -> BounceKind {
         .unwrap_or(BounceKind::Undetermined)
 }
 
-/// An out-of-office reply has the subtype `General`, and no response of a mail server.
+/// Whether a bounce is a real rejection. An out-of-office reply also arrives as a bounce, with the subtype `General`
+/// and no SMTP diagnostic.
 fn is_refusal(bounce: &Json) -> bool {
     let subtype = bounce.get("subType").and_then(Json::as_str);
     let codes = bounce.get("diagnosticCode").and_then(Json::as_array);

@@ -1,4 +1,5 @@
-//! Reads the responses to look-ups.
+//! Parses Resend's responses to `GET /emails/{id}` and `GET /emails`. Sealpost makes these look-ups when it is unknown
+//! whether Resend accepted a mail.
 
 use serde_json::Value as Json;
 
@@ -10,17 +11,17 @@ use crate::ports::CallResult;
 use crate::provider::look_up::{LookUpResult, Page, ProviderRecord};
 use crate::provider::response::ProviderResponse;
 
-/// Mails of one page: the most that the provider gives.
+/// The page size, which is Resend's maximum.
 pub(super) const PAGE_MAILS: usize = 100;
-/// Addresses of one mail that are looked at; the provider takes no more recipients.
+/// The maximum number of recipients read from a record, which is Resend's limit for one mail.
 const RECIPIENTS_MAX: usize = 50;
 
-/// Reads the response to a look at one mail.
+/// Parses the response to `GET /emails/{id}`.
 pub(super) fn mail(response: &CallResult, now: Millis) -> LookUpResult<ProviderRecord> {
     read(response, now, |json| read_mail(json).filter(|mail| !mail.id.is_empty()))
 }
 
-/// Reads the response to a look at a page.
+/// Parses the response to `GET /emails`.
 pub(super) fn page(response: &CallResult, now: Millis) -> LookUpResult<Page> {
     read(response, now, |json| {
         let items = json.get("data")?.as_array()?;
@@ -56,7 +57,7 @@ fn read<T>(response: &CallResult, now: Millis, found: impl FnOnce(&Json) -> Opti
     }
     match classify(response, now) {
         ProviderResponse::Throttled { wait, .. } => LookUpResult::Throttled(wait),
-        // The pages disagree on the status of a bad key; 400 is one of them.
+        // Resend's documentation gives each of these statuses for a bad API key.
         ProviderResponse::Misconfigured { .. } if matches!(status, 400 | 401 | 403) => LookUpResult::Restricted,
         ProviderResponse::Accepted { .. }
         | ProviderResponse::Refused { .. }

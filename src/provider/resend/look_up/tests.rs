@@ -1,4 +1,4 @@
-//! What is read of the provider's lists, and what is not.
+//! Tests the parsing of Resend's records of sent mails, and how a record is matched to one of our mails.
 
 use core::time::Duration;
 
@@ -85,7 +85,7 @@ fn only_our_tags_or_our_message_id_make_a_mail_ours() {
         (named("<xntc_10000.test@sealpost.example>"), IsOurs::CannotSay),
         (json!({ "id": ID }), IsOurs::CannotSay),
         (headed(&json!({ "sealpost_env": "staging" })), IsOurs::No),
-        // One tag of ours without the other: the header does not stand in for it.
+        // If only one of our two tags is present, the Message-ID does not make up for the other.
         (headed(&json!({ "sealpost_env": "test" })), IsOurs::No),
         (headed(&json!({ "sealpost_id": "ntc_10000" })), IsOurs::No),
         (

@@ -1,9 +1,8 @@
-//! Whether an event comes from the provider: the signature scheme of Svix, version 1, which Standard Webhooks 1.0.0
-//! took over.
+//! Verifies the signatures of Resend's webhooks, and signs the events that Sealpost posts to apps. Both use version 1
+//! of the Svix scheme, which is also Standard Webhooks 1.0.0.
 //!
-//! The sender signs `{id}.{timestamp}.{body}` with HMAC-SHA256. What is checked here are those very bytes: the
-//! timestamp as it was written and the body as it came, because a number or a document that is written anew may be
-//! another text.
+//! The sender signs `{id}.{timestamp}.{body}` with HMAC-SHA256. The timestamp and body are verified exactly as
+//! received, because parsing and serialising them again could change the bytes.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -18,7 +17,7 @@ use crate::provider::webhook_secrets::{SigningKeys, WebhookSecrets};
 
 /// How far an event's timestamp may lie from now, either way, in seconds (the tolerance of Svix's own libraries).
 pub const TOLERANCE_S: u64 = 300;
-/// Bytes of an event's id at most: it is kept as a key.
+/// The maximum length of an event's id, which is stored as a key.
 pub const EVENT_ID_BYTES_MAX: usize = 256;
 /// Digits of a timestamp at most: as many as the largest 64-bit number has.
 const TIMESTAMP_DIGITS_MAX: usize = 19;
@@ -41,27 +40,27 @@ pub struct SignatureHeaders<'a> {
     pub signature: Option<&'a str>,
 }
 
-/// The names under which the headers come; the first family that is there whole counts.
+/// The two sets of header names. The first set that is complete in a request is used.
 const HEADER_NAMES: [[&str; 3]; 2] = [
     ["svix-id", "svix-timestamp", "svix-signature"],
     ["webhook-id", "webhook-timestamp", "webhook-signature"],
 ];
 
-/// Why an event is not believed. The text is the code.
+/// Why verification failed. `Display` prints the error code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.code())]
 pub enum SignatureError {
-    /// We must act: no secret is set.
+    /// Our configuration has no secret.
     EndpointClosed,
-    /// We must act: what is set is no list of secrets.
+    /// Our `WEBHOOK_SECRETS` setting is invalid.
     SecretInvalid,
-    /// The sender must act: not all three headers are there.
+    /// One of the three headers is missing.
     Missing,
-    /// The sender must act: an id, a timestamp or a signature header that no sender of this scheme writes.
+    /// The id, timestamp or signature header has an invalid format.
     Malformed,
-    /// The sender must act: signed more than [`TOLERANCE_S`] ago or ahead. A replay, or a clock that is wrong.
+    /// The timestamp is more than [`TOLERANCE_S`] from now, which indicates a replay or a wrong clock.
     Expired,
-    /// The sender must act: no signature was made with a secret of ours over these bytes.
+    /// No signature matches any of our secrets.
     Invalid,
 }
 
@@ -95,7 +94,7 @@ impl SignatureError {
         self.refusal().as_str()
     }
 
-    /// Whether it is our side that must act: the same event is welcome once the setting is right.
+    /// Whether our configuration is at fault rather than the sender.
     pub const fn is_ours(self) -> bool {
         match self {
             Self::EndpointClosed | Self::SecretInvalid => true,
@@ -158,7 +157,7 @@ pub fn verify<'a>(
     if now.get().div_euclid(1_000).abs_diff(signed_at_s) > TOLERANCE_S {
         return Err(SignatureError::Expired);
     }
-    // Every key and every signature, whichever fits: how long it takes says nothing about them.
+    // Compare every key with every signature, without an early exit, so that the timing reveals nothing.
     let mut found = Choice::from(0);
     for key in keys {
         let expected = signature_by(key, id, timestamp, body);
@@ -173,8 +172,8 @@ pub fn verify<'a>(
     }
 }
 
-/// The signatures of a header that are of our version, at most [`SIGNATURES_MAX`]; spaces stand between them.
-/// Versions that we do not know are no fault: a sender may add one.
+/// Returns the `v1` signatures among a header's first [`SIGNATURES_MAX`] space-separated entries. Unknown versions are
+/// ignored, because a sender may add one.
 fn signatures(header: &str) -> Result<Vec<&str>, SignatureError> {
     let mut parts = header.split(' ').filter_map(|part| part.split_once(',')).peekable();
     if parts.peek().is_none() {
@@ -187,18 +186,21 @@ fn signatures(header: &str) -> Result<Vec<&str>, SignatureError> {
         .collect())
 }
 
-/// Visible ASCII. With a dot in it, one signed text could be read as two different events.
+/// An id must be visible ASCII without a dot. Dots separate the signed fields, so one would make the signed text
+/// ambiguous.
 fn is_event_id(id: &str) -> bool {
     (1..=EVENT_ID_BYTES_MAX).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'.')
 }
 
-/// Digits alone: a sign or a fraction is another text for the same second.
+/// Parses a timestamp. Only digits are allowed, because a sign or a fraction would be another spelling of the same
+/// second.
 fn unix_seconds(text: &str) -> Option<i64> {
     let legal = (1..=TIMESTAMP_DIGITS_MAX).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
     if legal { text.parse().ok() } else { None }
 }
 
-/// Signs an event for the app with each key, as Resend signs its own. Returns the three headers.
+/// Signs an event for the app with each key, as Resend signs its own. Returns the three headers under both sets of
+/// names.
 pub fn sign(keys: &SigningKeys, id: &str, body: &str, now: Millis) -> Vec<(&'static str, String)> {
     let timestamp = now.get().div_euclid(1_000).to_string();
     let signed = |key| format!("{VERSION},{}", signature_by(key, id, &timestamp, body.as_bytes()));

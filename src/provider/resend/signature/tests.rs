@@ -1,4 +1,5 @@
-//! Published vectors, both directions of the clock, and everything that only looks like a signature.
+//! Tests webhook signature verification: Svix's published test vectors, the timestamp tolerance, secret rotation, and
+//! forged or malformed headers.
 
 use hmac::{Hmac, KeyInit as _};
 use sha2::Sha256;
@@ -6,7 +7,7 @@ use sha2::Sha256;
 use super::*;
 use crate::provider::webhook_secrets::{WEBHOOK_SECRET_BYTES_MAX, WEBHOOK_SECRET_BYTES_MIN, WEBHOOK_SECRETS_MAX};
 
-/// A vector of Svix's own tests: its secret, its headers, its body.
+/// A test vector from Svix's Rust or JavaScript library.
 struct Vector {
     secret: &'static str,
     id: &'static str,
@@ -29,7 +30,7 @@ const JAVASCRIPT: Vector = Vector {
     signature: "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=",
     body: br#"{"test": 2432232314}"#,
 };
-/// A signature of the right shape that fits neither.
+/// A well-formed signature that matches neither vector.
 const WRONG: &str = "v1,R3PTzyfHASBKHH98a7yexTwaJ4yNIcGhFQc1yuN+BPU=";
 
 impl Vector {
@@ -52,7 +53,7 @@ fn open(setting: &str) -> WebhookSecrets {
     secrets
 }
 
-/// The first vector with another signature header.
+/// Verifies the `RUST` vector with a different signature header.
 fn with_signature(signature: &str) -> Result<(), SignatureError> {
     let headers = SignatureHeaders {
         signature: Some(signature),
@@ -61,7 +62,7 @@ fn with_signature(signature: &str) -> Result<(), SignatureError> {
     verify(&open(RUST.secret), headers, RUST.body, RUST.at()).map(|_| ())
 }
 
-/// A body signed at one time and read at another.
+/// Signs a body at `timestamp_s`, and verifies it at `now`.
 fn signed_and_read(timestamp_s: i64, body: &[u8], now: Millis) -> Result<(), SignatureError> {
     let timestamp = timestamp_s.to_string();
     let signature = sign(RUST.secret, "msg_1", &timestamp, body);
@@ -73,7 +74,7 @@ fn signed_and_read(timestamp_s: i64, body: &[u8], now: Millis) -> Result<(), Sig
     verify(&open(RUST.secret), headers, body, now).map(|_| ())
 }
 
-/// The scheme, written down once more: any bytes, and a timestamp that need not be a number.
+/// An independent implementation of the scheme, which can also sign invalid bodies and timestamps.
 fn sign(secret: &str, id: &str, timestamp: &str, body: &[u8]) -> String {
     let key = STANDARD
         .decode(secret.strip_prefix("whsec_").unwrap_or(secret))
@@ -109,7 +110,7 @@ fn another_secret_body_id_or_timestamp_is_not_believed() {
         ..RUST.headers()
     };
     assert_eq!(check(RUST.secret, other_id, RUST.body), invalid);
-    // The same second in another spelling is another signed text.
+    // Even a leading zero changes the signed text.
     for timestamp in ["1649367554", "01649367553"] {
         let headers = SignatureHeaders {
             timestamp: Some(timestamp),
@@ -180,9 +181,9 @@ fn what_only_looks_like_the_signature_is_none() {
         format!("v1,{value}="),
         format!("v1,v1,{value}"),
         format!("v1,{}", value.to_lowercase()),
-        // The last character's spare bits: the same 32 bytes to a reader that decodes carelessly.
+        // Only the unused bits of the last character differ, so a lax decoder would get the same 32 bytes.
         format!("v1,{}", value.replace("w=", "x=")),
-        // More than anybody sends: the rest is not looked at.
+        // A valid signature beyond the limit is ignored.
         format!("{}{}", "v1,x ".repeat(SIGNATURES_MAX), RUST.signature),
     ] {
         assert_eq!(with_signature(&header), Err(SignatureError::Invalid), "{header}");
@@ -217,10 +218,10 @@ fn five_minutes_pass_in_both_directions_and_no_second_more() {
             assert_eq!(signed_and_read(now_s + offset_s, b"{}", now), expected, "{offset_s}");
         }
     }
-    // Milliseconds where seconds belong lie fifty thousand years ahead.
+    // A timestamp in milliseconds is read as seconds, fifty thousand years ahead.
     let now = Millis::new(now_s * 1_000);
     assert_eq!(signed_and_read(now_s * 1_000, b"{}", now), Err(SignatureError::Expired));
-    // Clocks at the end of their range wrap nowhere.
+    // Extreme clock values do not overflow.
     for now in [i64::MIN, i64::MAX] {
         assert_eq!(
             signed_and_read(now_s, b"{}", Millis::new(now)),

@@ -1,4 +1,5 @@
-//! What is written to one connection, and what is read from it.
+//! Tests the SMTP protocol on a single connection: buffering, extensions, login, reply parsing and TLS failures. The
+//! scripted server and its default replies are in `mod.rs`.
 
 use core::cell::Cell;
 

@@ -1,4 +1,5 @@
-//! The dialogue against a scripted server. `tests/providers/` has real servers.
+//! Tests the SMTP client against a mock server that plays back scripted replies. `tests/providers/` tests it against
+//! real servers.
 
 mod connection;
 mod pool;
@@ -22,7 +23,8 @@ use crate::ports::handover::{Handover, Waited};
 use crate::ports::socket::{Broken, Security, Socket, Sockets};
 use crate::provider::tests::frozen;
 
-/// Sends these replies, one for each read, and then closes the connection. It notes what is written.
+/// A mock server: (replies, transcript). Each read returns the next reply, and fails when none is left. The transcript
+/// records the client's writes, with markers such as `[connect]`.
 #[derive(Clone, Default)]
 struct Script(Rc<RefCell<(VecDeque<String>, String)>>);
 
@@ -70,7 +72,8 @@ impl Socket for Script {
     }
 }
 
-/// Notes the handover among what is written, and answers it with this wait.
+/// Mocks the callback before the final dot, and adds `[handover]` to the transcript. The last field is the timeout for
+/// the final reply; `None` cancels the mail.
 struct Consumer(Script, Waited, Option<Duration>);
 
 impl Handover for Consumer {
@@ -86,7 +89,8 @@ impl Handover for Consumer {
 
 const TIMEOUT: Duration = Duration::from_secs(10);
 const URL: &str = "smtp://ada:p%40ss@mail.example.com";
-/// Greeting, EHLO, STARTTLS, EHLO, AUTH, MAIL, three times RCPT, DATA, and the final dot.
+/// The replies of a successful send: greeting, EHLO, STARTTLS, EHLO, AUTH, MAIL, three times RCPT, DATA, and the final
+/// dot.
 const WELL: [&str; 11] = [
     "220 hi",
     "250-hi\r\n250 STARTTLS",
@@ -100,13 +104,14 @@ const WELL: [&str; 11] = [
     "354 go on",
     "250 2.0.0 Ok: queued as 4XyZ",
 ];
+// Indexes into the replies above.
 const SENDER: usize = 5;
 const TO: usize = 6;
 const CC: usize = 7;
 const DATA: usize = 9;
 const END: usize = 10;
 
-/// Sends one mail so many times. Returns the responses, and what was written.
+/// Sends the test mail `mails` times. Returns the responses and the transcript.
 fn send(replies: &[&str], mails: usize) -> (Vec<CallResult>, String) {
     converse(replies, &frozen(&Smtp), mails, Waited::Briefly, Some(TIMEOUT))
 }
@@ -139,7 +144,7 @@ fn converse(
     (responses, script.0.take().1)
 }
 
-/// The meaning of a dialogue, as the name of the response and its code.
+/// Classifies a response, and formats it as variant and code, such as `Misconfigured TlsFailed`.
 fn classification(response: &CallResult) -> String {
     let shown = format!("{:?}", Smtp.classify(response, "", None, Millis::new(0)).remove(0));
     let words = shown
@@ -148,13 +153,14 @@ fn classification(response: &CallResult) -> String {
     Vec::from_iter(words.take(2)).join(" ")
 }
 
-/// The frozen mail with other recipients.
+/// Returns the test mail's request body with other recipients.
 fn addressed(to: &[&str], bcc: &[&str]) -> String {
     let mut body: serde_json::Value = serde_json::from_str(&frozen(&Smtp)).unwrap();
     (body["to"], body["cc"], body["bcc"]) = (to.into(), serde_json::json!([]), bcc.into());
     body.to_string()
 }
 
+/// Sends one mail with the successful script, in which the reply at `step` is replaced.
 fn with(step: usize, reply: &str) -> (CallResult, String) {
     let mut replies = WELL.to_vec();
     replies.splice(step..=step, [reply]);
@@ -184,7 +190,7 @@ fn mails_share_a_connection_and_the_password_is_written_only_under_tls() {
         (classification(&response).as_str(), written.contains("AUTH")),
         ("Misconfigured TlsFailed", false)
     );
-    // A reply that was slipped in before the handshake is not read after it.
+    // A reply injected before the TLS handshake is discarded.
     assert_eq!(classification(&with(2, "220 go on\r\n554 slipped in").0), "Accepted");
 }
 
@@ -231,7 +237,7 @@ fn the_replies_to_a_refused_group_of_commands_are_not_taken_for_the_next_mails()
         ["250 ok", "550 No such user"],
         ["250 ok", "250 ok", "354 go on", "250 ok"],
     );
-    // Some servers say 354 without a recipient.
+    // Some servers accept DATA (354) even without a valid recipient, which forces a new connection.
     for (between, connections) in [
         (vec!["554 nobody", "250 reset"], 1),
         ([&["354 go on"], &opening[..]].concat(), 2),

@@ -1,4 +1,5 @@
-//! Several mails at once, against a server whose replies take simulated time.
+//! Tests the SMTP connection pool by sending mails concurrently to a mock server that limits connections. Time is
+//! simulated.
 
 use core::cell::Cell;
 use core::future::poll_fn;
@@ -10,23 +11,25 @@ use futures_util::{StreamExt as _, stream};
 use super::*;
 
 const ROUND_TRIP: Duration = Duration::from_millis(100);
-/// In the place of a greeting: none comes.
+/// A greeting that makes the connection attempt hang forever.
 const HANGS: &str = "";
 
+/// The mock server and its clock.
 #[derive(Default)]
 struct Host {
+    /// The number of connections that get a normal greeting.
     allows: usize,
     /// The greeting of each further connection.
     further: &'static str,
     last_reply_after: Duration,
-    /// One reply that differs: the numbers of its connection and of itself, from 0, its text, and the seconds that it takes.
+    /// Overrides one reply: ((connection index, reply index), text, delay in seconds).
     odd: Option<((usize, usize), &'static str, u64)>,
     connections: Cell<usize>,
     now: Cell<Duration>,
     sleepers: RefCell<Vec<Waker>>,
 }
 
-/// A connection with its next reply, how long that takes, and the numbers of both.
+/// A connection: (server, next reply, its delay, (connection index, reply index)).
 struct Line<'a>(&'a Host, &'static str, Duration, (usize, usize));
 
 impl Clock for Host {
@@ -87,7 +90,7 @@ impl Socket for Line<'_> {
     fn close_after(self, _bytes: &[u8]) {}
 }
 
-/// Sends so many mails, six at once. Returns their meanings, each once.
+/// Sends `mails` mails, six at a time, and returns their distinct classifications.
 fn classifications(host: &Host, mails: usize) -> String {
     let (client, server, body) = (
         Client::new(host),
@@ -101,7 +104,7 @@ fn classifications(host: &Host, mails: usize) -> String {
     Vec::from_iter(run(host, all.collect::<std::collections::BTreeSet<_>>())).join(", ")
 }
 
-/// Lets time pass until the work is done.
+/// Advances the simulated clock until `work` completes.
 fn run<T>(host: &Host, work: impl Future<Output = T>) -> T {
     let mut work = pin!(work);
     loop {

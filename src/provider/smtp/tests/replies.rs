@@ -1,4 +1,5 @@
-//! What each reply means, for the mail and for its recipients. Many are from public reports; the meanings are model-labelled.
+//! Tests how SMTP replies are classified, and which recipients are left out of a mail. Many replies come from public
+//! reports; the expected results are model-labelled.
 
 use super::*;
 
@@ -7,6 +8,7 @@ const REFUSED: &str = "Refused RefusedByServer";
 
 #[test]
 fn what_each_reply_means() {
+    // (index of the step, the server's reply, expected result). 0 is the greeting, 2 STARTTLS, 3 EHLO and 4 AUTH.
     #[rustfmt::skip]
     let table = [
         (0, "421 busy", "Unavailable ServiceUnavailable"),
@@ -84,7 +86,7 @@ fn what_each_reply_means() {
         (END, "554 Transaction failed: Duplicate header 'Subject'.", REFUSED),
     ];
     for (step, reply, wanted) in table {
-        // Each of the three recipients gets it.
+        // Repeat the reply, because the mail has three recipients.
         let (responses, written) = send(&[&WELL[..step], &[reply; 3]].concat(), 1);
         assert_eq!(
             (classification(&responses[0]).as_str(), written.contains("\r\n.\r\n")),
@@ -105,6 +107,8 @@ fn whom_a_mail_goes_without() {
     ];
     let declined = "Declined DeferredByServer";
     let body = addressed(&["a@example.net", "b@example.net"], &["c@example.net"]);
+    // (replies for a and b in `to` and c in `bcc`, how long the mail has been retried, result, recipients reported as
+    // refused)
     for (replies, waited, wanted, left_out) in [
         ([ok, ok, gone], Briefly, "Accepted", "c"),
         ([gone, gone, ok], Briefly, "Accepted", "ab"),
@@ -211,7 +215,7 @@ fn only_a_recipient_who_does_not_exist_is_called_unknown() {
         );
         assert_eq!(classification(&response), "Accepted");
     }
-    // A server may take its own addresses without a login, and others only with one.
+    // A server may accept local recipients without a login, and require one for the others.
     let (response, _) = with(CC, "530 5.7.0 Authentication required");
     assert_eq!(classification(&response), "Misconfigured Unauthorized");
 }

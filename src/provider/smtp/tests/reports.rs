@@ -1,4 +1,5 @@
-//! What the rest of the program learns about the provider and its dialogues. The replies are made up, and model-labelled.
+//! Tests what the SMTP provider reports to its callers: capabilities, advice, quoted refusals, message ids and refused
+//! recipients. The replies are made up, and model-labelled.
 
 use super::*;
 use crate::mail::message::attachment::{Attachment, FileContent};

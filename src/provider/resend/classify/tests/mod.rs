@@ -1,4 +1,5 @@
-//! The table of answers, whole: a status, a body, and what it must mean. A rule without a line here is a failure.
+//! Tests the classification of Resend's responses with a table of (status, body, expected result). Every rule in
+//! `rules.rs` must be exercised by a row.
 
 mod waits;
 
@@ -8,7 +9,7 @@ use super::*;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::id::MESSAGE_ID_CHARS_MAX;
 
-/// What a line expects. Waits have tests of their own.
+/// The expected classification, without the wait, which `waits.rs` tests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Want {
     Accepted,
@@ -23,10 +24,10 @@ enum Want {
 }
 use Want::{Accepted, Ambiguous, Declined, InProgress, Misconfigured, PayloadConflict, Refused, Throttled};
 
-/// The body of a line.
+/// The response body of a row.
 #[derive(Clone, Copy, Debug)]
 enum Body {
-    /// It never arrived whole.
+    /// The body did not arrive completely.
     Lost,
     /// These bytes.
     Raw(&'static str),
@@ -165,7 +166,7 @@ const TABLE: &[(u16, Body, Want)] = &[
     (422, Error("invalid_from_address", "Invalid `from` field."), KEPT),
     (422, Error("invalid_attachment", "Not on this plan."),      KEPT),
     (422, Error("validation_error", "Account closed for spam"),  KEPT),
-    // 5xx: the mail may have been taken.
+    // 5xx: the mail may have been accepted.
     (500, Error("application_error", ""),                        Ambiguous(Code::ApplicationError)),
     (500, Error("internal_server_error", ""),                    Ambiguous(Code::InternalServerError)),
     (500, Error("service_unavailable", ""),                      Ambiguous(Code::ServiceUnavailable)),
@@ -177,7 +178,7 @@ const TABLE: &[(u16, Body, Want)] = &[
     (504, Lost,                                                  Ambiguous(Code::GatewayError)),
     (522, HTML,                                                  Ambiguous(Code::GatewayError)),
     (599, Lost,                                                  Ambiguous(Code::ServerError)),
-    // No status of HTTP's five classes that ends an exchange.
+    // Statuses that are not valid for a final HTTP response.
     (0,   Lost,                                                  Ambiguous(Code::StatusUnexpected)),
     (101, Lost,                                                  Ambiguous(Code::StatusUnexpected)),
     (600, HTML,                                                  Ambiguous(Code::StatusUnexpected)),
@@ -270,7 +271,7 @@ fn every_code_is_used() {
         })
         .collect();
     used.extend([Code::TimedOut, Code::Disconnected]);
-    // Only Cloudflare and mail servers say these.
+    // Only the other providers produce these codes.
     used.extend([Code::SuppressedByProvider, Code::SendingNotReady, Code::UnclearDelivery]);
     used.extend([Code::AccountSuspended, Code::TlsFailed, Code::Unreachable]);
     used.extend([Code::RefusedByServer, Code::RecipientUnknown, Code::DeferredByServer]);

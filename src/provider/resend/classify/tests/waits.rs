@@ -1,4 +1,4 @@
-//! How long a response makes a mail wait.
+//! Tests how long a mail waits after each kind of Resend response, with and without `Retry-After`.
 
 use proptest::prelude::*;
 
@@ -30,7 +30,7 @@ fn waits() {
         (429, rate, Some("99999999999999999999"), Some(DAY)),
         (429, rate, Some("-5"), Some(1)),
         (429, rate, Some("Wed, 21 Oct 2026 23:30:20 GMT"), Some(20)),
-        // A quota may have room again at any time.
+        // A quota may free up at any time, so `Retry-After` is ignored.
         (429, day, None, Some(5 * MINUTE)),
         (429, day, Some("1"), Some(5 * MINUTE)),
         (429, day, Some("7200"), Some(5 * MINUTE)),

@@ -1,4 +1,5 @@
-//! Each type, each tolerance, and everything that must not be taken for more than it says.
+//! Tests the parsing of Resend's webhook events: every event type, the accepted variations in format, and invalid or
+//! unrelated events.
 
 use serde_json::{Value, json};
 
@@ -12,7 +13,7 @@ const MAIL: &str = "49a3999c-0ce1-4ea6-ab68-afcd6dc2e794";
 /// 2026-01-01T00:00:00Z.
 const AT: Millis = Millis::new(1_767_225_600_000);
 
-/// An event as the provider writes it, with members of its data laid over; a null takes one out.
+/// Builds a typical event. `changes` overrides members of its `data`, and a null removes one.
 fn event(kind: &str, changes: &Value) -> Value {
     let mut data = json!({
         "email_id": MAIL,
@@ -36,7 +37,7 @@ fn read_value(event: &Value) -> Reading {
     read(event.to_string().as_bytes(), "production")
 }
 
-/// An event that is about a mail.
+/// Builds and parses an event, and panics unless it is about a mail.
 fn about(kind: &str, changes: &Value) -> DeliveryEvent {
     match read_value(&event(kind, changes)) {
         Reading::About(provider_event) => provider_event,
@@ -220,7 +221,7 @@ fn a_time_is_read_in_both_forms_and_never_invented() {
     }
     let mut without = event("email.sent", &json!({}));
     without.as_object_mut().unwrap().remove("created_at");
-    // The data's own time is that of the mail, not of what happened to it.
+    // `data.created_at` is the time of the mail, not of the event, so it is no fallback.
     assert_eq!(read_value(&without), not_understood("receipt_time_invalid"));
 }
 
@@ -276,7 +277,7 @@ fn the_mail_of_another_environment_is_left_to_it() {
         json!({ "sealpost_env": "staging", "sealpost_id": OURS }),
         json!({ "sealpost_env": "" }),
         json!({ "sealpost_env": "Production" }),
-        // No spelling of ours: whoever wrote it, it was not this environment.
+        // This is `production` with a needlessly escaped `p`, which Sealpost never writes.
         json!({ "sealpost_env": "--70roduction" }),
         json!([{ "name": "sealpost_env", "value": "staging" }]),
     ] {
@@ -293,7 +294,7 @@ fn the_mail_of_another_environment_is_left_to_it() {
     ] {
         assert!(matches!(read("email.sent", tags), Reading::About(_)));
     }
-    // A name with characters that tags do not take travels escaped.
+    // An environment name that tags cannot hold literally is escaped in the tag.
     let escaped = json!({ "tags": { "sealpost_env": "a--2d-b" } });
     let body = event("email.sent", &escaped).to_string();
     assert!(matches!(super::read(body.as_bytes(), "a--b"), Reading::About(_)));
@@ -330,14 +331,14 @@ fn a_mail_is_known_by_its_id_and_ours_by_its_tag_or_its_message_id() {
     ] {
         let changes = json!({ "tags": null, "headers": headers });
         assert_eq!(ids(changes), (mail.clone(), ours.clone()), "{headers}");
-        // The tag is the better source.
+        // The tag takes precedence over the header.
         let tags = json!({ "sealpost_id": "inv_9876543210" });
         let changes = json!({ "tags": tags, "headers": headers });
         assert_eq!(ids(changes).1.as_deref(), Some("inv_9876543210"));
         let foreign = json!({ "tags": { "sealpost_env": "staging" }, "headers": headers });
         assert_eq!(read_value(&event("email.sent", &foreign)), Reading::OtherEnvironment);
     }
-    // A copy of our database elsewhere has the same ids.
+    // Another environment may use a copy of our database, and so have the same mail ids.
     let copied = json!({ "tags": null, "headers": { "Message-ID": of_staging } });
     assert_eq!(read_value(&event("email.sent", &copied)), Reading::OtherEnvironment);
     for value in [

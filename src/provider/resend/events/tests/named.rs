@@ -1,9 +1,9 @@
-//! Whom an event names, and whom it must not be taken to name.
+//! Tests which recipient a Resend event is attributed to. A wrong guess would suppress an address that never bounced.
 
 use super::super::super::named::RECIPIENTS_MAX;
 use super::*;
 
-/// Whom a bounce names.
+/// Returns the address that a bounce is attributed to, or `None` if it could be any of several.
 fn bounced(changes: &Value) -> Option<String> {
     match about("email.bounced", changes).named {
         Named::One(address) => Some(address.hash_input()),
@@ -64,7 +64,7 @@ fn of_several_recipients_only_the_one_that_the_bounce_mentions_is_named() {
         json!({}),
         json!({ "message": "no such user" }),
         json!({ "message": "a@example.com and b@example.com" }),
-        // Longer addresses that end or begin with it.
+        // Other addresses, most of which contain a recipient's address as a substring.
         json!({ "message": "ba@example.com" }),
         json!({ "message": "x.a@example.com" }),
         json!({ "message": "a@example.com.au" }),
@@ -74,7 +74,7 @@ fn of_several_recipients_only_the_one_that_the_bounce_mentions_is_named() {
     ] {
         assert_eq!(by(bounce.clone()), None, "{bounce}");
     }
-    // Who complained stands in its own detail; a bounce's says nothing about it.
+    // A complaint is attributed only by its `complaint` member, never by `bounce`.
     let complained = |detail: Value| about("email.complained", &detail).named;
     let named = complained(json!({ "to": to, "complaint": { "recipient": "b@example.com" } }));
     assert!(matches!(named, Named::One(address) if address.email == "b@example.com"));
