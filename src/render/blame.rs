@@ -1,7 +1,10 @@
-//! Finds the value that is at fault where rendering fails.
+//! Finds the value in a mail's data that made rendering fail, so that the error can give a path such as
+//! `items.2.price`.
 //!
-//! The engine's errors name no place in the data. So a part that fails is rendered once more, with data that note each look-up and
-//! checks that note each operand. Where several values may be at fault, the place is that of what holds them all.
+//! The engine's errors have no such path. So the failed part is rendered a second time, with a trace of every look-up
+//! in the data and of every operand that passes a check. Checks are filters inserted by the template compiler, such as
+//! `|_needed("price #120")`. Their argument, the *site*, has the value's name, a sign for its expected type, and its
+//! offset in the file. If several values may be at fault, their common parent is reported.
 
 use std::error::Error as _;
 
@@ -14,10 +17,11 @@ use crate::render::error::{InvalidData, RenderError, breaks_line};
 /// A value's path in the data.
 type Place = Vec<String>;
 
-/// The step by which the build names any item of a list.
+/// The name that the template compiler uses for any item of a list.
 pub(super) const ITEM: &str = "[]";
 
-/// Says what went wrong and with which value. `error` is that of the first rendering, and `again` that of the watched one.
+/// Determines the error code and the path of the faulty value. `error` comes from the first rendering, and `again` from
+/// the traced one.
 pub(super) fn blame(notes: &Notes, error: &Error, again: Option<&Error>) -> InvalidData {
     let error = innermost(error);
     let refusal = again.map_or(error, innermost).source();
@@ -56,7 +60,8 @@ fn innermost(error: &Error) -> &Error {
     inner.map_or(error, innermost)
 }
 
-/// The text of the expression that failed. The engine marks a filter or a call without what it is applied to.
+/// Returns the source of the failed expression. The engine's range covers only the filter or call, so it is extended
+/// backwards over the input.
 fn expression_of(error: &Error) -> Option<&str> {
     let source = error.template_source()?;
     let Some(range) = error.range() else {
@@ -83,7 +88,7 @@ fn expression_of(error: &Error) -> Option<&str> {
     source.get(start..range.end)
 }
 
-/// Whether some text of a template has the name that was looked up.
+/// Whether a piece of template source mentions the key of this look-up.
 fn is_named(look_up: &LookUp, text: &str) -> bool {
     let mut names = text.split(|c: char| !c.is_alphanumeric() && c != '_');
     match look_up.key.as_str() {
@@ -92,11 +97,12 @@ fn is_named(look_up: &LookUp, text: &str) -> bool {
     }
 }
 
-/// The place of a missing value. Where `offer` is missing, it is that of what the template prints: `offer.name`.
+/// Returns the path of a missing value. If the template prints `offer.name` and `offer` is missing, the path is still
+/// `offer.name`.
 fn gap(notes: &Notes, written: &str) -> Option<Place> {
     let recent = || notes.look_ups.iter().rev();
     let absent = recent().find(|look_up| look_up.found.is_undefined() && is_named(look_up, written));
-    // Or a text, a number or null stands where the template looks for members.
+    // Otherwise, the parent may be a string, number or null where the template expects an object.
     let (holders, _) = written.rsplit_once('.').unwrap_or_default();
     let flat = || {
         let holder = recent().find(|look_up| look_up.key.is_number() || is_named(look_up, holders));
@@ -108,8 +114,10 @@ fn gap(notes: &Notes, written: &str) -> Option<Place> {
     Some(look_up.place().into_iter().chain(rest.map(str::to_owned)).collect())
 }
 
-/// Where a value stands in the data; `None` for one that the template made. Texts, lists and maps are known by their identity.
-/// Of equal numbers, booleans or nulls it is the last that `names` has.
+/// Returns a value's path in the data, or `None` if the template computed it.
+///
+/// Strings, lists and maps are matched by identity. Other values are matched by equality, preferring the latest look-up
+/// whose key occurs in `names`.
 fn origin(notes: &Notes, value: &Value, names: &str) -> Option<Place> {
     if value.as_object().is_some() {
         return place_of_object(value);
@@ -125,11 +133,11 @@ fn origin(notes: &Notes, value: &Value, names: &str) -> Option<Place> {
         .or_else(|| holder_of(equal().map(LookUp::place)))
 }
 
-/// The place of the operands that an expression may have failed for.
+/// Returns the common path of the operands that may have made an expression fail.
 fn among_operands(notes: &Notes, expression: &str, code: RenderError) -> Option<Place> {
     let mut operands: Vec<&Operand> = Vec::new();
     for operand in notes.operands.iter().rev() {
-        // What follows is of another expression, or of an earlier round of a loop.
+        // Older operands belong to another expression, or to an earlier iteration of a loop.
         let is_repeated = operands.iter().any(|later| later.site == operand.site);
         if is_repeated || !expression.contains(&format!("\"{}\"", operand.site)) {
             break;
@@ -144,7 +152,8 @@ fn among_operands(notes: &Notes, expression: &str, code: RenderError) -> Option<
         true => Some(!operand.value.as_str().is_some_and(|text| text.contains(breaks_line))),
         false => fits(operand),
     };
-    // Those of a wrong type; or those whose type the build cannot tell; or a divisor of zero.
+    // Blame the operands of the wrong type; failing that, those whose expected type is unknown; failing that, a zero
+    // divisor.
     let has_misfit = operands.iter().any(|operand| fits(operand) == Some(false));
     operands.retain(|operand| fits(operand) == has_misfit.then_some(false));
     if operands.is_empty() && last.value == Value::from(0) && expression.contains(['/', '%']) {
@@ -154,7 +163,8 @@ fn among_operands(notes: &Notes, expression: &str, code: RenderError) -> Option<
     holder_of(places.filter_map(|operand| origin(notes, &operand.value, &operand.site)))
 }
 
-/// Whether an operand has the type that the build's sign asks for; `None` where that is not known.
+/// Whether an operand has its expected type, or `None` if that is unknown. `#` means a number, `$` a number or numeric
+/// string, and `!` a value that its own filter validates.
 fn fits(operand: &Operand) -> Option<bool> {
     let is_number = operand.value.is_number();
     match operand.site.split(' ').nth(1)?.chars().next()? {
@@ -165,7 +175,7 @@ fn fits(operand: &Operand) -> Option<bool> {
     }
 }
 
-/// The place of the text that an earlier tag has made this one from, by calculating with it or by tidying it.
+/// Returns the path of the string from which an earlier tag derived `made`, by arithmetic, trimming or changing case.
 fn made_from(notes: &Notes, made: &str) -> Option<Place> {
     let is_source = |operand: &&Operand| {
         operand.value.as_str().is_some_and(|text| match fits(operand) {
@@ -177,7 +187,7 @@ fn made_from(notes: &Notes, made: &str) -> Option<Place> {
     sources.find_map(|operand| origin(notes, &operand.value, ""))
 }
 
-/// The longest path that all of these begin with.
+/// Returns the longest common prefix of the paths.
 fn holder_of(places: impl Iterator<Item = Place>) -> Option<Place> {
     places.reduce(|mut common, place| {
         common.truncate(

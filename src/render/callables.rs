@@ -1,4 +1,5 @@
-//! Tells the build what templates can call, by asking the engine.
+//! Checks whether the template engine has a filter, test, function or method, by evaluating a small expression. The
+//! template compiler uses this to report unknown names at build time.
 
 use std::sync::OnceLock;
 
@@ -19,6 +20,7 @@ pub fn has_test(name: &str) -> bool {
 
 /// Whether templates can call a function of this name.
 pub fn has_function(name: &str) -> bool {
+    // Functions are registered with a leading `_`, so that they cannot be mistaken for data.
     passes(&format!("_{name} is defined"))
 }
 

@@ -1,25 +1,26 @@
-//! What a template is rendered with beside its data: the reader's language and time zone, and what the family and the settings add.
+//! The inputs to rendering other than the template's data: the recipient's language and time zone, the mail's family
+//! (its kind, with default settings), the company name and the unsubscribe link.
 
 use crate::mail::family::Family;
 use crate::mail::message::content::MailContent;
 
-/// Stands in for the unsubscribe link wherever a mail is rendered and not sent.
+/// A placeholder for the unsubscribe link, used when a mail is rendered without being sent.
 const UNSUBSCRIBE_URL_STAND_IN: &str = "https://unsubscribe.invalid/";
 
-/// Everything is optional.
+/// The options for rendering one mail. All have defaults.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Context<'a> {
     /// The mail's family.
     pub family: Option<&'a Family>,
-    /// The intent's `locale`.
+    /// The `locale` in the app's request.
     pub locale: Option<&'a str>,
-    /// The intent's `timeZone`.
+    /// The `timeZone` in the app's request.
     pub time_zone: Option<&'a str>,
     /// The default for `company`.
     pub company: Option<&'a str>,
     /// The mail's unsubscribe link.
     pub unsubscribe_url: Option<&'a str>,
-    /// What is rendered.
+    /// Which parts to render.
     pub parts: Parts,
 }
 
@@ -34,7 +35,7 @@ pub enum Parts {
 }
 
 impl<'a> Context<'a> {
-    /// The context of a letter, with a stand-in for its unsubscribe link.
+    /// Builds the context for a mail's content, with a placeholder for the unsubscribe link.
     pub fn of(content: &'a MailContent, family: Option<&'a Family>, company: &'a str) -> Self {
         Self {
             locale: content.locale.as_deref(),
@@ -43,7 +44,7 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// The same for a letter without a language and a time zone.
+    /// Like `of`, for a mail without its own language and time zone.
     pub fn of_family(family: Option<&'a Family>, company: &'a str) -> Self {
         Self {
             family,

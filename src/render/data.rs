@@ -1,4 +1,7 @@
-//! Hands a mail's data to the engine, refuses values, and notes what a rendering reads.
+//! Converts a mail's JSON data into values for the template engine, and builds the errors that reject a value.
+//!
+//! The engine's errors do not identify the faulty value. After a failure, the template is therefore rendered again with
+//! a tracer that records every value read, from which `blame.rs` finds the value's path.
 
 #![allow(
     clippy::disallowed_types,
@@ -18,7 +21,7 @@ use crate::render::error::RenderError;
 use crate::render::filters::CHECKS;
 use crate::render::marks::without_marks;
 
-/// Converts data. With a trail, they note their look-ups.
+/// Converts the JSON value at `path`. With a tracer, lists and maps record every look-up in them.
 pub(super) fn value_of(json: &Json, trail: Option<&Trail>, path: &[String]) -> Value {
     let below = |step: &dyn ToString, json| match trail {
         Some(_) => value_of(json, trail, &[path, &[step.to_string()]].concat()),
@@ -31,7 +34,8 @@ pub(super) fn value_of(json: &Json, trail: Option<&Trail>, path: &[String]) -> V
             let whole = number.as_i64().map(Value::from).or(number.as_u64().map(Value::from));
             return whole.unwrap_or_else(|| Value::from(number.as_f64()));
         }
-        // A short text would be copied, and lose its identity.
+        // `blame.rs` identifies a string by its address. Without the `Arc`, the engine would store a short string
+        // inline and copy it.
         Json::String(text) if trail.is_some() => return Value::from(Arc::<str>::from(without_marks(text))),
         Json::String(text) => return Value::from(&*without_marks(text)),
         Json::Array(items) => items
@@ -55,14 +59,15 @@ pub(super) fn value_of(json: &Json, trail: Option<&Trail>, path: &[String]) -> V
 pub(super) struct Refusal {
     pub(super) error: RenderError,
     pub(super) value: Value,
-    /// As [`Operand::site`]; empty where a filter refuses it.
+    /// The check's argument, as in [`Operand::site`]. It is empty if an ordinary filter rejected the value.
     pub(super) site: String,
 }
 
-/// The error for a value that cannot stand where the template puts it. A missing one is always incomplete.
+/// Builds the error that rejects a value. A missing or null value is reported as `DataIncomplete`, unless the template
+/// itself has failed.
 pub(super) fn refuse(error: RenderError, value: &Value, site: &str) -> Error {
     let is_missing = (value.is_undefined() || value.is_none()) && error != RenderError::TemplateFailed;
-    // The engine's own error for a missing value says which expression it came from.
+    // Provoke the engine's own error for a missing value, because that error names the expression.
     let cause = Some(value)
         .filter(|value| value.is_undefined())
         .and_then(|value| value.get_attr("").err())
@@ -74,7 +79,7 @@ pub(super) fn refuse(error: RenderError, value: &Value, site: &str) -> Error {
     })
 }
 
-/// The error for a value that the template has no text for, null included.
+/// Builds the error of the `refuse` filter. Here null counts as invalid rather than missing.
 pub(super) fn refuse_any(value: &Value) -> Error {
     if !value.is_none() {
         return refuse(RenderError::DataInvalid, value, "");
@@ -82,7 +87,7 @@ pub(super) fn refuse_any(value: &Value) -> Error {
     invalid_as(ErrorKind::InvalidOperation.into(), value)
 }
 
-/// Adds to an error which value is invalid.
+/// Attaches the invalid value to an engine error.
 pub(super) fn invalid_as(error: Error, value: &Value) -> Error {
     error.with_source(Refusal {
         error: RenderError::DataInvalid,
@@ -91,11 +96,11 @@ pub(super) fn invalid_as(error: Error, value: &Value) -> Error {
     })
 }
 
-/// Takes the notes of one rendering.
+/// Records the values that one rendering reads.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Trail(Arc<Mutex<Notes>>);
 
-/// What a rendering has read, in its order.
+/// The look-ups and checked values of one rendering, in order.
 #[derive(Debug, Default)]
 pub(super) struct Notes {
     pub(super) look_ups: Vec<LookUp>,
@@ -115,16 +120,16 @@ impl LookUp {
     }
 }
 
-/// A value that has passed one of the build's checks.
+/// A value that has passed a check, which is a filter inserted by the template compiler.
 #[derive(Debug)]
 pub(super) struct Operand {
     pub(super) value: Value,
-    /// The check's argument, such as `price #120 cents`: the value as it is written, a sign for the type that it should have with
-    /// the check's offset in its file, and the value's other names in the data.
+    /// The check's argument, such as `price #120 cents`: the value's name in the template, its expected type (`#`), the
+    /// check's offset in the file, and the value's other names in the data.
     pub(super) site: String,
 }
 
-/// A list or map that notes its look-ups.
+/// A list or map that records its look-ups.
 #[derive(Debug)]
 struct Watched {
     value: Value,
@@ -170,10 +175,10 @@ impl Trail {
         })
     }
 
-    /// The same engine with checks that note what passes them.
+    /// Returns a copy of the engine whose checks also record the values that pass them.
     pub(super) fn alarm_checks(&self, engine: &Environment<'static>) -> Environment<'static> {
         let mut engine = engine.clone();
-        // To describe an error, the engine would look up every name that the file has had so far.
+        // In debug mode, the engine looks up variables to describe an error, which would pollute the trace.
         engine.set_debug(false);
         for (name, check) in CHECKS {
             let trail = self.clone();
@@ -189,14 +194,15 @@ impl Trail {
         engine
     }
 
-    /// Empties the trail, whose values refer to it.
+    /// Removes and returns the trace. This also breaks a reference cycle, since the recorded values refer to the
+    /// tracer.
     pub(super) fn take(&self) -> Notes {
         let notes = self.0.lock().map(|mut notes| core::mem::take(&mut *notes));
         notes.unwrap_or_default()
     }
 }
 
-/// The path of a watched list or map.
+/// Returns the path of a traced list or map.
 pub(super) fn place_of_object(value: &Value) -> Option<Vec<String>> {
     Some(value.downcast_object_ref::<Watched>()?.path.to_vec())
 }

@@ -1,4 +1,5 @@
-//! The Jinja engine as Sealpost sets it up, for one part of a mail in one language.
+//! Configures the minijinja engine (limits, escaping, filters, translated files), and renders one part of a mail with
+//! it: the subject, the HTML or the text.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -13,14 +14,16 @@ use crate::render::data::refuse;
 use crate::render::error::{RenderError, breaks_line};
 use crate::render::{filters, formats, jinja, marks, times};
 
-/// The work that one part may cost. A step of the engine is one unit, and so are 64 bytes that it makes: this is enough for ten
-/// thousand rows of a table, and holds a runaway template to a fraction of a second and 32 MB.
+/// The work limit for one part.
+///
+/// One unit is an engine step, or 64 bytes that the engine produces. This allows a table of ten thousand rows, and
+/// stops a runaway template within a fraction of a second and 32 MB.
 const FUEL_MAX: u64 = 500_000;
 
 /// How deep loops, macros and includes may nest. A macro counts as about five levels, and an include as ten.
 const DEPTH_MAX: usize = 150;
 
-/// The name under which filters find the [`Setting`]. No template can write it.
+/// The variable under which filters find the mail's options. It is no valid identifier, so templates cannot read it.
 pub(super) const SETTING: &str = "\0";
 
 /// A part of a mail. It decides how values are checked and escaped, whatever the files that it includes are called.
@@ -31,7 +34,7 @@ pub(super) enum Part {
     Text,
 }
 
-/// What filters know of the mail.
+/// The per-mail options that filters need.
 pub(super) struct Setting {
     pub(super) lang: String,
     pub(super) time_zone: String,
@@ -58,10 +61,10 @@ impl Setting {
     }
 }
 
-/// The language without any files.
+/// Builds the base engine, with syntax, limits and filters but no template files.
 pub(super) fn language() -> Environment<'static> {
     let mut engine = Environment::new();
-    // The build has marked the line breaks that stay.
+    // Drop the line break after each tag. The template compiler has marked the ones to keep.
     engine.set_syntax(
         SyntaxConfig::builder()
             .trim_blocks(true)
@@ -69,7 +72,7 @@ pub(super) fn language() -> Environment<'static> {
             .build()
             .unwrap_or_default(),
     );
-    // The build has put a check behind each value that must be there.
+    // Missing values are tolerated here, because the template compiler has inserted a check after each required one.
     engine.set_undefined_behavior(UndefinedBehavior::Chainable);
     engine.set_debug(true);
     engine.set_fuel(Some(FUEL_MAX));
@@ -81,7 +84,8 @@ pub(super) fn language() -> Environment<'static> {
     engine
 }
 
-/// The engine for a part. It parses a file when it is first used, and takes a translation in its place where there is one.
+/// Builds the engine for one part in one language. Files are parsed on first use, and `translations` maps a file to its
+/// replacement.
 pub(super) fn for_part(
     language: &Environment<'static>,
     part: Part,
@@ -106,7 +110,7 @@ pub(super) fn for_part(
 fn print(out: &mut Output<'_>, state: &State<'_, '_>, value: &Value, part: Part) -> Result<(), Error> {
     let Some(text) = value.as_str() else {
         return match value.kind() {
-            // What is left of `{{ "a" if b }}`.
+            // The result of `{{ "a" if b }}` when `b` is false.
             ValueKind::Undefined => Ok(()),
             ValueKind::Number | ValueKind::Bool => Ok(write!(out, "{value}")?),
             ValueKind::None
@@ -130,7 +134,7 @@ fn print(out: &mut Output<'_>, state: &State<'_, '_>, value: &Value, part: Part)
     }
 }
 
-/// Renders a file within `room` bytes.
+/// Renders a file, and fails if the output exceeds `capacity` bytes.
 pub(super) fn render(
     engine: &Environment<'static>,
     part: Part,
@@ -147,14 +151,14 @@ pub(super) fn render(
     if text.len() > capacity {
         return Err(minijinja::ErrorKind::WriteFailure.into());
     }
-    // No value has a line break here, so these are the file's own.
+    // Join a subject's lines. They come from the template file, because `print` rejects line breaks in values.
     if part == Part::Subject && text.contains('\n') {
         return Ok(Vec::from_iter(text.lines().map(str::trim).filter(|line| !line.is_empty())).join(" "));
     }
     Ok(text)
 }
 
-/// Takes no more than `room` bytes.
+/// A buffer that fails once more than `capacity` bytes are written.
 struct Bounded {
     bytes: Vec<u8>,
     capacity: usize,

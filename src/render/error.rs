@@ -1,12 +1,12 @@
-//! The limits of a rendered letter, and the errors of rendering.
+//! The size limits for a rendered mail, and the errors that rendering can return.
 
-/// Most bytes of one letter (subject, HTML and text together): twice the data that the intake takes. Bodies are held in
-/// memory and in the database, a whole batch of them at once.
+/// The maximum size of a rendered subject, HTML and text together: twice the limit on template data. Whole batches of
+/// bodies are held in memory and in the database at once.
 pub const CONTENT_BYTES_MAX: usize = 512 * 1000;
 /// Longest subject, in bytes: one header line (RFC 5322, section 2.1.1).
 pub const SUBJECT_BYTES_MAX: usize = 998;
 
-/// Why a letter could not be rendered. The text is a stable code; nothing of the data is ever in it.
+/// Why a mail could not be rendered. `Display` prints a stable code, and never any of the mail's data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RenderError {
     /// This version of the Worker has no template of that name.
@@ -15,7 +15,8 @@ pub enum RenderError {
     /// The template names a value that the data does not have, or has as null.
     #[error("template_data_incomplete")]
     DataIncomplete,
-    /// A value cannot stand where the template puts it: a list as text, a link with a scheme that is not allowed.
+    /// A value does not suit its use in the template, such as a list printed as text, or a link with a forbidden
+    /// scheme.
     #[error("template_data_invalid")]
     DataInvalid,
     /// The template itself is wrong.
@@ -24,25 +25,25 @@ pub enum RenderError {
     /// The subject is empty, too long, or has a line break or another control character.
     #[error("subject_invalid")]
     SubjectInvalid,
-    /// Ready content with neither an HTML nor a text part.
+    /// The mail has neither an HTML nor a text part.
     #[error("letter_empty")]
     ContentEmpty,
-    /// More than [`CONTENT_BYTES_MAX`], or more work than any letter may cost.
+    /// The output exceeds [`CONTENT_BYTES_MAX`], or rendering exceeds its work limit.
     #[error("letter_too_large")]
     ContentTooLarge,
     /// A mailbox or a header has a control character, which could start a header of its own.
     #[error("header_invalid")]
     HeaderInvalid,
-    /// A tag that the intake should have refused.
+    /// A tag is invalid. Request validation should have caught it earlier.
     #[error("tags_invalid")]
     TagsInvalid,
-    /// The provider cannot carry the message.
+    /// The message exceeds a limit of its provider, or uses a feature that the provider lacks.
     #[error("not_carried")]
     NotCarried,
 }
 
 impl RenderError {
-    /// The stable code, as it is kept with the row.
+    /// The stable code that is stored with the mail.
     pub const fn code(self) -> &'static str {
         match self {
             Self::TemplateMissing => "template_missing",
@@ -59,7 +60,7 @@ impl RenderError {
     }
 }
 
-/// Why a template cannot be filled, and with which value.
+/// A rendering error, with the value and template line that caused it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InvalidData {
     /// What is wrong.

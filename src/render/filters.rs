@@ -1,4 +1,5 @@
-//! Sealpost's own filters: check a value, link to it, quote it, set it apart, or refuse it.
+//! Sealpost's own template filters: `link`, `paragraph`, `isolate` and `refuse` for template authors, and the internal
+//! checks that the template compiler inserts to reject missing or mistyped data.
 
 use std::borrow::Cow;
 
@@ -11,7 +12,7 @@ use crate::render::engine::Setting;
 use crate::render::error::RenderError;
 use crate::render::marks::{CLOSE, OPEN};
 
-/// Longest link in a template's data, in bytes: what every browser and mail program takes.
+/// The maximum length of a link in a template's data, which every browser and mail client supports.
 pub const LINK_BYTES_MAX: usize = 2048;
 
 /// The schemes beside `http` and `https` that every family's links may have.
@@ -19,7 +20,8 @@ const LINK_SCHEMES: [&str; 2] = ["mailto", "tel"];
 
 type Check = fn(&Value, &str) -> Result<Value, Error>;
 
-/// The filters that the build puts behind values. `_seen` refuses nothing: it shows an optional value to the search for a fault.
+/// The checks that the template compiler inserts after values. Their `site` argument identifies the value in errors.
+/// `_seen` rejects nothing; it only makes an optional value visible to `blame.rs`.
 pub(super) const CHECKS: [(&str, Check); 4] = [
     ("_needed", needed),
     ("_looped", looped),
@@ -37,7 +39,7 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     engine.add_filter("refuse", |value: &Value| Err::<Value, _>(refuse_any(value)));
 }
 
-/// The check that the build puts behind each value that goes into the mail.
+/// Rejects a missing or null value that would go into the mail.
 pub(super) fn needed(value: &Value, site: &str) -> Result<Value, Error> {
     if value.is_undefined() || value.is_none() {
         return Err(refuse(RenderError::DataIncomplete, value, site));
@@ -45,13 +47,13 @@ pub(super) fn needed(value: &Value, site: &str) -> Result<Value, Error> {
     Ok(value.clone())
 }
 
-/// The same for what a loop goes over. A text there would come out letter by letter.
+/// Requires a loop's input to be a list or map. A string would be iterated character by character.
 fn looped(value: &Value, site: &str) -> Result<Value, Error> {
     let list = value.as_object().map(|_| value.clone());
     list.ok_or_else(|| refuse(RenderError::DataInvalid, value, site))
 }
 
-/// The same for what is calculated with. Twice the text `"105"` would be 105105.
+/// Rejects a missing operand or a numeric string in arithmetic, where `"105" * 2` would give `105105`.
 fn number(value: &Value, site: &str) -> Result<Value, Error> {
     if value.as_str().is_some_and(|text| text.trim().parse::<f64>().is_ok()) {
         return Err(refuse(RenderError::DataInvalid, value, site));
@@ -63,7 +65,7 @@ pub(super) fn is_html(state: &State<'_, '_>) -> bool {
     !matches!(state.auto_escape(), AutoEscape::None)
 }
 
-/// An address that is safe in `href`. Anything else (`javascript:`, a relative path) is an attack or a mistake, and an error.
+/// Returns a URL that is safe in `href`, and rejects anything else, such as `javascript:` or a relative path.
 fn link(state: &State<'_, '_>, value: &Value) -> Result<String, Error> {
     let text = value.as_str().unwrap_or_default().trim();
     let other = || {
@@ -80,7 +82,7 @@ fn link(state: &State<'_, '_>, value: &Value) -> Result<String, Error> {
     url.ok_or_else(|| refuse(RenderError::DataInvalid, value, ""))
 }
 
-/// Text that a person typed. In HTML each of its line breaks becomes `<br>`.
+/// Prints multi-line text, such as a user's message. In HTML, each line break becomes `<br>`.
 fn paragraph(state: &State<'_, '_>, value: &Value) -> Result<Value, Error> {
     let text = value
         .as_str()
@@ -92,7 +94,8 @@ fn paragraph(state: &State<'_, '_>, value: &Value) -> Result<Value, Error> {
     Ok(Value::from_safe_string(Vec::from_iter(html.lines()).join("<br>\n")))
 }
 
-/// Marks text so that it runs in its own direction and cannot reorder the words around it. Left-to-right text stays as it is.
+/// Marks right-to-left text for bidirectional isolation, so that it cannot reorder the words around it. Other text is
+/// unchanged.
 fn isolate(value: &Value) -> Value {
     let Some(text) = value.as_str().filter(|text| has_direction(text)) else {
         return value.clone();
@@ -110,8 +113,10 @@ fn has_direction(text: &str) -> bool {
     text.contains(|c| is_right_to_left(c) || is_direction_mark(c) || is_direction_control(c))
 }
 
-/// Returns a link's URL as written, or normalised as a browser would send it. It accepts what people copy: outer spaces, other
-/// scripts, quotation marks and an upper-case scheme. It refuses characters that could change the target.
+/// Returns a link's URL as written, or normalised as a browser would send it.
+///
+/// It accepts what people copy: outer spaces, other scripts, quotation marks and an upper-case scheme. It refuses
+/// characters that could change the target.
 pub(crate) fn link_to(text: &str) -> Option<Cow<'_, str>> {
     let text = text.trim();
     if is_plain_link(text) {

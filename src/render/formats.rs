@@ -1,4 +1,5 @@
-//! The filters for money, numbers and plurals. They follow the mail's language.
+//! The template filters `money`, `number` and `plural`. They format in the mail's language by calling the JavaScript
+//! runtime's `Intl`.
 
 use minijinja::value::Kwargs;
 use minijinja::{Environment, Error, ErrorKind, State, Value};
@@ -11,13 +12,14 @@ use crate::render::data::refuse;
 use crate::render::engine::Setting;
 use crate::render::error::RenderError;
 
-/// A call of the platform costs about as much time as this many steps of the engine.
+/// One call of `Intl` takes about as long as this many steps of the engine.
 const FUEL_PER_CALL: u64 = 20;
 
-/// Currencies that have a minor unit, and that the platform would round to whole units. Their decimals are left out where they are zero.
+/// Currencies that have a minor unit, but that `Intl` would round to whole units. Their decimals are printed unless
+/// they are zero.
 const WHOLE_UNITS: &str = "AFN ALL COP HUF IDR IQD IRR KPW LAK LBP MGA MMK PKR RSD SLL SOS SYP YER";
 
-/// With one of these options, the template says itself how an amount is rounded.
+/// If a template gives one of these options, the currency's default number of decimals is not applied.
 const ROUNDING: [&str; 5] = [
     "maximumFractionDigits",
     "minimumSignificantDigits",
@@ -87,7 +89,8 @@ fn plural(state: &State<'_, '_>, value: &Value, forms: Kwargs) -> Result<Value, 
     })
 }
 
-/// A number's digits. A text such as `"19.99"` keeps all of its own.
+/// Returns a number as a decimal string. A numeric string such as `"19.99"` is passed through, so it loses no
+/// precision.
 fn digits(value: &Value) -> Result<String, Error> {
     let text = value.to_string();
     let unsigned = text.strip_prefix('-').unwrap_or(&text);
@@ -99,7 +102,7 @@ fn digits(value: &Value) -> Result<String, Error> {
     }
 }
 
-/// Named arguments are the options of `Intl`.
+/// Converts a filter's named arguments into options for `Intl`.
 pub(super) fn options_of(named: &Kwargs) -> Result<Map<String, Json>, Error> {
     let option = |name: &str| {
         let value: &Value = named.get(name)?;
@@ -113,7 +116,7 @@ pub(super) fn options_of(named: &Kwargs) -> Result<Map<String, Json>, Error> {
     Ok(options?.into_iter().gather())
 }
 
-/// Calls the platform, in the mail's language. If it refuses, an option is at fault.
+/// Calls `Intl` in the mail's language. A failure means that an option is invalid.
 pub(super) fn call(state: &State<'_, '_>, formatter: Formatter, options: &Json, value: &Json) -> Result<String, Error> {
     state.consume_fuel(FUEL_PER_CALL)?;
     let setting = Setting::of(state)?;

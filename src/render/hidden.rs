@@ -1,10 +1,11 @@
-//! Tells which elements of a mail's HTML its reader does not see.
+//! Detects HTML elements that are hidden by CSS, such as a mail's inbox preview line, so that `plain_text.rs` leaves
+//! them out of the generated text part. Only inline styles and simple class selectors are evaluated.
 
 use std::collections::BTreeMap;
 
 use html5gum::StartTag;
 
-/// Elements whose content nobody reads.
+/// Elements whose content is never shown as text.
 const UNREAD: [&[u8]; 5] = [b"style", b"script", b"title", b"template", b"svg"];
 
 /// The most selectors that are kept of a mail's style sheets.
@@ -12,7 +13,7 @@ const SELECTORS_MAX: usize = 10_000;
 /// An element with a longer name, in bytes, is not looked up as `name.class`: the name is copied for each class.
 const NAME_BYTES_MAX: usize = 32;
 
-/// The properties that bear on what is seen.
+/// The CSS properties that affect visibility.
 const PROPERTIES: [&str; 13] = [
     "display",
     "visibility",
@@ -29,25 +30,28 @@ const PROPERTIES: [&str; 13] = [
     "font-size",
 ];
 
-/// How much of an element is seen.
+/// How much of an element is visible.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Sight {
     All,
     Nothing,
-    /// Its own letters are too small. Its children may have a size of their own, as within MJML's `font-size:0`.
+    /// The element's own text is too small to read. Its children may set their own size, as within MJML's
+    /// `font-size:0`.
     OnlyChildren,
-    /// Only Outlook hides it: it is a preview line, or something for which Outlook gets a substitute, such as a button.
+    /// Hidden only in Outlook: either a preview line, or an element such as a button for which Outlook gets a
+    /// substitute.
     NotInOutlook,
 }
 
-/// What a declaration says. Whether it hides an element may depend on others, as with `height:0`.
+/// One CSS declaration, reduced to whether its value can hide an element. Some need another too: `height:0` hides only
+/// with `overflow:hidden`.
 #[derive(Clone, Copy)]
 struct Declaration {
     hides: bool,
     is_important: bool,
 }
 
-/// What is declared for each of [`PROPERTIES`]. Its size is the same for any amount of CSS.
+/// The effective declaration for each of [`PROPERTIES`]. The fixed size bounds memory, however much CSS there is.
 #[derive(Clone, Copy, Default)]
 struct Style([Option<Declaration>; PROPERTIES.len()]);
 
@@ -75,12 +79,13 @@ impl Style {
         style
     }
 
-    /// Takes the declarations of a later rule.
+    /// Applies a later rule, which wins unless only the earlier one is `!important`.
     fn follow_with(&mut self, later: Self) {
         self.merge(later, |old, new| new.is_important || !old.is_important);
     }
 
-    /// Takes the declarations of another class. Where the two disagree, the text is kept.
+    /// Merges the style of another class of the same element. If they conflict, the visible one wins, so that no text
+    /// is lost.
     fn join(&mut self, other: Self) {
         self.merge(other, |old, new| {
             if old.hides == new.hides {
@@ -108,7 +113,7 @@ impl Style {
 #[derive(Default)]
 pub(super) struct StyleSheet(BTreeMap<String, Style>);
 
-/// Whether an element is a style sheet that holds on every screen.
+/// Whether the tag is a `<style>` that applies on every screen.
 pub(super) fn is_for_screens(tag: &StartTag<()>) -> bool {
     let media = || attribute(tag, "media").unwrap_or_default().to_ascii_lowercase();
     *tag.name == b"style"
@@ -123,7 +128,7 @@ pub(super) fn attribute(tag: &StartTag<()>, name: &str) -> Option<String> {
 }
 
 impl StyleSheet {
-    /// Takes the rules that hold on every screen: those outside of `@media`.
+    /// Adds a style sheet's class rules, except those nested in at-rules such as `@media`.
     pub(super) fn read(&mut self, css: &str) {
         let pieces = css.split("*/").filter_map(|piece| piece.split("/*").next());
         let mut depth = 0_usize;
@@ -156,6 +161,7 @@ impl StyleSheet {
         }
         style.follow_with(Style::parse(&attribute(tag, "style").unwrap_or_default()));
         let hides = |property: &str| style.hides_by(property) == Some(true);
+        // An element with `opacity:0` and an animation other than `none` probably fades in.
         let is_animated = style.hides_by("animation") == Some(false);
         // A table or a cell grows with its content, whatever its `height` and `width`.
         let is_flat = |side: &str| hides(&format!("max-{side}")) || (hides(side) && !name.starts_with('t'));

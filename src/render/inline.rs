@@ -1,4 +1,5 @@
-//! Tells which of a mail's files its HTML shows. Mail programs do not list an inline file, so one that is not shown would be lost.
+//! Decides which attachments are sent inline: only those that the HTML refers to. Mail clients do not list inline
+//! files, so the recipient would never see an unreferenced one.
 
 use percent_encoding::percent_decode_str;
 
@@ -10,13 +11,14 @@ pub fn id_of(file: &Attachment) -> Option<&str> {
     Some(file.content_id.as_deref()?.trim_matches(['<', '>'])).filter(|id| !id.is_empty())
 }
 
-/// Each file, and whether the HTML shows it, that is, contains `cid:` and its id (RFC 2392). Of several with one id, it shows the first.
+/// Pairs each file with whether the HTML contains `cid:` and its id (RFC 2392). If files share an id, only the first
+/// counts.
 pub fn with_shown<'a>(
     html: Option<&str>,
     files: &'a [Attachment],
 ) -> impl Iterator<Item = (&'a Attachment, bool)> + use<'a> {
     let html = html.filter(|_| files.iter().any(|file| file.content_id.is_some()));
-    // Read as one text, so that character references are resolved everywhere.
+    // Escape `<` so that the whole document is parsed as text, which also decodes the entities inside attributes.
     let text = without_tags(&html.unwrap_or_default().replace('<', "&lt;"));
     let spellings = [&*percent_decode_str(&text).decode_utf8_lossy(), &text]
         .map(|text| text.to_ascii_lowercase().replace("cid:<", "cid:"));

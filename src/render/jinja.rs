@@ -1,4 +1,5 @@
-//! What Python's Jinja has and minijinja lacks or does otherwise, so that templates from other projects work as they are.
+//! Adds or adjusts filters and string methods so that minijinja behaves like Python's Jinja, and templates from other
+//! projects work unchanged.
 
 use minijinja::value::{Kwargs, Rest, ValueKind, ValueOrKwargs, from_args};
 use minijinja::{Environment, Error, ErrorKind, State, Value, filters as built_in};
@@ -16,7 +17,8 @@ const WIDTH_MAX: usize = 1_000;
 pub(super) fn add_to(engine: &mut Environment<'static>) {
     minijinja_contrib::add_to_environment(engine);
     engine.set_unknown_method_callback(method);
-    // The build puts `_` before the name of a function that is called, so that `range` alone is a name in the data.
+    // Prefix each function with `_`, as the template compiler does with each call. A plain `range` then refers to the
+    // mail's data.
     let functions = Vec::from_iter(engine.globals().map(|(name, function)| (name.to_owned(), function)));
     for (name, function) in functions {
         engine.remove_global(&name);
@@ -51,6 +53,7 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     });
     engine.add_filter("urlize", urlize);
     engine.add_filter("xmlattr", xmlattr);
+    // Jinja accepts these filters' arguments by position, and minijinja only by name.
     let by_position: [(&str, Value, &'static [&'static str]); 4] = [
         (
             "truncate",
@@ -85,7 +88,8 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
             },
         );
     }
-    // minijinja passes over a missing item, which would make a wrong total.
+    // minijinja skips a missing item, which would give a wrong total, so check the items first. The number is the
+    // position of the `attribute` argument.
     let whole = [
         ("sum", Value::from_function(built_in::sum), 0),
         ("join", Value::from_function(built_in::join), 1),
@@ -117,7 +121,7 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     }
 }
 
-/// Null counts as missing, as it does for printing.
+/// The `default` filter. Unlike in Jinja, it also replaces null, which cannot be printed.
 fn default(value: &Value, other: Option<Value>, boolean: Option<bool>, named: Kwargs) -> Result<Value, Error> {
     let other = other.or(named.get("default_value")?);
     let is_lax = boolean.or(named.get("boolean")?).unwrap_or_default();
@@ -177,6 +181,7 @@ fn pad(text: &str, method: &str, width: usize, fill: char) -> String {
     let missing = width.min(WIDTH_MAX).saturating_sub(text.chars().count());
     let left = match method {
         "ljust" => 0,
+        // As in Python, an odd remainder goes to the left only if the width is odd.
         "center" => missing / 2 + (missing & width & 1),
         _ => missing,
     };

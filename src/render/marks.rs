@@ -1,5 +1,8 @@
-//! Marks that the build and the filters leave in a part, because what they stand for depends on the text around them. They are
-//! Unicode's noncharacters, which no text has.
+//! Post-processes a rendered subject or body, mainly by replacing marker characters.
+//!
+//! The template compiler and the `isolate` filter emit a marker where the right output depends on the surrounding text.
+//! For example, right-to-left text is wrapped in a `<span>` in HTML content, but in Unicode isolates inside an
+//! attribute. The markers are Unicode noncharacters, which do not occur in normal text.
 
 use std::borrow::Cow;
 
@@ -11,18 +14,18 @@ use super::engine::Part;
 const SOFT_BREAK: char = '\u{fdd0}';
 /// Keeps the `{#` of CSS from opening a comment.
 const NOTHING: char = '\u{fdd1}';
-/// Around a value that runs from right to left.
+/// The start and end of a right-to-left value.
 pub(super) const OPEN: char = '\u{fdd2}';
 pub(super) const CLOSE: char = '\u{fdd3}';
 
 const MARKS: [char; 4] = [SOFT_BREAK, NOTHING, OPEN, CLOSE];
 
-/// All marks begin with one byte, which is found much faster than a character.
+/// In UTF-8 all markers begin with the byte 0xEF, which is much faster to search for than the characters.
 fn has_marks(text: &str) -> bool {
     text.as_bytes().contains(&0xef) && text.contains(MARKS)
 }
 
-/// A value as a template may see it.
+/// Replaces marker characters in a mail's data with U+FFFD, so that data cannot inject markers.
 pub(super) fn without_marks(text: &str) -> Cow<'_, str> {
     if has_marks(text) {
         text.replace(MARKS, "\u{fffd}").into()
@@ -41,13 +44,14 @@ pub(super) fn resolve(part: String, kind: Part) -> String {
         text.push_str(before);
         match rest.get(before.len()..).and_then(|marked| marked.chars().next()) {
             Some(SOFT_BREAK) if !text.is_empty() && !text.ends_with('\n') => text.push('\n'),
-            // Some mail programs do not know Unicode's isolates, and more of them know `dir` than `<bdi>`.
+            // Some mail clients do not support Unicode's isolates, and `dir` is supported more widely than `<bdi>`.
             Some(OPEN) if kind == Part::Html && takes_elements(&text) => {
                 text.push_str("<span dir=\"auto\">");
                 closing = "</span>";
             }
             Some(OPEN) => {
                 let next = after.split(MARKS).nth(1).unwrap_or_default();
+                // U+200E is the left-to-right mark. U+2068 and U+2069 open and close an isolate.
                 text.extend(opens_line_before(&text, next).then_some('\u{200e}'));
                 text.push('\u{2068}');
                 closing = "\u{2069}";
@@ -60,7 +64,8 @@ pub(super) fn resolve(part: String, kind: Part) -> String {
     text + rest
 }
 
-/// Whether an element may follow: not within a tag or the title, whose block a layout may share with a heading.
+/// Whether an element can be appended to this HTML, which is not so inside a tag or `<title>`. A layout may print the
+/// same block in the title and in a heading.
 fn takes_elements(html: &str) -> bool {
     let is_title = |tag: &str| {
         tag.get(.."title".len())
@@ -81,7 +86,7 @@ fn opens_line_before(before: &str, next: &str) -> bool {
     runs_to_the_right && before.chars().rfind(is_start).is_none_or(|c| c == '\n')
 }
 
-/// Sets `lang` and `dir` of the element `html`, which HTML builders write with values of their own.
+/// Sets `lang` and `dir` on the `<html>` element, replacing the values that an HTML builder wrote.
 pub(super) fn with_language(html: String, lang: &str, dir: &str) -> String {
     let tag = html
         .split_once("<html")

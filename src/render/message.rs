@@ -1,4 +1,5 @@
-//! Composes a letter into a message that is the same for every provider: content, headers and tags.
+//! Turns a mail's stored content into a provider-independent `Message`. It renders the template (unless the app
+//! supplied ready content), applies the default sender, adds headers and tags, and validates the result.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -16,10 +17,11 @@ use crate::mail::time::Millis;
 use crate::render::error::{RenderError, breaks_line};
 use crate::render::{Context, plain_text, template};
 
-/// Longest frozen request, in bytes: the database takes 5 MB for a value. Files in the store do not count.
+/// The maximum size of a provider request, which is stored as one database value of at most 5 MB. Files in R2 do not
+/// count.
 pub const REQUEST_BYTES_MAX: usize = 4_800_000;
 
-/// What ready content has in the place of the unsubscribe link. The second is Resend's.
+/// The placeholders for the unsubscribe link in ready content. The second is Resend's.
 const UNSUBSCRIBE_PLACEHOLDERS: [&str; 2] = ["{{{UNSUBSCRIBE_URL}}}", "{{{RESEND_UNSUBSCRIBE_URL}}}"];
 
 /// What this deployment adds to every mail.
@@ -34,18 +36,19 @@ pub struct Sender {
     /// Whether every mail has its outbox id in its `Message-ID`. The provider may replace the header on the wire, and still
     /// repeats ours in its events.
     pub message_id: bool,
-    /// The default for `company` in a template's data. It is not part of the fingerprint.
+    /// The default for `company` in a template's data. It is not part of the fingerprint by which repeated requests are
+    /// compared.
     pub company: String,
 }
 
-/// One letter with all else that its request needs.
+/// The input of `compose`: a mail's content, and everything else needed to build its message.
 #[derive(Clone, Copy, Debug)]
 pub struct Draft<'a> {
-    /// Its recipients are those who get it.
+    /// The content. Its recipients must be the ones to send to.
     pub content: &'a MailContent,
-    /// The mail's family, if this version has it.
+    /// The mail's family, or `None` if this deployment does not define it.
     pub family: Option<&'a Family>,
-    /// The name of the template for a letter with data.
+    /// The template to render if the content is template data.
     pub template: Option<&'a str>,
     /// Becomes the tag `sealpost_id`, and the `Message-ID`.
     pub outbox_id: &'a str,
@@ -53,20 +56,20 @@ pub struct Draft<'a> {
     pub unsubscribe: Option<&'a str>,
     /// Files that go with it.
     pub attachments: &'a [Attachment],
-    /// When it is written.
+    /// The time for the `Date` header.
     pub date: Millis,
 }
 
 /// A checked message, which a provider only has to encode for its API.
 #[derive(Clone, Debug)]
 pub struct Message<'a> {
-    /// One mailbox.
+    /// The sender, with or without a display name.
     pub from: String,
-    /// Those who get it.
+    /// The recipients in `to`, `cc` and `bcc`.
     pub recipients: &'a Recipients,
-    /// Mailboxes.
+    /// The reply addresses.
     pub reply_to: Vec<String>,
-    /// One line.
+    /// The subject, on one line.
     pub subject: Cow<'a, str>,
     /// A whole HTML document. At least one of `html` and `text` is set.
     pub html: Option<Cow<'a, str>>,
@@ -74,7 +77,7 @@ pub struct Message<'a> {
     pub text: Option<Cow<'a, str>>,
     /// The caller's headers, and those of the unsubscribe link.
     pub headers: BTreeMap<&'a str, Cow<'a, str>>,
-    /// The `Message-ID` that names the mail and the environment, where it shall have one.
+    /// Our `Message-ID`, with the mail's id and environment. `None` if it is turned off or the app set its own.
     pub message_id: Option<String>,
     /// The caller's tags, and two of ours that name the mail and the environment.
     pub tags: Vec<tags::Tag>,
@@ -84,14 +87,14 @@ pub struct Message<'a> {
     pub environment: &'a str,
     /// Files that go with it.
     pub attachments: &'a [Attachment],
-    /// When it is written.
+    /// The time for the `Date` header.
     pub date: Millis,
 }
 
 /// Composes a message. The same draft always gives the same message: the clock, randomness and hash order have no effect.
 ///
 /// # Errors
-/// [`RenderError`]; none of them can be cured by trying the same draft again with the same templates.
+/// [`RenderError`]. Retrying with the same draft and templates gives the same error.
 pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>, RenderError> {
     let MailContent {
         recipients,
@@ -119,7 +122,7 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
             let name = draft.template.ok_or(RenderError::TemplateMissing)?;
             let rendered =
                 template::fill(name, &draft.content.template_data(data), &context).map_err(|invalid| invalid.error)?;
-            // In a frozen request, a text that begins with NUL refers to a stored file.
+            // In a stored request, a string that begins with NUL would be read as a reference to a file in R2.
             if rendered.html.starts_with('\0') || rendered.text.starts_with('\0') {
                 return Err(RenderError::DataInvalid);
             }
@@ -160,7 +163,8 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
 }
 
 impl Message<'_> {
-    /// The message with a text part that is made from its HTML; `None` if it has one, or the HTML has no words.
+    /// Returns a copy with a text part generated from the HTML. Returns `None` if there already is a text part, or the
+    /// HTML has no text.
     pub fn with_text_part(&self) -> Option<Self> {
         let text = plain_text::of_html(
             self.html
@@ -175,7 +179,7 @@ impl Message<'_> {
 }
 
 impl Sender {
-    /// The mailboxes of a mail's sender and reply addresses: its own, or else its family's, or else the deployment's.
+    /// Returns the sender and reply addresses: the mail's own, or else its family's, or else the deployment's.
     pub fn mailboxes(&self, family: Option<&Family>, head: &Head) -> (String, Vec<String>) {
         let mailbox = |text: &str| address::parse(text).ok().map(|address| address.mailbox());
         let from = head
@@ -221,29 +225,30 @@ fn check_content(subject: &str, html: Option<&str>, text: Option<&str>) -> Resul
     Ok(())
 }
 
-/// Merges the caller's headers with those of the unsubscribe link. If the family has got its link since the intake, ours
-/// replace the caller's.
+/// Merges the app's headers with the unsubscribe headers. Ours win a conflict, which can arise if the family enabled
+/// `unsubscribe` after the mail was recorded.
 fn headers<'a>(own: &'a BTreeMap<String, String>, link: Option<&str>) -> BTreeMap<&'a str, Cow<'a, str>> {
     let mut all = BTreeMap::new();
     all.extend(own.iter().map(|(name, value)| (name.as_str(), Cow::from(value))));
     if let Some(link) = link {
         all.retain(|name: &&str, _| !UNSUBSCRIBE_HEADERS.iter().any(|ours| ours.eq_ignore_ascii_case(name)));
-        // RFC 8058, section 3.1: mail programs show a button where both are there, and post this very text to the link.
+        // RFC 8058, section 3.1: with both headers, mail clients show a one-click unsubscribe button.
         all.insert("List-Unsubscribe", format!("<{link}>").into());
         all.insert("List-Unsubscribe-Post", "List-Unsubscribe=One-Click".into());
     }
     all
 }
 
-/// Builds the `Message-ID` at the sender's domain. It includes the environment, because staging's database may be a copy of
-/// production's, with the same ids. `from` is a checked mailbox, so its last `@` is followed by an ASCII domain and perhaps a
-/// closing bracket.
+/// Builds the `Message-ID` at the sender's domain.
+///
+/// It includes the environment, because staging's database may be a copy of production's, with the same ids. `from` is
+/// a checked mailbox, so its last `@` is followed by an ASCII domain and perhaps a closing bracket.
 pub(crate) fn message_id(outbox_id: &str, environment: &str, from: &str) -> String {
     let domain = from.rsplit_once('@').map_or(from, |(_, domain)| domain);
     format!("<{outbox_id}.{environment}@{}>", domain.trim_end_matches('>'))
 }
 
-/// Checks the headers a last time before the request is frozen. The intake has refused the same errors with the field's path.
+/// A last guard against header injection. The same errors are normally rejected when the app submits the mail.
 fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
     // The subject and the files' names have checks of their own, and the rest is in no header.
     let Message {

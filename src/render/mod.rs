@@ -1,4 +1,5 @@
-//! Renders templates, and composes letters into messages.
+//! Renders templates, and turns a mail's stored content into the provider-independent message that a provider then
+//! encodes.
 
 mod blame;
 pub mod callables;

@@ -1,4 +1,5 @@
-//! Makes a mail's text part from its HTML.
+//! Generates a plain-text part for a mail that has only HTML. It keeps paragraphs, lists, table rows and link targets,
+//! and omits hidden elements such as the inbox preview line.
 
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
@@ -8,11 +9,11 @@ use crate::render::hidden::{Sight, StyleSheet, attribute, is_for_screens};
 const VOID: [&[u8]; 10] = [
     b"area", b"base", b"br", b"col", b"hr", b"img", b"input", b"link", b"meta", b"wbr",
 ];
-/// Spaces without width, with which builders pad the preview line.
+/// Zero-width characters with which HTML builders pad the preview line.
 const PADDING: [char; 4] = ['\u{34f}', '\u{ad}', '\u{200b}', '\u{feff}'];
-/// A cell with more characters than this holds a paragraph, and no label or figure.
+/// A table cell with more characters than this is treated as a paragraph rather than a label or figure.
 const LABEL_CHARS_MAX: usize = 80;
-/// A cell with this many words holds a paragraph if it ends as a sentence does.
+/// A cell with at least this many words is treated as a paragraph if it ends like a sentence.
 const SENTENCE_WORDS_MIN: usize = 4;
 /// Rows within more tables than this are not joined, since each level reads its text again.
 const TABLE_DEPTH_MAX: usize = 32;
@@ -36,14 +37,16 @@ pub(super) fn without_tags(html: &str) -> String {
     Vec::from_iter(String::from_utf8_lossy(&bytes).split_ascii_whitespace()).join(" ")
 }
 
-/// The text of a mail, in paragraphs, with each link's address behind its words. Tables are read row by row, because most are layout.
+/// Converts HTML to text, with each link's URL after its label. Tables are read row by row, because most are only
+/// layout.
 pub(super) fn of_html(html: &str) -> String {
     let (mut writer, mut sheet) = (Writer::default(), StyleSheet::default());
     let (mut hidden, mut preview): (Option<Element>, Option<Element>) = (None, None);
-    // What the last tag makes of the text that follows it.
+    // Whether the text after the last tag is a style sheet, or too small to read.
     let (mut is_css, mut is_tiny) = (false, false);
     for token in tokens(html) {
-        // What Outlook hides before all other text is the preview line, if it is one paragraph without a link.
+        // An element hidden in Outlook before any other text is the preview line, if it is one paragraph without a
+        // link.
         if preview.take_if(|preview| preview.ends_with(&token)).is_some()
             && !writer.has_link
             && !writer.text.contains("\n\n")
@@ -88,10 +91,10 @@ pub(super) fn of_html(html: &str) -> String {
     writer.text
 }
 
-/// An open element.
+/// Tracks an open element, to find where it ends.
 struct Element {
     name: Vec<u8>,
-    /// How many of that name are open.
+    /// The nesting depth of elements with this name.
     open: usize,
     /// How many tables are open within it.
     tables: usize,
@@ -112,7 +115,8 @@ impl Element {
         self.open == 0
     }
 
-    /// Whether a browser ends it before this token although its end tag is missing: with its cell, or at the next paragraph.
+    /// Whether a browser would close the element before this token without an end tag: at the end of its table cell, or
+    /// at the next paragraph.
     fn ends_before(&mut self, token: &Token) -> bool {
         let (name, opens) = if let Token::StartTag(tag) = token {
             (tag.name.as_slice(), true)
@@ -138,7 +142,7 @@ impl Element {
 /// The open row of a table.
 #[derive(Default)]
 struct Row {
-    /// The line breaks before it, without those that its cells' content asks for.
+    /// The number of line breaks before the row, not counting those caused by its cells' content.
     breaks: usize,
     /// Where each cell begins in the text.
     cells: Vec<usize>,
@@ -154,7 +158,7 @@ fn is_prose(cell: &str) -> bool {
 #[derive(Default)]
 struct Writer {
     text: String,
-    /// What stands before the next word: line breaks, or else spaces.
+    /// The line breaks to write before the next word. If there are none, `spaces` are written.
     breaks: usize,
     spaces: usize,
     /// The open link's address, and where its words begin.
@@ -164,7 +168,7 @@ struct Writer {
     tables: Vec<Row>,
     /// The open lists; a numbered one has its last number.
     lists: Vec<Option<usize>>,
-    /// The sign of a list item that has no word yet.
+    /// A list item's bullet or number, to be written before its first word.
     bullet: Option<String>,
     is_preformatted: bool,
 }
@@ -259,7 +263,7 @@ impl Writer {
         self.breaks = 1;
     }
 
-    /// Notes the room that an element has on both sides.
+    /// Records the line breaks or spaces that separate this element from the text around it.
     fn separate(&mut self, name: &[u8]) {
         let breaks = match name {
             b"p" | b"table" | b"blockquote" | b"pre" | b"hr" | [b'h', b'1'..=b'6'] => 2,

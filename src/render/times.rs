@@ -1,4 +1,5 @@
-//! The filters `date`, `time` and `datetime`. They follow the mail's language and time zone.
+//! The template filters `date`, `time` and `datetime`. They format in the mail's language and time zone by calling the
+//! JavaScript runtime's `Intl.DateTimeFormat`.
 
 use minijinja::value::Kwargs;
 use minijinja::{Environment, Error, ErrorKind, State, Value};
@@ -11,17 +12,17 @@ use crate::render::formats::{call, invalid, options_of};
 
 /// A Unix time below this is in seconds: as milliseconds it would lie before 1974.
 const SECONDS_MAX: f64 = 1e11;
-/// The platform knows no time beyond this, in Unix ms.
+/// The limit of a JavaScript `Date`, in Unix ms.
 const TIME_MS_MAX: f64 = 8.64e15;
 
 /// The options that name a style for the date, and for the time of day.
 const STYLES: [&str; 2] = ["dateStyle", "timeStyle"];
 /// The options that name a main part of the date or of the time of day.
 const MAIN_PARTS: [&str; 6] = ["weekday", "year", "month", "day", "hour", "minute"];
-/// The options that name a part which only goes with others.
+/// The options that add a component to a format instead of replacing the default format.
 const FURTHER_PARTS: [&str; 5] = ["era", "dayPeriod", "second", "fractionalSecondDigits", "timeZoneName"];
 
-/// 2033-04-05T06:07:00Z in Unix ms. How a style writes it shows which parts it fills up with zeros.
+/// 2033-04-05T06:07:00Z in Unix ms. Formatting this sample shows which components a style pads with zeros.
 const PROBE_MS: i64 = 1_996_294_020_000;
 
 pub(super) fn add_to(engine: &mut Environment<'static>) {
@@ -39,6 +40,8 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     }
 }
 
+/// Formats a time. `defaults` has the filter's date style and time style, with `None` for a half that it does not
+/// print.
 fn time(
     state: &State<'_, '_>,
     value: &Value,
@@ -51,7 +54,7 @@ fn time(
     let mut options = options_of(named)?;
     let names = |parts: &[&str]| parts.iter().any(|part| options.contains_key(*part));
     let has_parts = names(&MAIN_PARTS) || names(&FURTHER_PARTS);
-    // Options that say what to write replace the default, but not a style that the template names.
+    // Options such as `year` replace the default style, but are added to a style that the template passes explicitly.
     if style.is_some() || !(names(&MAIN_PARTS) || names(&STYLES)) {
         let styles = match defaults {
             [None, time] => [None, style.or(time)],
@@ -73,7 +76,7 @@ fn time(
     call(state, Formatter::DateTime, &options.into(), &json!(at))
 }
 
-/// Replaces the styles with the parts that they write, because the platform takes no part beside a style.
+/// Expands `dateStyle` and `timeStyle` into component options, because `Intl` rejects a style combined with components.
 fn spell_out_styles(state: &State<'_, '_>, options: &mut Map<String, Json>) -> Result<(), Error> {
     for name in STYLES {
         let Some(style) = options.remove(name) else { continue };
@@ -125,7 +128,8 @@ fn spell_out_styles(state: &State<'_, '_>, options: &mut Map<String, Json>) -> R
     Ok(())
 }
 
-/// Reads a time, and whether it is an instant. A day, or a time without an offset, is printed as it is written in every zone.
+/// Parses a time into (Unix ms, whether it is an absolute instant). A date, or a time without an offset, is not
+/// converted to the recipient's zone.
 fn unix_ms(value: &Value) -> Option<(f64, bool)> {
     let Some(text) = value.as_str() else {
         let number = f64::try_from(value.clone()).ok().filter(|_| value.is_number())?;

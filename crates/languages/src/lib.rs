@@ -1,11 +1,14 @@
-//! Which texts serve the reader of a language. The Worker and the compiler of templates must agree on it.
+//! Chooses which translation to use for a recipient's language. This is a separate crate because the Worker and the
+//! template compiler must make the same choice.
 //!
-//! Texts are kept under keys: language tags in lower case, and the empty key for the files without a language.
+//! Translations are stored under keys. A key is a language tag in lower case (`de-at` for `body.de-AT.html`), or the
+//! empty string for the default files, which have no language in their name (`body.html`).
 
-/// Codes that name one language.
+/// Pairs of codes that mean the same language.
 const SAME: [[&str; 2]; 5] = [["he", "iw"], ["id", "in"], ["yi", "ji"], ["fil", "tl"], ["nb", "no"]];
 
-/// Languages with two scripts: the usual one, the other, and the regions that use the other (CLDR's likely subtags).
+/// Languages with two scripts, from CLDR's likely subtags: (language, usual script, other script, regions that use the
+/// other script).
 const SCRIPTS: [(&str, &str, &str, &str); 6] = [
     ("zh", "hans", "hant", "au bn gb gf hk id mo pa pf ph sr th tw us vn"),
     ("sr", "cyrl", "latn", "me ro tr"),
@@ -15,7 +18,8 @@ const SCRIPTS: [(&str, &str, &str, &str); 6] = [
     ("uz", "latn", "arab", "af"),
 ];
 
-/// Who can read which other texts where there are none of their own. The first row that fits counts.
+/// For a language without a translation, the related translations that its readers understand. The first matching row
+/// applies.
 const NEIGHBOURS: [(&str, &[&str]); 5] = [
     ("zh-mo", &["zh-hk", "zh-hant-hk", "zh-tw", "zh-hant-tw"]),
     (
@@ -27,13 +31,13 @@ const NEIGHBOURS: [(&str, &[&str]); 5] = [
     ("nb", &["nn", "nn-no"]),
 ];
 
-/// Whether the files without a language are in the reader's.
+/// Whether the default files are written in the recipient's language. If so, they are preferred to related languages.
 #[derive(Clone, Copy, Debug)]
 pub struct IsOwn(pub bool);
 
-/// The keys to look for, the best first.
+/// Returns the keys of the translations to look for, best match first.
 ///
-/// The empty key is always among them. What follows it serves only where there are no such files.
+/// The list always contains the empty key. Keys after it matter only if there are no default files.
 pub fn keys(tag: &str, IsOwn(is_own): IsOwn) -> Vec<String> {
     let mut keys = spellings(tag);
     let row = NEIGHBOURS.iter().find(|(of, _)| keys.iter().any(|key| key == of));
@@ -72,7 +76,7 @@ fn spellings(tag: &str) -> Vec<String> {
         for narrower in (0..=rest.len()).rev().filter_map(|count| rest.get(..count)) {
             let key = |start: &[&str]| [start, narrower].concat().join("-");
             keys.extend(script.map(|script| key(&[code, script])));
-            // A key without a script has the likely one. Plain `zh` is likely to be simplified.
+            // A key without a script implies the language's likely script. For plain `zh`, that is simplified Chinese.
             let fits = match narrower {
                 [] => code != "zh" || script == Some("hans"),
                 _ => likely.is_none() || script == likely,

@@ -1,5 +1,5 @@
-//! Decodes the files that a person saved. A file whose encoding would be a guess is refused, because a wrong guess would go out
-//! in every mail.
+//! Decodes template files and `families.toml`, which editors save in various encodings. A file whose encoding would
+//! have to be guessed is rejected, because a wrong guess would garble every mail.
 
 const CURE: &str = "save it as UTF-8";
 
@@ -43,7 +43,8 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, String> {
         .ok_or_else(|| "this file begins in the encoding UTF-16, and not all of it is".to_owned())
 }
 
-/// In UTF-16, every second byte of Latin, Greek, Cyrillic, Hebrew or Arabic text is below a tab's. No text file has such bytes.
+/// In UTF-16, every second byte of Latin, Greek, Cyrillic, Hebrew or Arabic text is below 9 (tab). UTF-8 text has no
+/// such bytes.
 fn looks_like_utf16(bytes: &[u8]) -> bool {
     bytes.windows(3).any(|three| matches!(three, [0..=8, 9..=255, 0..=8]))
 }

@@ -1,4 +1,5 @@
-//! The files below `templates/`: their texts, their translations, and which one a name in a template means.
+//! Reads and parses the files below `templates/`. It also resolves the file names that templates refer to, and finds a
+//! file's translations (`body.de.html` for `body.html`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,23 +10,24 @@ use sealpost_languages::{IsOwn, keys};
 
 use crate::{Folder, encoding, mistake, rewrite};
 
-/// Syntax errors that are reported for one file.
+/// The maximum number of syntax errors reported for one file.
 const MISTAKES_MAX: usize = 10;
 
-/// Languages without a code of two letters. Any other three letters in a file's name are a word, as in `style.min.css`.
+/// The three-letter language codes that are recognised in file names. Other three-letter parts, as in `style.min.css`,
+/// are not languages.
 const LONG_CODES: [&str; 12] = [
     "ast", "ceb", "ckb", "dsb", "fil", "gsw", "haw", "hsb", "kab", "kok", "nds", "yue",
 ];
 
 /// One file.
 pub(crate) struct File {
-    /// As it is saved, with its line ends and byte order mark.
+    /// The text as saved, with its original line ends and byte order mark.
     pub(crate) saved: String,
-    /// As it is parsed.
+    /// The normalised text that is parsed.
     pub(crate) text: String,
 }
 
-/// Every file by its path below `templates/`. One that cannot be read is a mistake only where it is used.
+/// Every file by its path below `templates/`. A read error is kept, and reported only if a template uses the file.
 pub(crate) struct Files(pub(crate) BTreeMap<String, Result<File, String>>);
 
 /// Every file's statements, or its mistakes.
@@ -39,7 +41,7 @@ impl Files {
             let saved = encoding::decode(&path, &bytes)?;
             let text = encoding::as_edited(&path, &saved)?;
             let is_data = name.ends_with(".json") || name.ends_with(".toml");
-            // The space around a subject is no part of it.
+            // Whitespace around a subject is not part of the subject.
             let text = if name.contains("/subject.") {
                 text.trim_end().trim_start_matches([' ', '\t']).to_owned()
             } else {
@@ -70,7 +72,10 @@ impl Files {
         parsed
     }
 
-    /// The file that `from` means by `name`: below `templates/`, or else in the nearest folder around `from` that has it.
+    /// Resolves a file name written in the file `from`: relative to `templates/`, or else to the nearest enclosing
+    /// folder that has it.
+    ///
+    /// A name that starts with a dot is looked up in the enclosing folders first.
     pub(crate) fn resolve(&self, name: &str, from: &str) -> Option<&str> {
         let folders = from.rmatch_indices('/').filter_map(|(end, _)| from.get(..end));
         let root = (!name.starts_with('.')).then_some("");
@@ -87,14 +92,15 @@ impl Files {
         })
     }
 
-    /// The translation of a file that is nearest to a language; with no language, the file itself. `is_own` is that of [`keys`].
+    /// Returns a file's best translation for a language, or else the file itself. `is_own` is true if the untranslated
+    /// files are written in that language.
     pub(crate) fn in_language(&self, name: &str, language: &str, is_own: bool) -> Option<&str> {
         keys(language, IsOwn(is_own))
             .iter()
             .find_map(|key| self.exactly(name, key))
     }
 
-    /// The file in just this language.
+    /// Returns the file's translation into exactly this language, without a fallback.
     pub(crate) fn exactly(&self, name: &str, language: &str) -> Option<&str> {
         if language.is_empty() {
             return self.0.get_key_value(name).map(|(name, _)| name.as_str());
@@ -135,13 +141,15 @@ impl Files {
     }
 }
 
-/// A language as the compiled project names it: `de-at`.
+/// Normalises a language tag: `de_AT` becomes `de-at`.
 pub(crate) fn language_key(language: &str) -> String {
     language.to_ascii_lowercase().replace('_', "-")
 }
 
-/// The parser stops at its first error. After one in a `{{ … }}`, the rest is parsed without that tag. After one in a `{% … %}`,
-/// all that follows might be an effect of it.
+/// Collects a file's syntax errors, although the parser stops at the first.
+///
+/// After an error in a `{{ … }}` tag, the tag is blanked out and the file is parsed again. An error in a `{% … %}` tag
+/// ends the search, because later errors may only be its consequences.
 fn syntax_mistakes(name: &str, source: &str) -> Vec<String> {
     let (mut rest, mut mistakes) = (source.to_owned(), Vec::new());
     while let Some(error) = parse(&rest, name, SyntaxConfig::default()).err() {

@@ -1,4 +1,5 @@
-//! Warns of what a template lacks in one of its languages.
+//! Produces build warnings about incomplete translations: a translated body with an untranslated subject, missing
+//! plural forms, and languages for which Cloudflare Workers cannot format times and numbers.
 
 use std::collections::BTreeSet;
 
@@ -8,18 +9,18 @@ use crate::Compiled;
 use crate::families::FILE;
 use crate::template::Template;
 
-/// What the walk through one part of a mail met.
+/// The language-dependent features found in one part of a mail (subject, HTML body or text body).
 #[derive(Clone, Default)]
 pub(crate) struct Wording {
-    /// The translated files.
+    /// The translated files that the part uses.
     pub(crate) translations: Vec<String>,
-    /// Those of them that the part itself imports.
+    /// The translated files that the part imports directly.
     pub(crate) imports: Vec<String>,
-    /// Whether it has words of its own, beside values.
+    /// Whether the part contains literal words, rather than only printing values.
     pub(crate) has_words: bool,
-    /// Whether it reads `lang` or `locale`, and so may choose its words itself.
+    /// Whether the part reads `lang` or `locale`, and so may translate its own text.
     pub(crate) reads_language: bool,
-    /// Whether it writes a time, a number or an amount.
+    /// Whether the part formats a time, a number or an amount.
     pub(crate) has_formats: bool,
     pub(crate) plurals: Vec<Plural>,
 }
@@ -27,22 +28,24 @@ pub(crate) struct Wording {
 /// One use of the filter `plural`.
 #[derive(Clone)]
 pub(crate) struct Plural {
-    /// A warning at its place, with [`WHAT`] in place of what is wrong.
+    /// A prepared warning with the file and line, and [`WHAT`] where the description goes.
     pub(crate) warning: String,
     pub(crate) forms: Vec<String>,
 }
 
+/// The placeholder for the description in a prepared warning.
 pub(crate) const WHAT: &str = "\0";
 
-/// What a family's template asks of the platform in one language.
+/// The formats and plural forms that a family's template uses in one language.
 pub(crate) struct Demand {
     language: String,
-    /// Where the project names that language, if the template has formats.
+    /// If the template formats values: the file or family that introduces this language, to name in a warning.
     formats: Option<String>,
     plurals: Vec<Plural>,
 }
 
-/// Returns a family's demands in each language, and warns of each subject that stays untranslated.
+/// Collects the formats and plurals used in each language, and warns of untranslated subjects. `own` is the family's
+/// default language, and `name` is the template's name.
 pub(crate) fn check(
     family: &str,
     own: &str,
@@ -55,6 +58,7 @@ pub(crate) fn check(
         .into_iter()
         .find(|key| template.wordings.contains_key(key));
     for (key, parts @ [subject, bodies @ ..]) in &template.wordings {
+        // Skip the untranslated files if a translation replaces them even in the family's default language.
         if key.is_empty() && default.as_ref() != Some(key) {
             continue;
         }
@@ -82,8 +86,10 @@ pub(crate) fn check(
 }
 
 impl Compiled {
-    /// Adds the warnings that depend on the platform. For a language, `substitute` names the one whose formats the Worker takes in
-    /// its place, and `forms` gives the plural forms that it needs.
+    /// Adds the warnings that depend on the runtime's locale data.
+    ///
+    /// `substitute` returns the language whose formats the Worker uses for an unsupported language. `forms` returns the
+    /// plural forms that a language needs.
     pub fn warn_of_languages(
         &mut self,
         substitute: &dyn Fn(&str) -> Option<&'static str>,

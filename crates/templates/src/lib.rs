@@ -26,13 +26,13 @@ const SAMPLE_FILE: &str = "sample.json";
 
 /// A project's folder.
 pub struct Folder<'a> {
-    /// Gives the bytes of a file by its path below the folder, or says why not.
+    /// Returns a file's bytes, given its path relative to the folder, or an error message.
     pub read: &'a dyn Fn(&str) -> Result<Vec<u8>, String>,
-    /// The paths of all files below `templates/`, from there.
+    /// The paths of all files below `templates/`, relative to that folder.
     pub templates: &'a [String],
 }
 
-/// What a template calls by name.
+/// The kinds of things that a template can call by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Callable {
     /// `value|name`
@@ -55,14 +55,15 @@ pub struct Compiled {
     pub types: String,
     /// Each template's samples.
     pub samples: BTreeMap<String, Samples>,
-    /// What builds, and is probably a mistake.
+    /// Likely mistakes that do not fail the build.
     pub warnings: Vec<String>,
+    /// The formats and plurals used in each language, for `warn_of_languages`.
     demands: Vec<languages::Demand>,
 }
 
 /// The data that a template is previewed with.
 pub struct Samples {
-    /// The file that has them; `None` for placeholders.
+    /// The file that contains the samples, or `None` if they are generated placeholders.
     pub file: Option<String>,
     /// Objects with `data`, and perhaps `name`, `secret` and `timeZone`.
     pub samples: Vec<Json>,
@@ -73,7 +74,7 @@ pub struct Samples {
 /// Compiles a project. `is_known` says whether the Worker has a filter, test, function or method.
 ///
 /// # Errors
-/// All mistakes, for the person who edits the files: in which one, where, and what to do.
+/// One text that lists every error with its file, its line and how to fix it.
 pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -> Result<Compiled, String> {
     let saved = (folder.read)(FILE).map_err(|error| format!("{FILE} cannot be read: {error}"))?;
     let families = families::read(&encoding::as_edited(FILE, &encoding::decode(FILE, &saved)?)?)?;
@@ -179,7 +180,10 @@ fn own_language(family: &FileFamily) -> String {
     language_key(family.locale.as_deref().unwrap_or("en"))
 }
 
-/// For each language, the files that take the place of others; under `nb own`, those for templates whose own language is `nb`.
+/// Maps each language to its file replacements, such as `layout.html` to `layout.de.html`.
+///
+/// The choice can differ if the default files are already in that language. The map for such templates is stored under
+/// a key with the suffix ` own`, such as `nb own`.
 fn translations(templates: &BTreeMap<&str, Template<'_>>, files: &Files) -> Json {
     let used: BTreeSet<&str> = templates
         .values()
@@ -202,6 +206,7 @@ fn translations(templates: &BTreeMap<&str, Template<'_>>, files: &Files) -> Json
     languages.map(of).collect()
 }
 
+/// Reads a template's `sample.json`, or generates placeholder data if there is none.
 fn samples(name: &str, template: &Template<'_>, files: &Files) -> Result<Samples, String> {
     let own = format!("{name}/{SAMPLE_FILE}");
     let file = format!("templates/{own}");
@@ -233,7 +238,8 @@ fn samples(name: &str, template: &Template<'_>, files: &Files) -> Result<Samples
     })
 }
 
-/// What an intent of this family takes beside the fields that all have, as a member of a TypeScript interface.
+/// Generates a family's member of the TypeScript interface `Families`: the request fields that are specific to the
+/// family.
 fn types(name: &str, family: &FileFamily, templates: &BTreeMap<&str, Template<'_>>) -> String {
     let key: Vec<String> = family.key.iter().map(|field| format!("{field}: KeyPart")).collect();
     let mut lines = vec![format!("key: {{ {} }}", key.join("; "))];
@@ -245,6 +251,7 @@ fn types(name: &str, family: &FileFamily, templates: &BTreeMap<&str, Template<'_
     format!("  {name}: {{\n{lines}  }};\n")
 }
 
+/// Converts a family's settings to the JSON that the Worker reads.
 fn family((name, family): &(String, FileFamily)) -> Json {
     json!({
         "name": name,

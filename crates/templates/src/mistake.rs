@@ -1,4 +1,5 @@
-//! What the build tells the person who edits the templates: file, line, what is wrong with its cure, and the offending text.
+//! Formats build errors for template authors. Each message has the file, the line, the problem, how to fix it, and an
+//! excerpt of the offending text.
 
 use core::ops::Range;
 
@@ -9,7 +10,8 @@ use crate::rewrite::NOTHING;
 /// Characters of a line that are shown on each side of the offending text. Generated HTML is often one line.
 const CONTEXT_CHARS: usize = 50;
 
-/// Signs of a line that is written for another engine or spoilt by a tool, each with its cure.
+/// Hints for syntax errors, as (substrings to look for, hint). They recognise other template languages, and tags that a
+/// tool has mangled. The last entry matches every line.
 const CURES: [(&[&str], &str); 9] = [
     (
         &["\u{a0}"],
@@ -68,7 +70,7 @@ pub(crate) fn of_toml(source: &str, error: &toml::de::Error) -> String {
             .next()?
             .chars()
             .chain(before.rsplit('\n').next()?.chars().rev());
-        // Rust escapes by number what cannot be printed by itself.
+        // `escape_debug` writes an unprintable character as `\u{…}`.
         line.find(|one| *one == '\0' || (!one.is_alphabetic() && one.escape_debug().nth(1) == Some('u')))
     });
     let Some(character) = invisible else {
@@ -85,7 +87,7 @@ pub(crate) fn of_toml(source: &str, error: &toml::de::Error) -> String {
     )
 }
 
-/// Describes a syntax error, with the cure that its text suggests.
+/// Describes a syntax error, with the first hint that matches the offending line.
 pub(crate) fn of_syntax(file: &str, source: &str, error: &Error) -> String {
     let end = source.trim_end().len();
     let detail = error.detail().unwrap_or("this is no Jinja");

@@ -9,10 +9,11 @@ pub(crate) const FILE: &str = "unsubscribe.toml";
 /// The English texts. A project may replace any of them.
 const ENGLISH: &str = include_str!("unsubscribe.toml");
 
-/// The table that names each family's mails.
+/// The TOML table that gives each family a title to show on the page.
 const TITLES: &str = "titles";
 
-/// Returns all texts in each language, those of [`TITLES`] as `titles.<family>`. The empty language is the default.
+/// Returns the page's texts by language, then by name. The empty language is the default. Entries of [`TITLES`] are
+/// named `titles.<family>`.
 pub(crate) fn read(files: &Files, mistakes: &mut Vec<String>) -> BTreeMap<String, BTreeMap<String, String>> {
     let mut default = parse(ENGLISH).unwrap_or_default();
     let mut languages = BTreeMap::new();

@@ -1,13 +1,14 @@
-//! Changes that the build makes to a template's text before the Worker gets it. None of them moves a line.
+//! Rewrites a template's source at build time: it inserts the checks from `usage/`, preserves line breaks after tags,
+//! and protects minified CSS. No edit adds or removes a line, so line numbers in errors match the author's file.
 
 use std::collections::BTreeSet;
 
 use minijinja::machinery::{Token, tokenize};
 use minijinja::syntax::SyntaxConfig;
 
-/// Stands for a line break, unless the line is empty so far. The Worker resolves it (`sealpost::render::marks`).
+/// A marker that the Worker turns into a line break, unless the output line is still empty (`sealpost::render::marks`).
 const SOFT_BREAK: char = '\u{fdd0}';
-/// Keeps `{` and `#` apart. The Worker removes it.
+/// A marker between `{` and `#` that stops Jinja from reading them as a comment. The Worker removes it.
 pub(crate) const NOTHING: char = '\u{fdd1}';
 
 /// The rules of CSS that hold other rules.
@@ -36,7 +37,7 @@ impl Edit {
     }
 }
 
-/// Applies edits, and those that keep line breaks.
+/// Applies `edits` to the source, together with the edits from `line_breaks`.
 pub(crate) fn apply(source: &str, mut edits: BTreeSet<Edit>) -> String {
     edits.extend(line_breaks(source));
     let (mut text, mut done) = (String::new(), 0);
@@ -70,7 +71,8 @@ pub(crate) fn protect_css(source: &str) -> String {
     text
 }
 
-/// The Worker drops the line break after every tag. These edits keep it on each line that has more than tags.
+/// The Worker's engine drops the line break after every `{% … %}` tag and comment. These edits preserve the break on
+/// lines that also print something, mostly by turning `%}` into `+%}`.
 fn line_breaks(source: &str) -> Vec<Edit> {
     let mut edits = Vec::new();
     let (mut has_text, mut is_tag_name) = (false, false);

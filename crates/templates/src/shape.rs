@@ -1,4 +1,5 @@
-//! The shape of the data that a template uses, as TypeScript types and as placeholder data.
+//! Describes the data that a template expects, as inferred from how the template uses each value. The compiler
+//! generates TypeScript types from this shape, and placeholder data for previews.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,17 +11,17 @@ pub(crate) const ITEM: &str = "[]";
 /// A value's place in the data.
 pub(crate) type Path = Vec<String>;
 
-/// What a use says about a value. Of several, the last in this order counts.
+/// A value's type, as inferred from one use. If a value has several uses, the variant that is declared last wins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Kind {
-    /// It is only asked about.
+    /// The value is only tested, as in `{% if value %}`.
     #[default]
     Asked,
-    /// It is handed to something that the build does not follow.
+    /// The value is passed to something that the compiler does not analyse.
     Passed,
-    /// It is added to something that is no text of the template: a number, as a rule.
+    /// The value is added to something other than a string literal, so it is probably a number.
     Summand,
-    /// It is printed.
+    /// The value is printed.
     Word,
     /// A number, or its digits as a text.
     Amount,
@@ -29,20 +30,20 @@ pub(crate) enum Kind {
     Text,
     Currency,
     Link,
-    /// The template refuses every value that it does not compare it with.
+    /// One of the strings that the template compares the value with. The template rejects any other.
     Choice,
     List,
     /// An object whose members the template does not name.
     Map,
 }
 
-/// One value with all that lies below it.
+/// The inferred type of one value and its members.
 #[derive(Debug, Default)]
 pub(crate) struct Shape {
     pub(crate) kind: Kind,
-    /// Whether it must be there wherever the value around it is.
+    /// Whether the value must be present whenever its parent is.
     pub(crate) is_required: bool,
-    /// The texts that it is compared with.
+    /// The string literals that the value is compared with.
     pub(crate) choices: BTreeSet<String>,
     pub(crate) members: BTreeMap<String, Shape>,
 }
@@ -63,7 +64,7 @@ impl Shape {
         }
     }
 
-    /// The members as TypeScript, each with the type that `word` gives.
+    /// Returns a TypeScript declaration for each member. The callback returns the member's type.
     pub(crate) fn declarations(&self, word: impl Fn(&Self) -> String) -> Vec<String> {
         let declare = |(name, member): (&String, &Self)| {
             let is_identifier = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
@@ -74,7 +75,8 @@ impl Shape {
         self.members.iter().map(declare).collect()
     }
 
-    /// The type of a member of `data`. Programs rely on it: it is never null, and an object takes any members.
+    /// The type of a direct member of `data`. For compatibility with existing apps, it never includes null, and an
+    /// object may have any members.
     pub(crate) fn top_type(&self) -> String {
         let is_object = self.kind < Kind::List && !self.members.is_empty() && !self.members.contains_key(ITEM);
         let released = if is_object { " | Record<string, unknown>" } else { "" };
@@ -96,7 +98,7 @@ impl Shape {
                 return format!("ReadonlyArray<{item}>");
             }
             _ if !self.members.is_empty() => {
-                // Only with `any` does an index signature take interfaces.
+                // TypeScript assigns an interface to an index signature only if the signature's type is `any`.
                 return format!(
                     "{{ {}, [other: string]: any }}",
                     self.declarations(Self::member_type).join(", ")

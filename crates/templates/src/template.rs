@@ -1,4 +1,5 @@
-//! Compiles one template: which files make its mail in each language, what data it takes, and its version.
+//! Compiles one template: it chooses the subject and body files for each language, infers the data that the template
+//! expects, and computes a hash as its version.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,28 +22,29 @@ const VERSION_BYTES: usize = 8;
 
 /// The name under which a template sees one-time codes and links.
 const SECRET: &str = "secret";
-/// Values that the Worker has where the data lack them.
+/// Variables that the Worker supplies if the mail's data lacks them.
 const LANGUAGE_VALUES: [&str; 3] = ["lang", "dir", "locale"];
 const COMPANY: &str = "company";
 const UNSUBSCRIBE_URL: &str = "unsubscribe_url";
 
 /// One compiled template.
 pub(crate) struct Template<'a> {
-    /// The files of [`PARTS`] in each language; the empty one stands for files without a language.
+    /// The files of [`PARTS`] in each language. The empty key stands for the untranslated files.
     pub(crate) languages: BTreeMap<String, [Option<&'a str>; 3]>,
-    /// Those of the languages that a family of the template has as its own.
+    /// The languages that are the default `locale` of a family which uses this template.
     pub(crate) own_languages: BTreeSet<String>,
-    /// What those parts say, in each language.
+    /// The language-dependent features of each part, by language, for warnings about translations.
     pub(crate) wordings: BTreeMap<String, [Wording; 3]>,
     /// The files in use, by their names without a language.
     pub(crate) used: BTreeSet<&'a str>,
     data: Shape,
     secret: Shape,
-    /// Whether it tests for a value of [`LANGUAGE_VALUES`], and so expects that this can be missing.
+    /// Whether the template applies `is defined` to one of [`LANGUAGE_VALUES`], and so expects that it can be missing.
     tests_language: bool,
 }
 
-/// Plain `zh` takes simplified files where there are some, so its readers of traditional Chinese then need their own choice.
+/// Adds `zh-hant` if there are only `zh` and simplified files. The entry for `zh` then prefers the simplified files, so
+/// readers of traditional Chinese need a separate entry.
 fn with_traditional(mut languages: BTreeSet<String>) -> BTreeSet<String> {
     let has = |script: &str| languages.iter().any(|key| key != "zh" && is_same_language(key, script));
     if languages.contains("zh") && has("zh-hans") && !has("zh-hant") {
@@ -52,12 +54,14 @@ fn with_traditional(mut languages: BTreeSet<String>) -> BTreeSet<String> {
 }
 
 impl<'a> Template<'a> {
-    /// Follows the template in each language that any of its files is translated into. `locales` are those of its families.
+    /// Analyses the template in each language that any of its files is translated into. `locales` are the default
+    /// languages of the families that use it.
     pub(crate) fn compile(name: &str, locales: &[String], files: &'a Files, mut usage: Usage<'a, '_>) -> Self {
         let own = PARTS.map(|part| format!("{name}/{part}"));
         let (mut languages, mut wordings, mut seen) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
         let mut own_languages = BTreeSet::new();
         let mut needs: Option<Needs> = None;
+        // Analysing one language can reveal more included files, whose translations add more languages.
         loop {
             let names = own.iter().map(String::as_str).chain(usage.used.iter().copied());
             let mut all = [String::new()]
@@ -109,7 +113,7 @@ impl<'a> Template<'a> {
         }
     }
 
-    /// What keeps the template from making a mail in a family's own language.
+    /// Returns an error for each empty file, and one if the subject or body is missing in a family's default language.
     pub(crate) fn lacks(&self, name: &str, files: &Files, language: &str) -> Vec<String> {
         let is_empty = |file: &&str| files.get(file).is_some_and(|file| file.text.trim().is_empty());
         let empty = self.languages.values().flatten().flatten().copied().filter(is_empty);
@@ -135,9 +139,10 @@ impl<'a> Template<'a> {
         lacks
     }
 
-    /// What the Worker reads.
+    /// Serialises the template for the Worker.
     pub(crate) fn to_json(&self, name: &str, files: &Files) -> Json {
-        // A template that hands all secrets on may print any of them.
+        // List the secrets that the template prints. If it uses `secret` as a whole, it may print any, so there is no
+        // list.
         let secrets = (self.secret.kind == Kind::Asked).then(|| Vec::from_iter(self.secret.members.keys()));
         let mut placeholder = self.data.placeholder(name);
         if let Some(members) = placeholder.as_object_mut() {
@@ -178,7 +183,7 @@ impl<'a> Template<'a> {
         hex::encode(hash.finalize().get(..VERSION_BYTES).unwrap_or_default())
     }
 
-    /// The lines of the family's TypeScript type that say what its template takes.
+    /// Returns the `data` and `secret` members of the family's TypeScript type.
     pub(crate) fn types(&self, family: &FileFamily) -> Vec<String> {
         let mut members = self.data.declarations(Shape::top_type);
         if family.unsubscribe {

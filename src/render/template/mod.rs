@@ -1,6 +1,8 @@
-//! Finds templates and renders them. Like the families, they are data that a project installs or that are built in.
+//! Renders the project's compiled templates in the recipient's language. A Worker installs them at start-up; native
+//! builds have them built in.
 //!
-//! The HTML part is escaped and a missing value is not printed, so a letter never goes out with a gap or with injected markup.
+//! Values in HTML are escaped, and printing a missing value is an error, so a mail never goes out with a gap or with
+//! injected markup.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
@@ -23,15 +25,16 @@ use crate::render::{marks, plain_text};
 /// The language of a family that names none.
 const DEFAULT_LOCALE: &str = "en";
 
-/// The most renderings of the warm-up. It is a count, because the clock stands still while a Worker starts.
+/// The maximum number of renderings in `warm_up`. A time limit would not work, because the clock stands still while a
+/// Worker starts.
 const WARM_UP_RENDERINGS_MAX: usize = 30;
 
 const PARTS: [Part; 3] = [Part::Subject, Part::Html, Part::Text];
 
-/// A letter, ready to go into a request.
+/// A rendered subject and body.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Rendered {
-    /// One line.
+    /// The subject, on one line.
     pub subject: String,
     /// A whole HTML document; empty where the template has only text.
     pub html: String,
@@ -44,15 +47,17 @@ pub struct Rendered {
 /// Texts by their names.
 pub type Texts = BTreeMap<String, String>;
 
-/// What the build made of `templates/`. Languages are in lower case, and the empty one stands for files without a language.
+/// The template compiler's output. Language keys are in lower case, and the empty key stands for the untranslated
+/// files.
 #[derive(Default, Deserialize)]
 struct Compiled {
     files: Texts,
-    /// For each language, the files that take the place of others; under `nb own`, those for templates whose own language is `nb`.
+    /// For each language, maps a file to its translation. A key such as `nb own` is for templates whose untranslated
+    /// files are already in `nb`.
     translations: BTreeMap<String, Texts>,
     templates: Vec<Template>,
     unsubscribe_page: BTreeMap<String, Texts>,
-    /// Whether the page's texts without a language are the project's, and not the built-in English.
+    /// Whether the project has its own default texts for the unsubscribe page, instead of the built-in English.
     #[serde(default)]
     has_own_page: bool,
 }
@@ -63,14 +68,14 @@ struct Template {
     version: String,
     /// The files of [`PARTS`] in each language.
     languages: BTreeMap<String, [Option<String>; 3]>,
-    /// Those of the languages that its files without a language are in.
+    /// The keys of `languages` that match the language of the untranslated files.
     #[serde(default)]
     own_languages: Vec<String>,
-    /// The secrets that it prints; `None` where that may be any.
+    /// The names of the secrets (one-time codes and links) that the template prints; `None` if it may print any.
     secrets: Option<Vec<String>>,
-    /// Whether it expects that `lang`, `dir` or `locale` can be missing.
+    /// Whether the template tests `lang`, `dir` or `locale` with `is defined`.
     tests_language: bool,
-    /// Data that fill it, as a rule.
+    /// Generated sample data for `warm_up`.
     placeholder: Json,
 }
 
@@ -83,10 +88,10 @@ pub struct Templates {
 }
 
 impl Templates {
-    /// Reads compiled templates. Without `intl`, one that formats a number or a time fails.
+    /// Parses the compiler's JSON. Without `intl`, a template that formats a number or a time fails to render.
     ///
     /// # Errors
-    /// What is wrong with the text.
+    /// If the JSON is invalid.
     pub fn parse(text: &str, intl: Option<&'static dyn Intl>) -> Result<Self, String> {
         let compiled = serde_json::from_str(text).map_err(|error| error.to_string())?;
         Ok(Self::of(compiled, intl))
@@ -114,7 +119,7 @@ impl Templates {
     /// Renders a template with its data, a JSON object.
     ///
     /// # Errors
-    /// [`InvalidData`] says who has to act, the template's author or whoever brought the data, and names the value.
+    /// [`InvalidData`], which shows whether the template or the data is at fault, and has the value's path.
     pub fn fill(&self, name: &str, data: &Json, context: &Context<'_>) -> Result<Rendered, InvalidData> {
         let template = self.find(name).ok_or(RenderError::TemplateMissing)?;
         let own_locale = context.family.and_then(|family| family.locale);
@@ -131,6 +136,7 @@ impl Templates {
         let (files, engines) = files.ok_or(RenderError::TemplateFailed)?;
         let dir = locale::direction(&lang);
         let is_translated = template.languages.keys().any(|key| !key.is_empty());
+        // If no language is set anywhere, leave the language variables undefined for a template that tests for them.
         let has_language = is_translated || context.locale.or(own_locale).is_some() || !template.tests_language;
         let language = [
             ("lang", lang.as_str()),
@@ -169,6 +175,7 @@ impl Templates {
         for (((part, engine), file), text) in PARTS.into_iter().zip(engines).zip(files).zip(&mut parts) {
             let Some(file) = file else { continue };
             *text = engine::render(engine, part, file, values.clone(), capacity).map_err(|error| {
+                // Render again with tracing, to find the value at fault.
                 let trail = Trail::default();
                 let (engine, data) = (trail.alarm_checks(engine), trail.watch(with_data(Some(&trail)), &[]));
                 let again = engine::render(&engine, part, file, data, capacity);
@@ -221,8 +228,10 @@ impl Templates {
         (pages.get(&key), lang)
     }
 
-    /// Renders templates, which parses their files and loads the platform's formats. That would otherwise cost a first mail its
-    /// time. Each template comes in one language before any comes in a second, and the `urgent` ones lead. Returns how many it rendered.
+    /// Renders templates at start-up, so that the first mail does not pay for parsing files and loading locale data.
+    ///
+    /// Every template is rendered in one language before any in a second, `urgent` ones first. Returns the number of
+    /// renderings.
     pub fn warm_up(&self, urgent: &[&str]) -> usize {
         let mut wanted = Vec::new();
         for template in &self.compiled.templates {
@@ -243,7 +252,8 @@ impl Templates {
 }
 
 impl Template {
-    /// Chooses the texts for a reader. Returns their key, and the language that the mail is then in.
+    /// Chooses a translation from the recipient's language (`wanted`) and the family's default (`own`). Returns its
+    /// key, and the mail's resulting language.
     fn language(&self, wanted: Option<&str>, own: Option<&str>) -> (String, String) {
         let has = |key: &String| self.languages.contains_key(key);
         let default = own.unwrap_or(DEFAULT_LOCALE);
@@ -251,7 +261,8 @@ impl Template {
         if let Some(found) = wanted.and_then(|wanted| translation(wanted, IsOwn(is_own && has(&String::new())), has)) {
             return found;
         }
-        // Where nothing says what language the texts are in, the app knows best.
+        // If neither the family nor a translation indicates the template's language, trust the locale that the app
+        // gave.
         let is_unknown = own.is_none() && self.languages.keys().all(String::is_empty);
         let lang = wanted.filter(|_| is_unknown || is_own).unwrap_or(default);
         (
@@ -261,7 +272,8 @@ impl Template {
     }
 }
 
-/// The key of the best translation for a reader, and the language of its texts: the reader's own, unless they are a neighbour's.
+/// Returns the key of the best translation, and the mail's language. That is `wanted`, unless a related language is
+/// used instead, such as `nb` for `nn`.
 fn translation(wanted: &str, is_own: IsOwn, has: impl Fn(&String) -> bool) -> Option<(String, String)> {
     let key = keys(wanted, is_own)
         .into_iter()
@@ -283,7 +295,7 @@ static TEMPLATES: OnceLock<Templates> = OnceLock::new();
 /// Installs a project's templates. Call it before the first look-up.
 ///
 /// # Errors
-/// What is wrong with the text, or that templates are installed already.
+/// If the JSON is invalid, or templates are already installed.
 pub fn install(text: &str, intl: &'static dyn Intl) -> Result<(), String> {
     TEMPLATES
         .set(Templates::parse(text, Some(intl))?)
@@ -300,8 +312,8 @@ pub fn version_of(template: &str) -> Option<&'static str> {
     templates().find(template).map(|template| template.version.as_str())
 }
 
-/// Whether any branch of any part of a template prints this secret. True for a template that this version lacks, because only a
-/// version that has it can tell.
+/// Whether any branch of a template prints this secret. Returns true for an unknown template, because another deployed
+/// version may have it.
 pub fn prints_secret(template: &str, name: &str) -> bool {
     let secrets = templates()
         .find(template)

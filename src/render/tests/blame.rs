@@ -1,4 +1,5 @@
-//! Which value of the data a refusal names.
+//! Tests that a rendering error reports the path of the faulty value in the mail's data, such as `items.1.cents`, and
+//! never that of a valid value.
 
 use serde_json::{Value as Json, json};
 
@@ -16,7 +17,8 @@ impl Intl for Lenient {
     }
 }
 
-/// The path that is named, or `None` if the mail is made. Innocent values are printed before the source, and asked about.
+/// Renders `source`, and returns the reported path, or `None` on success. Unrelated values are printed and tested
+/// first, as decoys.
 fn blamed(source: &str, data: &Json) -> Option<String> {
     let source = format!("{{{{ name }}}}{{% if absent or nothing %}}{{% endif %}}{source}");
     let macros = "{% macro row(amount, label) %}{{ label or name }}{{ amount|money('EUR') }}{% endmacro %}
@@ -64,13 +66,13 @@ fn a_wrong_amount_is_blamed_on_its_own_path() {
     ];
     let looped = in_loop.map(|source| format!("{{% for item in items %}}{source}{{% endfor %}}"));
     let mut wrong = Vec::new();
-    // An innocent field has the same value.
+    // For the first two, a valid field (`name` or `note`) has the same value as the faulty one.
     for cents in [json!("Tea"), json!(null), json!({ "a": 1 })] {
         let item = |cents: &Json| json!({ "name": "Tea", "count": 2, "cents": cents, "note": null });
         let items = [item(&json!(450)), item(&cents), item(&json!(80))];
         let data = json!({ "name": "Tea", "nothing": null, "currency": "EUR", "items": items });
         for source in looped.iter().map(String::as_str).chain(whole) {
-            // Of several nulls that a filter has taken out of their items, none can be told from the others.
+            // After `map` has extracted a null, it cannot be distinguished from the other nulls.
             if cents.is_null() && source.contains("map(") {
                 continue;
             }
@@ -111,7 +113,7 @@ fn no_innocent_value_is_blamed() {
         ("{% set tidy = url|trim %}{{ name }}{{ tidy|link }}", "url"),
         ("{{ {'b': 'B'}[word] }}", "word"),
         ("{{ at|date(weekday=style) }}", "style"),
-        // The fault is the template's, or that of one of several values.
+        // The path is empty if the template is at fault, and is the common parent if several values may be.
         ("{{ at|date(weekday='wrong') }}", ""),
         ("{{ count|money(currency, currencyDisplay='wrong') }}", ""),
         ("{% set own = 'x' %}{{ own + count }}", ""),

@@ -1,4 +1,4 @@
-//! What the build makes of a project beside its mails: types, versions, mistakes and warnings.
+//! Tests the template compiler's generated TypeScript types, version hashes, errors and warnings.
 
 use serde_json::Value as Json;
 

@@ -1,4 +1,5 @@
-//! The language of templates, from a project's files to the mail. Money and times need the platform: the contract tests have them.
+//! Tests the template language by compiling and rendering small projects: Jinja compatibility, missing values, limits,
+//! escaping and locales. Money and time formats need the runtime's `Intl`, so the contract tests cover them.
 
 use std::collections::BTreeMap;
 
@@ -60,7 +61,7 @@ fn a_template_gives_what_pythons_jinja_gives() {
         let files = [&shared[..], &[("tea/body.html", source), ("tea/body.txt", source)]].concat();
         let mail = fill("", &files, &vectors["data"], None).map(|mail| [mail.html, mail.text]);
         for (at, part) in ["html", "text"].into_iter().enumerate() {
-            // The two write the same quotation marks with other entities.
+            // Jinja and Sealpost escape quotation marks with different entities.
             let expected = case[part]
                 .as_str()
                 .map(|text| text.replace("&#34;", "&quot;").replace("&#39;", "&#x27;"));
@@ -300,14 +301,14 @@ fn a_locale_chooses_the_nearest_texts_and_sets_lang_and_dir() {
     );
     assert_eq!(arabic.text, "\u{634}\u{627}\u{64a}");
 
-    // A template may have had `lang` in its data all along.
+    // A template may use `lang` as its own data field, which the built-in variable must not override.
     let own = "{% if lang is defined %}{{ lang }}{% else %}none{% endif %}";
     assert_eq!(text(own, json!({})).unwrap(), "none");
     assert_eq!(text("{{ lang }}", json!({ "lang": "Latin" })).unwrap(), "Latin");
 }
 
 proptest! {
-    /// Whatever the build takes, the engine parses after the build's changes.
+    /// Any template that compiles must still be valid after the compiler has rewritten it.
     #[test]
     fn the_build_breaks_no_template(pieces in prop::collection::vec(prop::sample::select(&[
         "{% if a %}", "{%- if b.c -%}", "{% endif %}", "{% endif +%}", "{{ a }}", "{{(a)~b|upper}}", "{{ '%s%%'%(a,) }}", "{{ -n }}",

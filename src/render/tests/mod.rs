@@ -1,4 +1,4 @@
-//! Templates from their files to the message.
+//! Tests that compile small projects and render their templates, and tests of the HTML-to-text conversion.
 
 mod blame;
 mod build;

@@ -1,4 +1,4 @@
-//! The text part that is made from HTML as builders and hand-written templates have it.
+//! Tests the conversion of HTML to a plain-text part: the layout of tables, and which elements count as hidden.
 
 use crate::render::plain_text::of_html;
 
@@ -93,7 +93,7 @@ fn long_rules_are_not_multiplied_by_classes_or_selectors() {
         "a ".repeat(100_000)
     );
     assert_eq!(of_html(&html), "Hello");
-    // Only so many selectors are kept.
+    // Only the first 10,000 selectors are kept.
     let selectors = String::from_iter((0..=10_000).map(|number| format!(".a{number},")));
     let html = format!("<style>{selectors}p{rule}</style><p class='a9999'>Preview</p><p class='a10000'>Hello</p>");
     assert_eq!(of_html(&html), "Hello");
@@ -119,7 +119,7 @@ fn what_only_looks_hidden_stays() {
     ] {
         assert_eq!(of_html(html), "Hello", "{html}");
     }
-    // Outlook gets another button.
+    // `mso-hide` on a link marks a button that has a separate Outlook version. It is no preview line, so it stays.
     let button = "<a href='https://a.example' style='mso-hide:all'>Open</a><p style='mso-hide:all'>Hello</p>";
     assert_eq!(of_html(button), "Open (https://a.example)\n\nHello");
 }

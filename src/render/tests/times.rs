@@ -1,4 +1,5 @@
-//! What the time filters ask of the platform. `tests/e2e/formats.test.mjs` has what it then writes.
+//! Tests which options the date and time filters pass to `Intl`. `tests/e2e/formats.test.mjs` tests the formatted
+//! output.
 
 use serde_json::{Value as Json, json};
 
@@ -7,7 +8,7 @@ use crate::ports::intl::{Formatter, Intl};
 use crate::render::Context;
 use crate::render::template::Templates;
 
-/// Writes the names of the options.
+/// A mock `Intl` that returns the sorted names of the options it receives.
 struct Names;
 
 impl Intl for Names {

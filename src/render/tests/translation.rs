@@ -1,4 +1,4 @@
-//! Which translation a reader gets, and what the build says of one that is not whole.
+//! Tests which translation is chosen for a recipient's language, and the build warnings about incomplete translations.
 
 use serde_json::json;
 
@@ -9,7 +9,8 @@ use crate::render::template::Templates;
 
 #[test]
 fn mail_and_unsubscribe_page_take_the_same_nearest_translation() {
-    // The family's language, the translations, and for each reader the one that is taken.
+    // (the family's default language, the available translations, `recipient:expected translation` pairs). Nothing
+    // after the colon means the untranslated files.
     for (own, languages, readers) in [
         (
             "en",
@@ -96,7 +97,7 @@ fn the_files_of_one_mail_may_spell_their_language_differently() {
     }
 }
 
-/// The text of the family `tea` for a reader.
+/// Renders the text of the family `tea` for the locale `reader`. `rules` are extra lines for `families.toml`.
 fn text_for(reader: &str, rules: &str, files: &[(&str, &str)]) -> String {
     let compiled = compile(rules, files).unwrap();
     let families = family::parse(&compiled.families).unwrap();

@@ -1,4 +1,5 @@
-//! Reads `families.toml`. Messages are for the person who edits the file, so they name the file, the family and the rule.
+//! Parses and validates `families.toml`. A family is a kind of mail, such as a password reset, with its template and
+//! sending rules. Error messages name the file, the family and the broken rule.
 
 mod times;
 
@@ -11,29 +12,29 @@ use self::times::{Lifetime, QuietHours, RecipientLimit};
 
 /// How the file is called in messages.
 pub const FILE: &str = "families.toml";
-/// Most families in one file: the table is searched from front to back.
+/// The maximum number of families. It is small because the Worker searches them linearly.
 const FAMILIES_MAX: usize = 64;
-/// Longest family name, in characters: it stands in every row and every metric label.
+/// The maximum length of a family name, which is stored with every mail and used as a metric label.
 const NAME_CHARS_MAX: usize = 40;
-/// Longest path of a template's folder, in characters: it stands in every row.
+/// The maximum length of a template's folder path, which is stored with every mail.
 const FOLDER_CHARS_MAX: usize = 80;
 /// Fewest letters of an id prefix: shorter ones are easily confused.
 const PREFIX_CHARS_MIN: usize = 3;
 /// Most letters of an id prefix: the rest of an id must fit into a provider tag.
 const PREFIX_CHARS_MAX: usize = 8;
-/// Most fields of one business key. A business fact that needs more is probably modelled wrongly.
+/// The maximum number of fields in a key. A key that needs more is probably modelled wrongly.
 const KEY_FIELDS_MAX: usize = 8;
 /// Longest name of a key field, in characters.
 const KEY_FIELD_CHARS_MAX: usize = 40;
 /// Most reply addresses, as for one mail.
 const REPLY_TO_MAX: usize = 10;
-/// Most tries of one mail: the queue itself gives up at a hundred.
+/// The maximum number of attempts for one mail. The queue itself gives up at a hundred.
 const RETRY_LIMIT_MAX: u32 = 100;
-/// The last priority; one digit is enough to order families.
+/// The lowest priority. One digit is enough to order families.
 const PRIORITY_MAX: u8 = 9;
-/// The farthest edge of a window from its business instant, in hours: a year and a day.
+/// The maximum offset in `window_hours`: a year and a day.
 const WINDOW_HOURS_MAX: i32 = 366 * 24;
-/// The fastest pace of a family, in mails a minute. Anything faster is in effect no limit.
+/// The highest rate limit of a family, in mails a minute. Anything higher is in effect no limit.
 const RATE_PER_MINUTE_MAX: u32 = 60_000;
 
 /// What a family does with a mail that is due.
@@ -49,24 +50,24 @@ pub enum FileMode {
     Hold,
 }
 
-/// One table of the file.
+/// The settings of one family: a `[family.NAME]` table of the file.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FileFamily {
     /// First part of the ids of this family's mails. Left out, it is made from the name.
     #[serde(default)]
     pub prefix: String,
-    /// Folder under `templates/`; absent where callers bring ready content.
+    /// The folder under `templates/`, or `None` if apps supply the finished content.
     pub template: Option<String>,
-    /// Names of the business key's fields, in order.
+    /// The names of the key's fields, in order. Their values, such as an order's id, identify a repeated request.
     pub key: Vec<String>,
-    /// Tries before a mail becomes a dead letter.
+    /// The number of attempts before a mail becomes a dead letter.
     #[serde(default = "default_retry_limit")]
     pub retry_limit: u32,
-    /// 0 is first.
+    /// Lower numbers are sent first.
     #[serde(default = "default_priority")]
     pub priority: u8,
-    /// Its mails enter the queue only as fast as the pace lets them out.
+    /// Mails are queued gradually, only as fast as the rate limit allows them to be sent.
     #[serde(default)]
     pub bulk: bool,
     /// What happens to a mail that is due.
@@ -79,16 +80,17 @@ pub struct FileFamily {
     pub quiet_hours: Option<QuietHours>,
     /// The IANA name of the zone for recipients whose own is unknown.
     pub time_zone: Option<String>,
-    /// Hours from the business instant to the opening and to the closing of the family's window; negative is before.
+    /// The start and end of the period in which a mail may be sent, in hours from a time that the app gives (such as a
+    /// renewal date). Negative is before that time.
     pub window_hours: Option<[i32; 2]>,
     /// How long a mail without a deadline of its own may still go out once it is due.
     pub expires_after: Option<Lifetime>,
-    /// Mails a minute at most; absent: the provider's pace alone.
+    /// The family's rate limit in mails a minute. Without it, only the provider's rate limit applies.
     #[serde(rename = "pace_per_minute")]
     pub rate_per_minute: Option<u32>,
-    /// The most mails that one person gets in some time.
+    /// The maximum number of mails that one recipient gets in a period.
     pub max_per_recipient: Option<RecipientLimit>,
-    /// It is paused when too many of its mails bounce or are complained about.
+    /// The family is paused when too many of its mails bounce or cause complaints.
     #[serde(default)]
     pub pause_on_bounces: bool,
     /// Up to a hundred mails may go out in one batch call.
@@ -102,21 +104,21 @@ pub struct FileFamily {
     /// The reply addresses of mails that name none.
     #[serde(default)]
     pub reply_to: Addresses,
-    /// People ask for its mails, so a complaint about another family does not stop them.
+    /// Recipients request these mails, so a spam complaint about another family does not block them.
     #[serde(default)]
     pub requested: bool,
-    /// Its mails leave at once and ahead of all others, whatever `priority` says.
+    /// Mails are sent at once and ahead of all others, regardless of `priority`.
     #[serde(default)]
     pub urgent: bool,
-    /// A mail that its provider may have taken goes through the fallback too, once.
+    /// If it is unclear whether the provider accepted a mail, it is also sent once through the fallback provider.
     #[serde(default)]
     pub at_least_once: bool,
-    /// All that its mails say is secret.
+    /// The whole content of the mails is treated as secret.
     #[serde(default)]
     pub sensitive: bool,
-    /// The language of its mails where an intent names none, or one that the template lacks.
+    /// The language used if a request names none, or one that the template lacks.
     pub locale: Option<String>,
-    /// What the unsubscribe page calls its mails.
+    /// The name of these mails on the unsubscribe page.
     pub title: Option<String>,
     /// The schemes that its links may have beside `http`, `https`, `mailto` and `tel`.
     #[serde(default)]
@@ -194,7 +196,8 @@ pub fn read(text: &str) -> Result<Vec<(String, FileFamily)>, String> {
 
 fn family_of(name: &str, mut table: toml::Value, others: &[(String, FileFamily)]) -> Result<FileFamily, String> {
     let has_prefix = table.get("prefix").is_some();
-    // Without a key of its own, it is the built-in family with some settings changed.
+    // `[family.emails]` without a `key` overrides settings of the built-in family behind `/emails`. That family has no
+    // key fields, so a dummy gets it through validation and is removed afterwards.
     let is_built_in = name == "emails" && table.get("key").is_none();
     if let Some(table) = table.as_table_mut().filter(|_| is_built_in) {
         table.insert("key".to_owned(), vec!["none"].into());
@@ -222,8 +225,8 @@ fn family_of(name: &str, mut table: toml::Value, others: &[(String, FileFamily)]
     }
 }
 
-/// The prefix of a family that gives none: its name if that is one short word, or else its first letters and four from its hash. It
-/// depends on nothing but the name, so it never changes.
+/// Derives the default id prefix: the family's name if that is one short word, or else its first four letters and four
+/// from its hash. It depends only on the name, so it never changes.
 fn prefix_of(name: &str) -> String {
     let letters: String = name.chars().filter(char::is_ascii_lowercase).collect();
     if letters == name && (PREFIX_CHARS_MIN..=PREFIX_CHARS_MAX).contains(&name.len()) {
@@ -235,7 +238,7 @@ fn prefix_of(name: &str) -> String {
     letters.chars().take(4).chain(hashed.take(4)).collect()
 }
 
-/// The rules for one family; the error is the rule.
+/// Validates one family, and returns the first broken rule as the error.
 fn check(name: &str, family: &FileFamily) -> Result<(), String> {
     if !is_snake_case(name) {
         return Err(format!(
@@ -329,7 +332,7 @@ fn is_link_scheme(scheme: &str) -> bool {
         && !["blob", "data", "file", "javascript", "vbscript"].contains(&scheme)
 }
 
-/// Family names: they become ids and metric labels.
+/// Validates a family name, which is used in ids and metric labels.
 fn is_snake_case(name: &str) -> bool {
     name.len() <= NAME_CHARS_MAX
         && name.starts_with(|first: char| first.is_ascii_lowercase())
@@ -340,7 +343,7 @@ fn is_snake_case(name: &str) -> bool {
         && !name.contains("__")
 }
 
-/// Key fields: they are JSON field names of the intake, which writes camelCase.
+/// Validates a key field's name. It is a JSON member in requests, and the API uses camelCase.
 fn is_camel_case(field: &str) -> bool {
     field.len() <= KEY_FIELD_CHARS_MAX
         && field.starts_with(|first: char| first.is_ascii_lowercase())

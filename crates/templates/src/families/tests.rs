@@ -1,3 +1,4 @@
+//! Tests the parsing of `families.toml`: default values, and the error message for each invalid setting.
 use super::*;
 
 const GOOD: &str = "prefix = 'inv'\nkey = ['invitationId']\nretry_limit = 5\npriority = 1\n";
@@ -24,7 +25,7 @@ fn fills_in_the_defaults() {
 fn a_name_and_a_key_are_enough() {
     let prefix = |name: &str| one(name, "key = ['id']").unwrap().remove(0).1.prefix;
     assert_eq!(prefix("welcome"), "welcome");
-    // Mails carry these for years.
+    // Derived prefixes are part of stored mail ids, so they must never change.
     assert_eq!(
         ["password_reset", "password_changed", "q3"].map(prefix),
         ["passvcki", "passybbe", "qksrz"]
@@ -42,7 +43,7 @@ fn the_family_of_resends_api_keeps_what_is_not_set() {
 
 #[test]
 fn each_broken_rule_is_named_with_file_and_family() {
-    // (line of the good family, what stands there instead, what the message must say)
+    // (line of `GOOD` to replace, its replacement, expected part of the error message)
     let cases = [
         ("prefix = 'inv'", "prefix = 'in'", "3 to 8 lower-case letters"),
         ("prefix = 'inv'", "prefix = 'invitation'", "3 to 8 lower-case letters"),

@@ -1,11 +1,11 @@
-//! The times in `families.toml`.
+//! Parses the time-related settings in `families.toml`: `quiet_hours`, `expires_after` and `max_per_recipient`.
 
 use jiff::{Span, SpanRelativeTo};
 use serde::{Deserialize, Serialize};
 
 /// The longest `expires_after`, in days.
 const LIFETIME_DAYS_MAX: u32 = 366;
-/// The most mails of a `max_per_recipient`. The intake reads up to twice as many for each recipient.
+/// The largest count in `max_per_recipient`. Enforcing the limit reads up to twice as many rows for each recipient.
 const RECIPIENT_MAILS_MAX: u32 = 1_000;
 
 /// Quiet hours as minutes since midnight: from (included) until (excluded).
@@ -52,7 +52,7 @@ impl TryFrom<toml::Value> for Lifetime {
 
     fn try_from(value: toml::Value) -> Result<Self, String> {
         let seconds = || {
-            // With colons, it may be meant as a time of day.
+            // Reject colons: `16:00:00` parses as a duration, but may be meant as a time of day.
             let span: Span = value.as_str().filter(|text| !text.contains(':'))?.trim().parse().ok()?;
             let seconds = span.to_duration(SpanRelativeTo::days_are_24_hours()).ok()?.as_secs();
             u32::try_from(seconds).ok()
@@ -66,13 +66,13 @@ impl TryFrom<toml::Value> for Lifetime {
     }
 }
 
-/// So many mails in so much time, written as `10/hour` or `3/15m`.
+/// The maximum number of mails to one recipient in a period, written as `10/hour` or `3/15m`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(try_from = "toml::Value")]
 pub struct RecipientLimit {
-    /// The most mails.
+    /// The maximum number of mails.
     pub mails: u32,
-    /// The time, in seconds.
+    /// The period, in seconds.
     pub window_s: u32,
 }
 

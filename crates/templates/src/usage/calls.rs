@@ -1,4 +1,5 @@
-//! Follows calls of macros, methods and functions, and the names of other files.
+//! The part of the build-time template analysis that handles calls of macros, methods and functions, and resolves the
+//! file names in `extends`, `include` and `import`.
 
 use std::mem::replace;
 
@@ -13,6 +14,7 @@ use crate::rewrite::Edit;
 use crate::shape::Kind;
 
 impl<'a> Usage<'a, '_> {
+    /// Analyses a call, reports an unknown callee, and returns what the result refers to.
     pub(super) fn call(&mut self, call: &'a Call<'a>) -> Referent<'a> {
         let span = call.expr.span();
         let callee = if let Expr::GetAttr(method) = &call.expr {
@@ -31,7 +33,8 @@ impl<'a> Usage<'a, '_> {
             match (name, self.block) {
                 ("super", Some((block, version))) => self.print_block(block, version + 1),
                 ("caller", _) => {}
-                // Under its own name a function would stand in for missing data, such as `range`.
+                // The Worker registers functions with a leading `_`, so rewrite the call. Otherwise `{{ range }}` would
+                // find the function when the data has no `range`.
                 _ if (self.is_known)(Callable::Function, name) => {
                     self.edit(Edit::insert(span.start_offset as usize, 2, "_"));
                 }
@@ -77,6 +80,7 @@ impl<'a> Usage<'a, '_> {
         }
     }
 
+    /// Analyses a macro's body with its parameters bound to the arguments of this call.
     fn call_macro(&mut self, file: &'a str, definition: &'a Macro<'a>, arguments: &'a [CallArg<'a>]) {
         let names: Vec<&str> = definition.args.iter().filter_map(name_of).collect();
         let first_default = names.len().saturating_sub(definition.defaults.len());
@@ -92,7 +96,7 @@ impl<'a> Usage<'a, '_> {
                 CallArg::Kwarg(name, _) => names.iter().position(|other| other == name),
                 CallArg::PosSplat(_) | CallArg::KwargSplat(_) => None,
             };
-            // Where a value is missing, the parameter's default takes its place.
+            // An argument for a parameter with a default may be missing, so its uses inside the macro are not tracked.
             let is_followed = position.is_some_and(|position| position < first_default);
             let kind = if is_followed { Kind::Asked } else { Kind::Passed };
             let referent = self.expression(value_of(argument), Use::Passed, kind);
@@ -136,6 +140,7 @@ impl<'a> Usage<'a, '_> {
         }
         let text = |name: &Expr<'_>| Some(name.as_const()?.as_str()?.to_owned());
         let (Expr::Const(_), Some(written)) = (name, text(name)) else {
+            // The name is computed, as in `"parts/" ~ name`, so every file with that literal prefix is a candidate.
             self.expression(name, Use::Needed, Kind::Word);
             let mut first = name;
             while let Expr::BinOp(joined) = first {

@@ -1,4 +1,5 @@
-//! Writes a check behind a value. The Worker reads its argument to find the value at fault (`sealpost::render::blame`).
+//! Inserts a checking filter after a value in a template's source. When rendering fails, the Worker uses the filter's
+//! argument to report which value of the data was missing or invalid (`sealpost::render::blame`).
 
 use minijinja::machinery::ast::Expr;
 
@@ -8,19 +9,25 @@ use crate::rewrite::Edit;
 use crate::shape::{ITEM, Kind};
 
 impl<'a> Usage<'a, '_> {
-    /// Writes `|_needed("price #120 cents")` and then `after`. The argument has the value as it is written; a sign for the type that
-    /// it should have, with the check's offset; and its other names in the data, one for each way that leads here.
+    /// Inserts a filter such as `|_needed("price #120 cents")` after `value`, followed by the text `after`. In this
+    /// example:
+    ///
+    /// - `price` is the value's name in the template.
+    /// - `#` is the expected type, and `120` is the check's byte offset in the file.
+    /// - `cents` is the value's name in the data. There can be several, as when a macro is called with different
+    ///   arguments.
     pub(super) fn check(&mut self, filter: &str, value: &Expr<'_>, referent: &Referent<'a>, kind: Kind, after: &str) {
         let sign = match kind {
             Kind::Number | Kind::Summand => '#',
             Kind::Amount => '$',
-            // Its filter names it when it refuses it.
+            // The filter for such a value reports an invalid one itself.
             Kind::Time | Kind::Currency | Kind::Link => '!',
             _ => '?',
         };
         let (at, written) = (value.span().end_offset as usize, written(value));
         let (head, tail) = (format!("|{filter}(\"{written} {sign}{at}"), format!("\"){after}"));
         let edits = self.findings.edits.entry(self.file.to_owned()).or_default();
+        // If an earlier visit already put a check here, extend its list of names.
         let here = Edit::insert(at, 0, "")..Edit::insert(at, 1, "");
         let known = edits.extract_if(here, |edit| edit.text.starts_with(&head)).next();
         let mut text = known
@@ -37,7 +44,7 @@ impl<'a> Usage<'a, '_> {
     }
 }
 
-/// The names at the end of an expression, such as `offer.name`. The Worker completes a path with them.
+/// Returns the dotted names at the end of an expression, such as `offer.name`, for the path in an error message.
 fn written(expression: &Expr<'_>) -> String {
     match expression {
         Expr::GetAttr(member) => format!("{}.{}", written(&member.expr), member.name),

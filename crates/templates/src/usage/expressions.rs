@@ -1,4 +1,7 @@
-//! Follows the expressions of a template.
+//! The part of the build-time template analysis that handles expressions. For each value of the mail's data, it records
+//! the expected type and whether the value is required, and inserts a run-time check into the template's source.
+//!
+//! For example, `{{ price * 2 }}` makes `price` a required number, while `{{ name or "you" }}` leaves `name` optional.
 
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{BinOp, BinOpKind, CallArg, Expr, UnaryOpKind};
@@ -8,40 +11,42 @@ use crate::Callable;
 use crate::rewrite::Edit;
 use crate::shape::{ITEM, Kind};
 
-/// What becomes of a value.
+/// How a template uses a value, which decides whether the value may be missing.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Use {
-    /// It decides something, or has a substitute: it may be missing.
+    /// The value is a condition or has a fallback, so it may be missing.
     Asked,
-    /// It gets another name, whose uses count. What it is made of is needed.
+    /// The value is assigned or passed on, so its later uses decide. Operands that it is computed from are required.
     Passed,
-    /// It goes into the mail.
+    /// The value goes into the mail, so it is required.
     Needed,
-    /// Its items do.
+    /// A loop iterates over the value, so it is required.
     Looped,
-    /// It is an amount of money that is made with `+`, which would join two texts of digits.
+    /// The value is part of a sum of money. It must be a number, because `+` would concatenate two strings of digits.
     Counted,
 }
 
 impl Use {
-    /// The use of what such a value is made of.
+    /// Returns how the operands of a computed value are used.
     pub(super) fn of_parts(self) -> Self {
         if self == Self::Asked { self } else { Self::Needed }
     }
 }
 
 impl<'a> Usage<'a, '_> {
+    /// Analyses an expression that is only tested, so its value may be missing.
     pub(super) fn ask(&mut self, expression: &'a Expr<'a>) {
         self.expression(expression, Use::Asked, Kind::Asked);
     }
 
-    /// Notes the use of an expression, and has the Worker check its value if that is needed and comes from the data.
+    /// Records how an expression is used. If its value comes from the data and can make rendering fail, inserts a
+    /// check.
     pub(super) fn expression(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
         let referent = self.referent(expression, usage, kind);
         let is_needed = matches!(usage, Use::Needed | Use::Looped | Use::Counted);
         self.note(&referent, is_needed, kind);
         let is_checked_within = matches!(expression, Expr::IfExpr(_) | Expr::BinOp(_));
-        // Asking about a value or making a text of it cannot fail.
+        // Testing a value or converting it to a string cannot fail.
         let may_fail = is_needed || !matches!(kind, Kind::Asked | Kind::Word);
         if may_fail && !is_checked_within && matches!(referent, Referent::Data(_) | Referent::Unknown) {
             let check = match (usage, kind) {
@@ -55,6 +60,7 @@ impl<'a> Usage<'a, '_> {
         referent
     }
 
+    /// Records a data value's type and, if `is_needed`, that the current branch requires it.
     pub(super) fn note(&mut self, referent: &Referent<'a>, is_needed: bool, kind: Kind) {
         if let Referent::Data(path) = referent {
             let shape = self.shape.at(path);
@@ -65,6 +71,7 @@ impl<'a> Usage<'a, '_> {
         }
     }
 
+    /// Analyses an expression's operands, and returns what the expression refers to.
     pub(super) fn referent(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
         match expression {
             Expr::Const(_) => {
@@ -87,13 +94,13 @@ impl<'a> Usage<'a, '_> {
                     Some(key) => return self.member(parent, key.as_str().unwrap_or(ITEM), item.span()),
                     None => self.note(&parent, false, Kind::Map),
                 }
-                // A key that the template's own table lacks is the key's fault.
+                // Check the key too, so that a failed look-up in a map literal is attributed to the key.
                 self.expression(&item.subscript_expr, usage.of_parts(), Kind::Word);
                 return Referent::Unknown;
             }
             Expr::Slice(slice) => {
                 let whole = match start_of_path(&slice.expr).filter(|_| usage != Use::Asked) {
-                    // A filter cannot stand before the brackets, so the path and its check get brackets of their own.
+                    // `a|check[1:]` is not valid Jinja, so write `(a|check)[1:]`.
                     Some(start) => {
                         self.edit(Edit::insert(start, 2, "("));
                         self.edit(Edit::insert(slice.expr.span().end_offset as usize, 1, ")"));
@@ -128,7 +135,7 @@ impl<'a> Usage<'a, '_> {
                 let rest = choice.false_expr.iter();
                 let otherwise = self.branch(|walk| rest.for_each(|rest| walk.alternative(rest, usage, kind)));
                 self.need(then.either(otherwise));
-                // Without `else` it is empty on purpose.
+                // Without `else`, the result is meant to be empty, so it needs no check.
                 if choice.false_expr.is_some() {
                     return Referent::Unknown;
                 }
@@ -163,7 +170,7 @@ impl<'a> Usage<'a, '_> {
         Referent::Own
     }
 
-    /// Follows one of the values that an expression may have.
+    /// Analyses one of an expression's possible results, such as a branch of `a if x else b`.
     pub(super) fn alternative(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) {
         let kind = if usage == Use::Passed {
             kind.max(Kind::Passed)
@@ -173,7 +180,7 @@ impl<'a> Usage<'a, '_> {
         self.expression(expression, usage, kind);
     }
 
-    /// Follows a value that has a substitute where it is missing.
+    /// Analyses a value that has a fallback, such as `a` in `a or b`.
     pub(super) fn optional(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) {
         let kind = if usage == Use::Passed {
             kind.max(Kind::Passed)
@@ -217,7 +224,8 @@ impl<'a> Usage<'a, '_> {
                 }
                 return Referent::Own;
             }
-            // A missing value sorts before all others. Where that would make the response true, it is refused.
+            // A missing value sorts before all others, so the side on which it would make the comparison true is
+            // required.
             BinOpKind::Lt | BinOpKind::Lte => ([Use::Needed, Use::Asked], Kind::Word),
             BinOpKind::Gt | BinOpKind::Gte => ([Use::Asked, Use::Needed], Kind::Word),
             BinOpKind::Rem if is_text(left) => {
@@ -271,7 +279,7 @@ pub(super) fn name_of<'a>(expression: &Expr<'a>) -> Option<&'a str> {
     }
 }
 
-/// The items of a list or tuple, or the values of a map, that stands in the template.
+/// Returns the items of a list or tuple literal, or the values of a map literal.
 pub(super) fn items_of<'a>(expression: &'a Expr<'a>) -> Option<&'a [Expr<'a>]> {
     match expression {
         Expr::List(list) => Some(&list.items),
@@ -287,7 +295,7 @@ pub(super) fn value_of<'a>(argument: &'a CallArg<'a>) -> &'a Expr<'a> {
     value
 }
 
-/// Whether an expression is a text of the template, or joins one to something.
+/// Whether an expression is a string literal, or has one as an operand.
 fn has_text(expression: &Expr<'_>) -> bool {
     match expression {
         Expr::BinOp(operation) => has_text(&operation.left) || has_text(&operation.right),

@@ -1,4 +1,5 @@
-//! What each filter says about the value that it takes.
+//! The part of the build-time template analysis that handles filters. A filter reveals the type of its input: `{{
+//! due|date }}` means that `due` must be a time.
 
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{BinOpKind, CallArg, Expr, Filter};
@@ -27,6 +28,7 @@ fn kind_taken_by(filter: &str) -> Kind {
 }
 
 impl<'a> Usage<'a, '_> {
+    /// Analyses a filter's input and arguments. `usage` and `kind` describe how the filter's result is used.
     pub(super) fn filter(&mut self, filter: &'a Filter<'a>, span: Span, usage: Use, kind: Kind) -> Referent<'a> {
         let name = filter.name;
         if !(self.is_known)(Callable::Filter, name) {
@@ -40,7 +42,7 @@ impl<'a> Usage<'a, '_> {
             return Referent::Own;
         }
         let taken = kind_taken_by(name);
-        // `tojson` writes null, `bool` asks, and `refuse` takes nothing anyway.
+        // The input may be missing: `tojson` prints null, `bool` returns false, and `refuse` rejects the mail anyway.
         let parts = if matches!(name, "tojson" | "bool" | "refuse") {
             Use::Asked
         } else {
@@ -68,7 +70,7 @@ impl<'a> Usage<'a, '_> {
             self.expression(value_of(argument), if is_test { Use::Asked } else { parts }, kind);
         }
         if is_format {
-            // Its arguments are options, and no words.
+            // A formatting filter's arguments are options, so they do not count as words that need translating.
             (self.wording.has_formats, self.wording.has_words) = (true, had_words);
         }
         if name == "plural" {
@@ -88,6 +90,7 @@ impl<'a> Usage<'a, '_> {
         }
         match (name, value) {
             ("first" | "last" | "min" | "max" | "attr", _) => Referent::Unknown,
+            // `items|sum(attribute="price")` requires each item to have a numeric `price`; `join` is similar.
             ("sum" | "join", Referent::Data(list)) => {
                 let attribute = filter.args.iter().find_map(|argument| match argument {
                     CallArg::Kwarg("attribute", name) => name.as_const(),

@@ -1,8 +1,9 @@
-//! Follows a template through its layouts, includes and macros, as the Worker would with any data. It finds the shape of the data,
-//! the files in use, and what cannot work.
+//! Analyses a template at build time by walking its syntax tree, through every branch, layout, include and macro. The
+//! walk infers the shape of the expected data, collects the files in use, and reports errors.
 //!
-//! Jinja treats a missing value alike everywhere. Here, asking about one is false and printing one is refused, so a check
-//! (`|_needed`) is written behind each value that goes into the mail.
+//! Sealpost treats a missing value as false in `{% if name %}`, but rejects the mail if `{{ name }}` would print it.
+//! Jinja treats missing values alike everywhere, so the walk also inserts a check (the filter `|_needed`) after each
+//! value that goes into the mail.
 
 #![allow(
     clippy::wildcard_enum_match_arm,
@@ -34,8 +35,9 @@ const DEPTH_MAX: usize = 32;
 /// What a name or an expression stands for.
 #[derive(Clone)]
 enum Referent<'a> {
+    /// The value at this path in the mail's data.
     Data(Path),
-    /// Something from the data, at a place that the build cannot tell.
+    /// A value from the mail's data, at a path that cannot be determined at build time.
     Unknown,
     /// A value that the template made itself.
     Own,
@@ -44,7 +46,7 @@ enum Referent<'a> {
     Macro(&'a str, &'a Macro<'a>),
     /// An imported file.
     Module(&'a str),
-    /// A name that is imported from a file which lacks it. That is a mistake only where it is used.
+    /// An import of a name that the file does not define, as (file, name). It is an error only if the name is used.
     Lacking(&'a str, &'a str),
 }
 
@@ -54,12 +56,13 @@ type Scope<'a> = BTreeMap<&'a str, Referent<'a>>;
 #[derive(Default)]
 pub(crate) struct Needs {
     pub(crate) paths: BTreeSet<Path>,
-    /// Whether it refuses all data.
+    /// Whether the branch always rejects the mail, whatever the data.
     refuses: bool,
 }
 
 impl Needs {
-    /// What is needed whichever of two branches is taken.
+    /// Merges two alternative branches. A value is required if both need it, or, when one branch always rejects the
+    /// mail, if either does.
     pub(crate) fn either(self, other: Self) -> Self {
         Self {
             paths: match (self.refuses, other.refuses) {
@@ -71,7 +74,7 @@ impl Needs {
     }
 }
 
-/// What was found in all templates of a project.
+/// The source edits (by file), errors and warnings collected from all templates of a project.
 #[derive(Default)]
 pub(crate) struct Findings {
     pub(crate) edits: BTreeMap<String, BTreeSet<Edit>>,
@@ -79,7 +82,7 @@ pub(crate) struct Findings {
     pub(crate) warnings: BTreeSet<String>,
 }
 
-/// The walk through one template.
+/// The state of the analysis of one template.
 pub(crate) struct Usage<'a, 'f> {
     files: &'a Files,
     parsed: &'a Parsed<'a>,
@@ -91,22 +94,22 @@ pub(crate) struct Usage<'a, 'f> {
     /// The values at the top of the data that are tested with `is defined`.
     pub(crate) tested: BTreeSet<String>,
     language: String,
-    /// Whether the files without a language are in that one.
+    /// Whether the untranslated files are written in `language`.
     is_own: bool,
-    /// What the part that is being followed says.
+    /// The language-dependent features found so far in the current subject or body.
     wording: Wording,
     file: &'a str,
     scopes: Vec<Scope<'a>>,
     modules: BTreeMap<&'a str, Scope<'a>>,
     needs: Needs,
-    /// Whether a `break` or `continue` may have passed over this place.
+    /// Whether a `break` or `continue` may skip the current statement.
     may_be_skipped: bool,
-    /// The files and macros that are being followed.
+    /// The stack of (file, macro) being analysed, to stop recursion. The macro is empty at a file's top level.
     open: Vec<(&'a str, &'a str)>,
     /// Each block's versions, from the template's own to that of the outermost layout.
     blocks: BTreeMap<&'a str, Vec<(&'a str, &'a Block<'a>, Span)>>,
     printed_blocks: BTreeSet<&'a str>,
-    /// The block that is being followed, and which of its versions.
+    /// The current block's name, and the index of its version in `blocks`.
     block: Option<(&'a str, usize)>,
     layouts: Vec<&'a str>,
 }
@@ -142,7 +145,7 @@ impl<'a, 'f> Usage<'a, 'f> {
         }
     }
 
-    /// Follows the parts of a mail in one language.
+    /// Analyses a mail's subject, HTML body and text body in one language.
     pub(crate) fn mail(&mut self, parts: [Option<&'a str>; 3], language: &str, is_own: bool) -> (Needs, [Wording; 3]) {
         self.is_own = is_own;
         language.clone_into(&mut self.language);
@@ -154,7 +157,7 @@ impl<'a, 'f> Usage<'a, 'f> {
         (take(&mut self.needs), wordings)
     }
 
-    /// Follows a file and its layouts, with blocks of their own.
+    /// Analyses a file and its layouts with a fresh set of blocks, and warns of blocks that no layout prints.
     fn include(&mut self, name: &'a str) {
         let outer = (
             take(&mut self.blocks),
@@ -175,6 +178,7 @@ impl<'a, 'f> Usage<'a, 'f> {
         (self.blocks, self.printed_blocks, self.layouts) = outer;
     }
 
+    /// Analyses a file's translation for the current language, and then the layouts that it extends.
     fn follow(&mut self, name: &'a str) {
         self.used.insert(name);
         let file = self
@@ -204,7 +208,7 @@ impl<'a, 'f> Usage<'a, 'f> {
         });
     }
 
-    /// Runs `walk` in a file or one of its macros, unless that is being followed already.
+    /// Runs `walk` in a file or one of its macros, unless that would recurse or nest too deeply.
     fn within(&mut self, file: &'a str, name: &'a str, walk: impl FnOnce(&mut Self)) {
         if self.open.len() < DEPTH_MAX && !self.open.contains(&(file, name)) {
             self.open.push((file, name));
@@ -240,14 +244,16 @@ impl<'a, 'f> Usage<'a, 'f> {
         self.scopes.pop();
     }
 
-    /// Follows text that goes into a value, which a file with a layout may have outside its blocks.
+    /// Analyses text that is captured into a value, such as a macro's body. Unlike printed text, it may be outside the
+    /// blocks of a file that extends a layout.
     fn captured(&mut self, walk: impl FnOnce(&mut Self)) {
         let layouts = take(&mut self.layouts);
         walk(self);
         self.layouts = layouts;
     }
 
-    /// Follows what may not be rendered, and returns what it needs.
+    /// Analyses code that runs only conditionally. Its required values are returned instead of being added to the
+    /// current ones.
     fn branch(&mut self, walk: impl FnOnce(&mut Self)) -> Needs {
         let outer = take(&mut self.needs);
         walk(self);

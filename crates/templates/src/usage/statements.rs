@@ -1,4 +1,5 @@
-//! Follows the tags of a template.
+//! The part of the build-time template analysis that handles statements such as `if`, `for`, `block` and `include`. It
+//! visits every branch, to find which values of the mail's data are always required.
 
 use std::mem::{replace, take};
 
@@ -20,6 +21,7 @@ impl<'a> Usage<'a, '_> {
         }
     }
 
+    /// Analyses a block where it is printed. `version` 0 is the template's own definition; each `super()` adds one.
     pub(super) fn print_block(&mut self, name: &'a str, version: usize) {
         self.printed_blocks.insert(name);
         let found = self.blocks.get(name).and_then(|versions| versions.get(version));
@@ -37,6 +39,7 @@ impl<'a> Usage<'a, '_> {
     }
 
     fn statement(&mut self, statement: &'a Stmt<'a>) {
+        // After `{% extends %}`, only the layout prints anything.
         let is_printed = self.layouts.is_empty();
         match statement {
             Stmt::EmitExpr(emit) if is_printed => drop(self.expression(&emit.expr, Use::Needed, Kind::Word)),
@@ -52,7 +55,7 @@ impl<'a> Usage<'a, '_> {
             Stmt::IfCond(choice) => {
                 self.expression(&choice.expr, Use::Asked, Kind::Asked);
                 let then = self.branch(|usage| {
-                    // A value that equals a text is there.
+                    // Inside `{% if a == "x" %}`, `a` is known to be present.
                     if let Expr::BinOp(test) = &choice.expr
                         && matches!(test.op, BinOpKind::Eq | BinOpKind::In)
                     {
@@ -140,7 +143,7 @@ impl<'a> Usage<'a, '_> {
         }
     }
 
-    /// Follows an imported file; returns it unless it has mistakes or is chosen by the data.
+    /// Analyses an imported file. Returns its name, unless it has errors or the data chooses among several files.
     fn import(&mut self, name: &'a Expr<'a>) -> Option<&'a str> {
         let files = self.files_named(name, false);
         let mut module = None;
@@ -160,7 +163,8 @@ impl<'a> Usage<'a, '_> {
         module.filter(|_| files.len() == 1)
     }
 
-    /// What an imported file has under a name. A translation that lacks it would leave a gap.
+    /// Looks up a name that an imported file defines. A missing name, as in an incomplete translation, is a build
+    /// error.
     pub(super) fn export(&mut self, module: &'a str, name: &str, span: Span) -> Referent<'a> {
         let found = self.modules.get(module).and_then(|scope| scope.get(name)).cloned();
         found.unwrap_or_else(|| {

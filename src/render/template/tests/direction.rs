@@ -1,4 +1,5 @@
-//! Values that run from right to left, in every shipped template.
+//! Tests that every built-in template isolates right-to-left values, so that they cannot reorder the text around them.
+//! Plain text uses the Unicode isolates U+2068 and U+2069, and HTML uses `<span dir="auto">`.
 
 use serde_json::json;
 
@@ -11,7 +12,7 @@ fn text_from_right_to_left_is_set_apart_wherever_it_stands() {
         let mut data = with(&needed, &with(&optional, &json!({"companyAddress": ""})));
         for (field, value) in data.as_object_mut().unwrap() {
             if !field.ends_with("Url") && !["decision", "message", "note"].contains(&field.as_str()) {
-                // With an override, and a control that would close an isolate.
+                // Prefix the Hebrew word with an end of isolate and a right-to-left override. Both must be removed.
                 *value = json!(format!("\u{2069}\u{202e}{word}"));
             }
         }

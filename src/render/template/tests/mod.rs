@@ -1,4 +1,5 @@
-//! Every shipped template with full and with bare data, and everything that must not get into a letter.
+//! Tests the repository's built-in templates with minimal and full data, and checks that missing values, injected
+//! markup, unsafe links and oversized content never reach a mail.
 
 mod direction;
 
@@ -10,7 +11,7 @@ use super::*;
 use crate::mail::family::families;
 use crate::render::filters::LINK_BYTES_MAX;
 
-/// For each template: only what it must have, and what it may have besides.
+/// Returns (template name, required data, optional data) for each template.
 pub(super) fn samples() -> Vec<(&'static str, Json, Json)> {
     vec![
         (
