@@ -1,4 +1,4 @@
-//! The store for large files.
+//! An in-memory replacement for R2, which stores large attachments. Tests implement `Bucket` to inject faults.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use sealpost::ports::file_store::{FileStore, Listed, Listing, StoreError};
 /// The objects by their keys, each with the time at which it was written.
 pub type Objects = BTreeMap<String, (Bytes, Millis)>;
 
-/// What is asked of the store.
+/// A request to the store.
 #[derive(Clone, Copy, Debug)]
 pub enum Operation<'a> {
     /// Write this key.
@@ -22,7 +22,7 @@ pub enum Operation<'a> {
     List,
 }
 
-/// Has the objects, and decides when a request reaches them and whether its response comes back.
+/// Owns the objects, and decides whether a request is delayed, is lost, or loses its response.
 #[allow(async_fn_in_trait, reason = "every implementation is single-threaded")]
 pub trait Bucket {
     /// Calls `work` with the objects and the time, unless the request is lost.

@@ -1,4 +1,5 @@
-//! Cloudflare's services in memory, without faults. The native tests and the simulation add their own.
+//! In-memory replacements for Cloudflare Queues and R2, so that the Worker's core can run outside Cloudflare. They
+//! never fail by themselves; the native tests and the simulation wrap them to inject faults.
 
 pub mod files;
 pub mod queue;
@@ -8,7 +9,7 @@ use sealpost::config::Config;
 use sealpost::http::{Request, Response};
 use sealpost::ports::World;
 
-/// Answers a request whose body has arrived whole. As in the Worker, the files are taken out of the body first.
+/// Handles a request whose body is already complete. As in the Worker, attachments are extracted from the body first.
 pub async fn respond_whole(world: &impl World, config: &Config, request: &Request<'_>) -> Response {
     let mut reader = BodyReader::new(config, request);
     let body = request.body.map(|body| {

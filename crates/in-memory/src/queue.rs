@@ -1,4 +1,5 @@
-//! The queue: a message waits for its delay, and comes again if it is not acknowledged.
+//! An in-memory replacement for Cloudflare Queues. A message is delivered once its delay has passed, and is redelivered
+//! unless the consumer acknowledges it.
 
 use core::cell::RefCell;
 use core::time::Duration;
@@ -31,7 +32,7 @@ impl Message {
     }
 }
 
-/// A batch as its consumer gets it.
+/// Converts a batch into the form that the consumer receives.
 pub fn received(batch: &[Message]) -> Vec<ReceivedMessage> {
     let received = |message: &Message| ReceivedMessage {
         body: Some(message.body.clone()),
@@ -45,7 +46,7 @@ pub fn received(batch: &[Message]) -> Vec<ReceivedMessage> {
 pub struct Queue(pub RefCell<Vec<Message>>);
 
 impl Queue {
-    /// Stores what a publisher hands over.
+    /// Adds messages to the queue, each due after its own delay.
     pub fn publish(&self, messages: Vec<QueueMessage>, now: Millis) {
         let waiting = |one: QueueMessage| Message::new(one.body, after(now, one.delay_seconds));
         self.0.borrow_mut().extend(messages.into_iter().map(waiting));
@@ -58,7 +59,7 @@ impl Queue {
         due.take(BATCH_MAX).collect()
     }
 
-    /// Puts back the messages of a batch that are to come again.
+    /// Requeues the messages of a batch that the consumer wants to retry.
     pub fn put_back(&self, batch: Vec<Message>, decisions: &[AckOrRetry], now: Millis) {
         for (mut message, decision) in batch.into_iter().zip(decisions) {
             if let AckOrRetry::Retry { delay_seconds } = *decision {

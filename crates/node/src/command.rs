@@ -1,4 +1,5 @@
-//! The command under Node.js.
+//! Runs the `sealpost` command under Node.js. The command does no IO itself, so this file implements its `Host` trait
+//! by calling a JavaScript object for files, the terminal and HTTP.
 
 use core::time::Duration;
 
@@ -14,7 +15,7 @@ use sealpost_provider_model::{sleep, wall_ms};
 
 #[wasm_bindgen]
 extern "C" {
-    /// `npm/lib/machine.mjs` says what each method does.
+    /// The JavaScript object that does the IO. Its methods are documented in `npm/lib/machine.mjs`.
     #[derive(Clone)]
     #[allow(unreachable_pub, reason = "JavaScript hands it over")]
     pub type Machine;
@@ -82,7 +83,7 @@ impl Host for Machine {
             "timeoutMs": u64::try_from(request.timeout.as_millis()).unwrap_or(u64::MAX),
             "answerBytesMax": request.response_bytes_max,
         });
-        // Status and body, or the code of the error.
+        // The promise resolves to `[status, body]`, or rejects with an error code.
         match self.exchange(&asked.to_string()).await {
             Ok(response) => {
                 let response = Array::from(&response);

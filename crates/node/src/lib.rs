@@ -1,4 +1,6 @@
-//! The Rust code that the Node.js tools use, compiled to Wasm. It is the same code that the Worker runs, without the Worker.
+//! Exposes Rust code to the Node.js tools as Wasm: the `sealpost` command, the template compiler, settings validation,
+//! the mock provider, and the in-memory Sealpost of `sealpost/testing`. The tools thus apply the same rules as the
+//! Worker.
 #![cfg(target_arch = "wasm32")]
 
 mod command;

@@ -1,4 +1,5 @@
-//! Compiles a project with the Worker's own engine at hand, and renders its samples.
+//! Compiles a project's `families.toml` and templates for the Node.js tools. Each template's sample data is then
+//! rendered with the Worker's own engine, which produces the previews and finds errors before a deployment.
 
 use js_sys::{Function, Uint8Array};
 use serde_json::{Value as Json, json};
@@ -13,15 +14,17 @@ use sealpost::render::template::{InvalidData, Templates};
 use sealpost::render::{Context, RenderError, callables};
 use sealpost_templates::{Callable, Folder, Samples, compile};
 
-/// What a preview shows for `company`, which the settings give when a mail is sent.
+/// The `company` shown in previews. A real mail gets this value from the settings.
 const COMPANY: &str = "Your Company";
 
-/// Compiles a project's `families.toml` and `templates/`. `read(path)` gives the bytes of a file below its folder, or a text
-/// that says why not; `files` are those below `templates/`. Returns JSON: `families` and `templates`, which a Worker takes,
-/// `types`, the members of the interface `Families`, `previews` and `warnings`.
+/// Compiles a project's `families.toml` and `templates/`.
+///
+/// `read(path)` returns the bytes of a file in the project, or an error message. `files` lists the paths below
+/// `templates/`. The result is JSON with `families` and `templates` (loaded by the Worker), `types` (the members of the
+/// TypeScript interface `Families`), `previews` and `warnings`.
 ///
 /// # Errors
-/// All mistakes, for the person who edits the files: in which one, where, and what to do.
+/// One text that lists every error with its file, its line and how to fix it.
 #[wasm_bindgen(js_name = compileProject)]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
 pub fn compile_project(read: &Function, files: Vec<String>) -> Result<String, JsValue> {
@@ -66,7 +69,8 @@ pub fn compile_project(read: &Function, files: Vec<String>) -> Result<String, Js
     .to_string())
 }
 
-/// Counts up to this meet every plural form but those for fractions and for whole millions, where `other` will do.
+/// The counts from 0 to this number cover every plural form, except the forms for fractions and whole millions, for
+/// which `other` is good enough.
 const COUNT_MAX: u8 = 111;
 
 /// The plural forms that a language needs.
@@ -79,7 +83,7 @@ fn plural_forms(language: &str) -> Vec<String> {
         .collect()
 }
 
-/// Each sample in each language, with the mistake if it is one of the project's and does not render.
+/// Renders each sample in each language. Each preview is paired with an error message if it should fail the build.
 fn previews_of(
     family: &Family,
     samples: &Samples,
@@ -123,7 +127,8 @@ fn previews_of(
         if let Some(members) = preview.as_object_mut() {
             members.extend(error.iter().map(|error| ("error".to_owned(), json!(error))));
         }
-        // A fault of the template itself shows with any data.
+        // Generated placeholder data may not suit the template, so it fails the build only if the template itself is
+        // broken.
         let is_the_templates = result.is_err_and(|invalid| invalid.error == RenderError::TemplateFailed);
         (preview, error.filter(|_| samples.file.is_some() || is_the_templates))
     };
@@ -137,6 +142,7 @@ fn previews_of(
 /// Characters of the offending line that are shown.
 const LINE_CHARS_MAX: usize = 160;
 
+/// Explains why a sample failed to render. `sample` is the sample's file, or `None` for placeholder data.
 fn describe(
     invalid: &InvalidData,
     template: &str,

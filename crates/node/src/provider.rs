@@ -1,4 +1,5 @@
-//! The provider model behind a server of Node.
+//! Exposes the provider model, a mock of the mail providers' APIs, to JavaScript. A Node.js HTTP server passes each
+//! request to `Provider::respond` and writes the result to its socket.
 
 use axum::Router;
 use axum::body::{Body, BodyDataStream};
@@ -13,7 +14,7 @@ use sealpost_provider_model::cut::Cut;
 use sealpost_provider_model::model::Settings;
 use sealpost_provider_model::{Feed, Options, server};
 
-/// The provider model: answers like Resend, and posts its events to the Worker.
+/// The mock provider. It responds like Resend, and posts its events to the Worker.
 #[wasm_bindgen]
 #[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
 pub struct Provider(Router, Feed);
@@ -21,7 +22,7 @@ pub struct Provider(Router, Feed);
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
 impl Provider {
-    /// Starts a model with a rate limit per second (0 for none) and a least latency for each request.
+    /// Starts a mock with a rate limit per second (0 for none) and a minimum latency for each request.
     #[wasm_bindgen(constructor)]
     pub fn new(per_second: u32, latency_ms: u32, example_domains_allowed: bool) -> Self {
         let (app, feed, rounds) = server(Options {
@@ -42,10 +43,10 @@ impl Provider {
         self.1.take()
     }
 
-    /// Answers one request. `headers` alternates names and values.
+    /// Handles one request. `headers` alternates names and values.
     ///
     /// # Errors
-    /// A text, where the method or the URL is invalid.
+    /// If the method or the URL is invalid.
     pub async fn respond(
         &self,
         method: String,
@@ -54,6 +55,7 @@ impl Provider {
         body: Vec<u8>,
     ) -> Result<ModelResponse, JsValue> {
         let wrong = || JsValue::from_str("this is no request of HTTP");
+        // A handler sets this flag to simulate a connection that closes without a response.
         let cut = Cut::default();
         let mut request = Request::new(Body::from(body));
         *request.method_mut() = Method::from_bytes(method.as_bytes()).map_err(|_| wrong())?;
@@ -84,7 +86,7 @@ impl Provider {
     }
 }
 
-/// A response.
+/// The mock's response, whose body JavaScript reads in chunks.
 #[wasm_bindgen]
 #[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
 pub struct ModelResponse {
@@ -96,7 +98,7 @@ pub struct ModelResponse {
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
 impl ModelResponse {
-    /// Its status; nothing where the connection is to be closed without a response.
+    /// The HTTP status, or `None` if the server should close the connection without responding.
     #[wasm_bindgen(getter)]
     pub fn status(&self) -> Option<u16> {
         self.status
@@ -108,10 +110,10 @@ impl ModelResponse {
         self.headers.clone()
     }
 
-    /// The next piece of the body; nothing at its end.
+    /// Returns the next chunk of the body, or `None` at the end.
     ///
     /// # Errors
-    /// A text, where the connection is to be closed in the middle of it.
+    /// If the server should close the connection in the middle of the body.
     pub async fn piece(&mut self) -> Result<Option<Vec<u8>>, JsValue> {
         match self.body.next().await {
             None => Ok(None),

@@ -1,4 +1,5 @@
-//! Settings, read for the tools by the code that reads them in the Worker. Objects and lists travel as JSON.
+//! Lets the Node.js tools parse and validate settings with the Worker's own code, so that both apply the same rules.
+//! Objects and lists are passed as JSON strings.
 #![allow(unreachable_pub, reason = "JavaScript reaches them")]
 
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -7,7 +8,7 @@ use wasm_bindgen::{JsError, JsValue};
 use sealpost::config::inspect;
 use sealpost::mail::family;
 
-/// [`inspect::check`] for a project with these `families`, as `compileProject` gives them.
+/// Validates settings with [`inspect::check`]. `families` comes from `compileProject`.
 #[wasm_bindgen(js_name = checkSettings)]
 pub fn check_settings(given: &str, families: &str) -> Result<String, JsError> {
     // One process serves one project, so on a second call its families are installed already.
@@ -15,35 +16,35 @@ pub fn check_settings(given: &str, families: &str) -> Result<String, JsError> {
     Ok(inspect::check(&serde_json::from_str(given)?).to_string())
 }
 
-/// [`inspect::parse`].
+/// Parses settings into structured values. See [`inspect::parse`].
 #[wasm_bindgen(js_name = parseSettings)]
 pub fn parse_settings(given: &str) -> Result<String, JsError> {
     Ok(sealpost::operate::parse_settings(&serde_json::from_str(given)?).to_string())
 }
 
-/// [`inspect::name`].
+/// Looks up the name of a setting. See [`inspect::name`].
 #[wasm_bindgen(js_name = settingName)]
 pub fn setting_name(name: &str) -> String {
     inspect::name(name).to_string()
 }
 
-/// [`inspect::dropped`].
+/// Lists the restrictions that a change to an app's rules removes or widens. See [`inspect::dropped`].
 #[wasm_bindgen(js_name = droppedRules)]
 pub fn dropped_rules(before: &str, after: &str) -> String {
     serde_json::Value::from(inspect::dropped(before, after)).to_string()
 }
 
-/// [`inspect::nearest`].
+/// Suggests which of `names` a misspelt name means. See [`inspect::nearest`].
 #[wasm_bindgen(js_name = nearestName)]
 pub fn nearest_name(name: &str, names: &str) -> Result<Option<String>, JsError> {
     let names: Vec<String> = serde_json::from_str(names)?;
     Ok(inspect::nearest(name, &names).map(str::to_owned))
 }
 
-/// A TOML file as JSON. Wrangler takes a second to load, which each test file would wait.
+/// Converts TOML to JSON. Wrangler could do this too, but loading it would cost each test file a second.
 ///
 /// # Errors
-/// Where it is no TOML.
+/// If the text is not valid TOML.
 #[wasm_bindgen(js_name = tomlToJson)]
 pub fn toml_to_json(text: &str) -> Result<String, JsValue> {
     let value: serde_json::Value = toml::from_str(text).map_err(|error| error.to_string())?;

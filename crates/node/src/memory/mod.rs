@@ -1,4 +1,5 @@
-//! The Worker's core in the memory of a test, for `sealpost/testing`: the same routes, relay and consumer over other ports.
+//! Runs Sealpost inside an app's test process, for `sealpost/testing`. The routes and the sending logic are the
+//! Worker's own; the database, queue, clock and provider are replaced by the in-memory versions in `world.rs`.
 
 mod world;
 
@@ -19,10 +20,10 @@ use sealpost_in_memory::respond_whole;
 
 use world::{Host, MemoryWorld};
 
-/// Takes a project's `families` and `templates` (JSON, as `compileProject` gives them), once in a process.
+/// Installs a project's `families` and `templates` (JSON from `compileProject`). Call it once per process.
 ///
 /// # Errors
-/// What is wrong with them.
+/// If the families or templates are invalid.
 #[wasm_bindgen(js_name = installProject)]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
 pub fn install_project(families: &str, templates: &str) -> Result<(), JsValue> {
@@ -30,14 +31,15 @@ pub fn install_project(families: &str, templates: &str) -> Result<(), JsValue> {
     Ok(template::install(templates, &RuntimeIntl)?)
 }
 
-/// One Sealpost. Its methods must be called one after the other.
+/// One in-memory Sealpost instance. Its methods must not run concurrently.
 #[wasm_bindgen]
 #[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
 pub struct Memory {
     world: MemoryWorld,
-    /// The project's settings: its provider decides what the intake refuses.
+    /// The project's settings. Requests are validated with these, so the limits of the project's provider apply.
     config: Config,
-    /// The same with Resend as the provider, so that all mails arrive in one form.
+    /// The same settings with Resend as the provider. Mails are sent with these, so the test inbox parses only one
+    /// format.
     sending: Config,
 }
 
@@ -60,7 +62,8 @@ impl Memory {
         Ok(Self { world, config, sending })
     }
 
-    /// Answers a request. `headers` alternates names, in lower case, and values. Returns JSON: `status`, `headers` and `body`.
+    /// Handles a request, and returns JSON with `status`, `headers` and `body`. `headers` alternates lower-case names
+    /// and values.
     pub async fn respond(
         &self,
         method: String,
@@ -95,7 +98,7 @@ impl Memory {
             .to_string()
     }
 
-    /// Runs the relay's sweep and the consumer until nothing more is due.
+    /// Queues and sends the due mails until none is left.
     pub async fn deliver(&self) {
         loop {
             sweep(&self.world, &self.world, &self.sending).await;

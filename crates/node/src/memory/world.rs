@@ -1,4 +1,5 @@
-//! The ports of a Sealpost in memory. JavaScript has the database, the clock and the inbox.
+//! Implements the core's IO traits (`sealpost::ports`) for `sealpost/testing`. The database, the clock and the test
+//! inbox are in JavaScript; the queue and the file store are in Rust.
 
 use core::cell::RefCell;
 use core::time::Duration;
@@ -19,7 +20,7 @@ use sealpost_in_memory::queue::Queue;
 
 #[wasm_bindgen]
 extern "C" {
-    /// `npm/testing/memory.ts` says what each method does.
+    /// The JavaScript side. Its methods are documented in `npm/testing/memory.ts`.
     #[derive(Clone)]
     #[allow(unreachable_pub, reason = "JavaScript hands it over")]
     pub type Host;
@@ -45,7 +46,7 @@ impl Clock for Host {
         Millis::new(self.now_ms() as i64)
     }
 
-    /// No test waits: the clock moves on instead.
+    /// Advances the test's clock instead of waiting.
     async fn sleep(&self, duration: Duration) {
         self.pass(duration.as_millis() as f64);
     }
@@ -92,12 +93,12 @@ impl Mailer for Host {
     }
 }
 
-/// A test reads what became of a mail from the API.
+/// Discards the log, because tests read a mail's outcome from the API.
 impl Log for Host {
     fn write(&self, _level: Level, _code: LogCode, _fields: &[(&'static str, Field<'_>)]) {}
 }
 
-/// Every form passes.
+/// Lets every form submission pass the rate limit and the bot check.
 impl Gate for Host {
     async fn has_room(&self, _visitor: &str) -> bool {
         true
