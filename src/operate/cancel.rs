@@ -1,9 +1,8 @@
-//! `POST /v1/intents/{id}/cancel`: a producer or an operator cancels a mail.
+//! `POST /v1/intents/{id}/cancel`: an app or an operator cancels a mail.
 //!
-//! IO steps, and what a crash right after each leaves behind:
-//!
-//! 1. *Cancel* (one transaction) the mail and any resend of it. After a crash it is canceled, and a repeated request says so. A
-//!    message that is still in the queue finds a settled row and is acknowledged.
+//! One transaction cancels the mail and any copy made by sending it again. If the Worker crashes afterwards, a repeated
+//! request reports the mail as canceled. The mail's queue message is left alone: its consumer will find a finished mail
+//! and acknowledge it.
 
 use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent};
@@ -25,7 +24,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Cancele
     cancel(context.world, id, Some(&attribution)).await
 }
 
-/// Cancels a mail unless it is being sent.
+/// Cancels a mail unless it is being sent or has finished. `attribution` names the operator, and is `None` for an app.
 pub(crate) async fn cancel<W: World>(
     world: &W,
     id: &str,
@@ -42,8 +41,9 @@ pub(crate) async fn cancel<W: World>(
             world.log().write(Level::Info, LogCode::IntentCanceled, &fields);
         }
     }
-    // A mail with an ambiguous attempt is not repeated after a cancel either. The status says whether it, or the mail that it
-    // resends, may have gone out.
+    // If the provider may have accepted an earlier attempt, canceling leaves the mail `unknown`. It is not retried
+    // either, so the request succeeds. The field `canceled` is true only if neither the mail nor a copy can have gone
+    // out.
     if newest.status == Status::Canceled || (newest.status == Status::Unknown && is_called_off(&newest.cause)) {
         return Ok(Canceled {
             id: id.to_owned(),
@@ -69,7 +69,7 @@ responses! {
     /// A mail that is not tried again.
     struct Canceled {
         id: String,
-        /// False where it may have gone out already, or an operator has named a dead letter whose copy goes on.
+        /// False if it may have gone out already, or if it is a dead letter whose copy is still to be sent.
         canceled: bool,
         status: Status,
     }

@@ -1,5 +1,5 @@
-//! Runs an operation in two steps for the dashboard and `/mcp`: first a dry run, then the real run with the confirmation token
-//! that the dry run returned.
+//! Makes operators confirm a change in the dashboard and in `/mcp`. The first request is only a dry run, and returns a
+//! confirmation token. A second request with that token applies the change.
 //!
 //! The token is valid only for the result that the person saw: if the result would differ, the operation gets a new dry run. The
 //! token is also the operation's id, so it cannot be used twice.
@@ -23,7 +23,7 @@ use crate::ports::{Clock as _, World};
 /// The name of the argument that holds the confirmation token.
 pub(crate) const CONFIRM: &str = "confirm";
 
-/// Members of a response that change by themselves while mail goes out. Nobody bases a decision on them.
+/// Response fields that change constantly while mail is being sent. The token ignores them, or it would rarely match.
 const VOLATILE: [&str; 9] = [
     "remaining",
     "scheduled",
@@ -47,8 +47,10 @@ pub(crate) enum Step {
     Refused(Response),
 }
 
-/// Runs the operation if the token in `proof` is valid, and otherwise only its dry run. `note` is the note of the real run, for a
-/// caller that asks for it together with the confirmation. A note changes no result, so the token need not cover it.
+/// Runs the operation if `proof` is a valid confirmation token, and otherwise only its dry run.
+///
+/// `note` is the operator's note, for callers that collect it together with the confirmation. It affects no result, so
+/// the token does not cover it.
 pub(crate) async fn step<W: World>(
     world: &W,
     config: &Config,
@@ -96,7 +98,8 @@ pub(crate) async fn step<W: World>(
             let confirmed = with(ORDER_ID, proof.into(), note)?;
             let done = run_call(world, config, operator, &confirmed).await;
             if done.is_ok() {
-                // An operation of one transaction has recorded its id already. Any other is safe to repeat if this write is lost.
+                // Mark the token as used. A failure can be ignored: a single-transaction operation has already stored
+                // its id, and any other operation is safe to repeat.
                 let _ = once::end(world.database(), proof, now).await;
             }
             Ok(done.map_or_else(Step::Refused, Step::Done))

@@ -1,4 +1,6 @@
-//! Retries dead letters, and purged or failed mails, for an operator.
+//! The logic for retrying mails at an operator's request. They are dead letters (given up until somebody fixes the
+//! cause), or mails that failed or were purged (canceled in bulk). Each is checked against the current sending rules
+//! first.
 
 use crate::config::Config;
 use crate::db::facts;
@@ -16,10 +18,11 @@ use crate::ports::database::DatabaseError;
 /// How often the mails are read again because a concurrent retry changed them.
 const ROUNDS_MAX: u32 = 3;
 
-/// Retries those of these mails that are in the state `was`, by the rules of this version, as if each had just been dequeued.
-/// A mail that must not be sent any more is
-/// stopped, one that this version cannot render stays dead, and the rest go back to `retry`. Unknown ids are left out of the
-/// result. `unsendable` has the `seq` of further mails that are known to fail again.
+/// Retries the mails among `ids` that are in the state `was`, and returns the decision for each. Unknown ids are left
+/// out.
+///
+/// A mail that must no longer be sent is stopped, one that this version cannot render is left unchanged, and the rest
+/// go back to `retry`. `unsendable` has the sequence numbers of mails that the caller knows would fail again.
 pub(crate) async fn retry<W: World>(
     world: &W,
     config: &Config,
@@ -57,7 +60,7 @@ pub(crate) async fn retry<W: World>(
 fn decide(mail: &Mail, was: Status, unsendable: &[i64], mut conditions: Conditions<'_>, now: Millis) -> Retried {
     let (result, why, status) = if mail.status == was {
         conditions.is_dequeued = true;
-        // Its count of crashes in isolation is reset, as its tries are.
+        // A retry also resets the count of Worker crashes blamed on this mail, as it does the count of attempts.
         let anew = Mail {
             status: Status::Retry,
             isolated_crashes: 0,

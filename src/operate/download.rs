@@ -1,4 +1,5 @@
-//! A mail's file as a download. Whatever the file claims to be, no browser shows or runs it under the Worker's origin.
+//! Builds the HTTP response that downloads a mail's attachment. The file is untrusted, so the headers prevent a browser
+//! from displaying or running it under the Worker's origin.
 
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::Value;
@@ -7,10 +8,10 @@ use super::file::MailFile;
 use crate::http::message::{RawBody, Response};
 use crate::mail::message::invisible::is_direction_control;
 
-/// The type of a download. A caller of the API asks for it with `Accept`.
+/// The content type of a download. An API client requests it with `Accept`.
 pub(super) const BYTES: &str = "application/octet-stream";
 
-/// Answers with the bytes. The platform streams those of a large file.
+/// Responds with the file's bytes. A large file is streamed by the runtime.
 pub(crate) fn download(MailFile { name, file, .. }: MailFile) -> Response {
     let name = name.replace(is_direction_control, "");
     // RFC 6266.

@@ -1,8 +1,8 @@
-//! Dry runs and operation ids. A dry run is parsed, checked and answered like the real operation, and the database
-//! rolls it back.
+//! Implements the two options of every operator request that changes data. With `dryRun`, the request runs as usual but
+//! its transactions are rolled back. With `orderId`, an idempotency key, it is applied at most once.
 //!
-//! No endpoint knows about dry runs. Every operation writes through [`OperationWorld`], so a dry run has exactly the
-//! guards of the real operation.
+//! Handlers do all their IO through the trait `World`. [`OperationWorld`] wraps its database and log to apply both
+//! options, so a dry run goes through the same code and checks as the real operation.
 
 use core::cell::{Cell, RefCell};
 
@@ -22,7 +22,7 @@ use crate::ports::{Clock as _, Field, Level, Log, World};
 /// The allowed length of an operation's id.
 const ORDER_ID_CHARS: core::ops::RangeInclusive<usize> = 8..=100;
 
-/// The world in which operations run.
+/// The Worker's `World`, with a database and a log that honour the request's options.
 pub(crate) struct OperationWorld<'a, W: World> {
     world: &'a W,
     database: OperationDatabase<'a, W::Database>,
@@ -36,6 +36,7 @@ pub(crate) struct OperationDatabase<'a, D> {
     now: Millis,
     /// The operation's id, until its first writing transaction takes it.
     id: RefCell<Option<String>>,
+    /// Set if the transaction was refused because the id had been used before.
     was_known: Cell<bool>,
 }
 
@@ -46,8 +47,8 @@ pub(crate) struct OperationLog<'a, L> {
 }
 
 impl<'a, W: World> OperationWorld<'a, W> {
-    /// An id keeps only an operation of one transaction from running twice. One of several transactions is meant to be repeated
-    /// until it is done, and its id is ignored.
+    /// The id is used only for an operation that writes in one transaction. An operation with several transactions must
+    /// be repeatable until it is complete, so its id is ignored.
     pub(crate) fn new(world: &'a W, options: &Options, operation: &Operation) -> Self {
         let dry = options.dry;
         Self {
@@ -150,7 +151,7 @@ pub(crate) struct Options {
 }
 
 impl Options {
-    /// Marks the response of a dry run, and removes the work that would follow it.
+    /// For a dry run, marks the response and drops follow-up work such as queueing mails.
     pub(crate) fn finish<T>(&self, done: Done<T>) -> Done<T> {
         if self.dry {
             Done {

@@ -1,4 +1,5 @@
-//! `GET /v1/explain/{id}`: where an intent is, why it has not gone, what happens next, and what may be done now.
+//! `GET /v1/explain/{id}`: explains a mail's state to an operator: why it has not been sent, what happens next, and
+//! which actions are possible. The reasoning is in `mail/explain`; this handler loads the data and builds the response.
 
 use super::handler::{Context, Failure};
 use super::story::{SecondCopy, intent_id, no_such_intent, second_copy, time};
@@ -16,12 +17,12 @@ use crate::mail::wait::Wait;
 use crate::pipeline::intake::Families;
 use crate::ports::{Clock as _, World};
 
-/// What held a bulk mail that has expired before its admission, which leaves no cause.
+/// The advice for a bulk mail that expired before it was ever queued. No reason for its wait is stored in that case.
 const NOT_ADMITTED: &str = "It was a bulk mail, and a pause, a hold or the rate limit kept it out of the queue.";
 
 const SENT_AGAIN: &str = "An operator sent it again. Its id now has the state of the new mail, so look at that one.";
 
-/// Explains one intent.
+/// Explains one mail.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explained, Failure> {
     let Context { world, config, .. } = context;
     let id = intent_id(context.value)?;
@@ -30,7 +31,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         .await?
         .ok_or_else(no_such_intent)?;
     let (mail, conditions) = (known.mail, known.conditions);
-    // The data are checked against this version's template. The version that gave up may have had another.
+    // For a dead letter, list the errors in its template data. They are checked against the current template, which may
+    // differ from the one that failed.
     let invalid_data = known.content.and_then(|text| {
         let families = Families::of(world, config);
         let content = MailContent::from_json(&text).ok()?;
@@ -50,12 +52,14 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         })
         .collect();
     let in_doubt = explanation.why.text_in_doubt().filter(|_| known.row.doubts > 0);
+    // For an expired mail, describe its last wait. A cause without an entry in `Wait` is an ordinary retry backoff.
     let waited = match known.last_wait.as_deref().map(Wait::entry_of) {
         Some(Some(entry)) => Some(entry.history),
         Some(None) => Some("It waited for another attempt."),
         None => (mail.status == Status::Expired && mail.bulk && mail.not_after > Some(known.row.created_at))
             .then_some(NOT_ADMITTED),
     };
+    // If the mail was sent again as a new one, the response reports the state of that replacement.
     let told = in_its_place(world.database(), &known.row).await?;
     Ok(Explained {
         id: mail.id.clone(),
@@ -106,20 +110,20 @@ responses! {
         may_have_gone_out: bool,
     }
 
-    /// Where an intent is, what happens next, and what may be done now.
+    /// A mail's state, what happens next, and the actions that are possible now.
     struct Explained {
         id: String,
         family: String,
         status: Status,
         cause: String,
-        /// The mail that was sent in its place, if the state is that mail's. The attempts are still its own.
+        /// The id of its replacement, if the state shown is that mail's. The attempts are still its own.
         #[serde(skip_serializing_if = "Option::is_none")]
         state_of: Option<String>,
         delivery: Option<String>,
         why: Why,
         text: &'static str,
-        /// What to do about a refusal that Sealpost cannot place, or about recipients who were over their limit. For an
-        /// expired mail, what held it.
+        /// What to do about an unrecognised refusal, or about recipients who were over their limit. For an expired
+        /// mail, what held it.
         #[serde(skip_serializing_if = "Option::is_none")]
         advice: Option<&'static str>,
         /// The cause for which an expired mail last waited.

@@ -1,4 +1,4 @@
-//! The responses to a failure of the database.
+//! Converts database errors to HTTP error responses, which state whether anything was written and whether to retry.
 
 use super::dry_run::{OperationWorld, Options};
 use crate::http::message::Response;
@@ -54,7 +54,8 @@ pub(crate) fn operation_known() -> Response {
     )
 }
 
-/// As [`database_failed`], with the advice for an operation, whose repetition may affect further rows.
+/// Like [`database_failed`], for an operator's request. If the outcome is unknown the advice differs, because repeating
+/// a bulk operation without an id would affect further mails.
 pub(crate) fn operation_failed<W: World>(
     world: &OperationWorld<'_, W>,
     options: &Options,

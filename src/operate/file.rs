@@ -1,4 +1,4 @@
-//! `POST /v1/intents/{id}/file`: one file of a mail. The operator log records it first.
+//! `POST /v1/intents/{id}/file`: returns one attachment of a mail to an operator. The access is logged first.
 
 use serde::Deserialize;
 
@@ -20,7 +20,7 @@ struct FileArguments {
     note: Option<String>,
 }
 
-/// Logs the access, and answers with the file.
+/// Logs the access, and responds with the file.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailFile, Failure> {
     let Context { world, config, .. } = context;
     let id = intent_id(context.value)?;
@@ -46,7 +46,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailFil
     if let FileContent::Stored(stored) = &file.content {
         let unavailable = || Failure::refused(RefusalCode::FilesUnavailable, "R2 did not give the file. Try again.");
         let store = world.file_store().ok_or_else(unavailable)?;
-        // In base64, a larger file could take the memory that mails need. The platform streams it to the dashboard.
+        // Load only small files. A larger one in base64 could use up the memory needed for sending, so it is only
+        // available as a streamed download.
         if stored.bytes <= DATABASE_BYTES_MAX {
             let bytes = store.get(&stored.key, stored.bytes).await.map_err(|_| unavailable())?;
             file.content = FileContent::Bytes(bytes.ok_or_else(gone)?);

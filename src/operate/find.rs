@@ -1,8 +1,11 @@
-//! `POST /v1/mails/find`: finds mails as `search` does, and by parts of an address, a name or a subject.
-//! The operator log records it first.
+//! `POST /v1/mails/find`: an operator's free-text search. It is recorded in the operator log first.
 //!
-//! The intake stores a search text with each mail. A mail without one is matched by its letter, and gets one for the next search.
-//! A crash after any step leaves only the line in the log and some of those texts.
+//! Two kinds of result are merged, newest first. *Exact* matches on an address, id or key come from `search.rs`, and
+//! are found by index at any age. *Partial* matches on an address, name or subject need a scan, and each page scans
+//! only a bounded range of sequence numbers (`seq`).
+//!
+//! The scan reads a search text that is stored with each mail. If a mail has none, the text is built from its content
+//! and saved for the next search. A crash is harmless: it leaves only the log line and some of those texts.
 
 use super::causes::refused::RefusedMail;
 use super::handler::{Context, Failure};
@@ -19,12 +22,12 @@ use crate::mail::sorting::StableSort as _;
 use crate::pipeline::view::MailView;
 use crate::ports::{Clock as _, World};
 
-/// Mails that one round trip reads: a whole page and one more, and with their letters at most 4 MB.
+/// How many mails one round trip reads: a full page, plus one to detect a next page. With content that is at most 4 MB.
 const ROUND_ROWS: u8 = 101;
-/// Round trips of one page. More than one is needed only for mails without a search text.
+/// The maximum number of round trips for one page. More than one is needed only for mails without a search text.
 const ROUNDS_MAX: usize = 10;
 
-/// Logs the search, and answers with a page of mails.
+/// Logs the search, and responds with a page of mails.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundByParts, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
@@ -45,7 +48,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
     let note = note(arguments.note.clone())?;
     let by = context.operator.attribution(note.as_deref(), world.clock().now());
     let lowest_seq = begin(world.database(), filter.before, &by).await?;
-    // Up to a page of them was listed ahead of its turn.
+    // Read two pages of exact matches, because the first page of results may already have listed up to a page of them.
     let rows_max = 2 * i64::from(ROUND_ROWS);
     let (whole, hash) = named(world, config, text, Filter { rows_max, ..filter }).await?;
     let mut seqs = Vec::new();
@@ -69,7 +72,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
             texts.extend(text.into_stored().map(|text| (*seq, text)));
         }
         if !texts.is_empty() {
-            // The next search makes them again if this write is lost.
+            // A failure can be ignored, because the next search builds the texts again.
             let _ = keep(world.database(), &texts).await;
         }
         let last = rows.last().filter(|_| rows.len() == usize::from(ROUND_ROWS));
@@ -78,7 +81,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
             break;
         }
     }
-    // The first page also lists what the text names among older mails than it has looked through.
+    // The first page also lists exact matches that are older than its scanned range, so that a pasted id is found at
+    // once. Later pages list only those within their own range that the first page has not shown.
     let lowest = if page.after.is_some() { filter.before } else { 0 };
     let due = lowest..listed_from.unwrap_or(i64::MAX);
     seqs.extend(whole.iter().map(|row| row.seq).filter(|seq| due.contains(seq)));
@@ -86,6 +90,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
     let has_more = seqs.len() > page.limit;
     seqs.truncate(page.limit);
     let last = seqs.last().copied();
+    // The `seq` below which the next page continues. At 1 or less, no older mails remain.
     let reached = last.filter(|_| has_more).unwrap_or(0).max(filter.before);
     let (rows, oldest) = found(world.database(), &seqs, reached).await?;
     arguments.refuse_unknown(config, rows.len(), reached <= 1)?;
@@ -112,7 +117,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
     })
 }
 
-/// Splits a cursor: where the search goes on, and the lowest `seq` that the first page has listed ahead of its turn.
+/// Parses a cursor of the form `SEQ` or `SEQ-LISTED`. The scan resumes below `SEQ`. `LISTED` is the lowest `seq` among
+/// the exact matches that the first page has already shown.
 fn cursor(after: Option<&str>) -> Option<(Option<String>, Option<i64>)> {
     match after.and_then(|after| after.split_once('-')) {
         Some(("", _)) => None,

@@ -1,4 +1,5 @@
-//! `POST /v1/recipients/forget`: removes one person's personal data, and says what it removed.
+//! `POST /v1/recipients/forget`: erases one person's personal data at their request. The response lists what was
+//! removed, and warns about data that had to be kept, such as mails that are still waiting.
 
 use az::SaturatingAs;
 use serde::Deserialize;
@@ -19,24 +20,24 @@ use crate::pipeline::view::MailView;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// The warning where some data had to stay.
+/// The warning if mails to the person are unfinished.
 const STILL_THERE: &str =
     "Mails to this person are still owed, or nobody has decided about them. Run this again when they are over.";
 
-/// The same where waiting mails were to be canceled.
+/// Replaces `STILL_THERE` if the request had `cancelWaiting`.
 const NOT_CANCELED: &str = "Some mails to this person stay: they have other recipients too, are being sent, or may have gone out. Run this again when they are over, or decided.";
 
-/// The warning where other texts name the person.
+/// The warning if unfinished mails to other people contain the address.
 const MENTIONS_STAY: &str =
     "Mails to others or rows in the letterbox name this person, and are not finished. Run this again when they are.";
 
-/// The warning where the search has ended at its bound.
+/// The warning if the search stopped at its limit.
 const NOT_ALL_SEARCHED: &str = "Only the newest mails to other people were searched for the address. Older ones may have it until their retention ends.";
 
-/// The warning where a request has to stay as it is.
+/// The warning if the person's mail is part of a stored batch request that is still needed.
 const SHARED_CALL_STAYS: &str = "This person's address and text are still in the stored request of a shared call, whose other mails are still owed. Run this again when those are over.";
 
-/// The warning where R2 failed.
+/// The warning if the file store failed.
 const FILES_STAY: &str =
     "Some files could not be deleted in R2. The relay deletes them once it can, after an hour at the earliest.";
 
@@ -65,6 +66,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
                 "Send one address, as an intent has it in to.",
             )
         })?,
+        // After a successful run no address can be found for the hash, so recognise a repeated request first.
         (None, Some(_)) if once::is_over(world.database(), context.order_id.unwrap_or_default()).await? => {
             return Err(operation_known().into());
         }
@@ -162,9 +164,9 @@ responses! {
         removed: Removed,
         /// Waiting mails that were canceled.
         canceled: usize,
-        /// Mails whose data had to stay: they are still owed or undecided, or share a call with mails that are still owed.
+        /// Mails whose data had to stay: they are unsent or unresolved, or share a batch with unsent mails.
         open: i64,
-        /// Unfinished mails to others, and waiting letters of the letterbox, that name the person. They stay too.
+        /// Unfinished mails to others, and waiting letterbox rows, that name the person. They stay too.
         mentions: usize,
         /// Other people's mails that have the address. They stay without `eraseElsewhere`.
         elsewhere: usize,

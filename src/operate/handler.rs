@@ -1,4 +1,4 @@
-//! What the handler of an operation takes, and what it returns.
+//! The argument and result types shared by all handlers of the operators' API.
 
 use super::failure::database_failed;
 use crate::config::Config;
@@ -10,20 +10,20 @@ use crate::mail::codes::RefusalCode;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// An operator's request. Each handler takes out of it what it needs.
+/// An authenticated operator's request, with everything that a handler may need.
 pub(crate) struct Context<'a, W> {
     pub(crate) world: &'a W,
     pub(crate) config: &'a Config,
     pub(crate) request: &'a Request<'a>,
     pub(crate) operator: &'a Operator,
-    /// The value of the path's placeholder, as it was sent; empty where the operation's path has none.
+    /// The raw value of the path parameter, such as `{id}`; empty if the path has none.
     pub(crate) value: &'a str,
     /// The id under which the operation runs at most once, if the request has one.
     pub(crate) order_id: Option<&'a str>,
 }
 
 impl<W> Context<'_, W> {
-    /// The unchecked note of an operation that takes nothing else in its body.
+    /// Parses a body whose only field is the optional `note`. The note itself is not validated here.
     pub(crate) fn only_note(&self) -> Result<Option<String>, Response> {
         #[derive(serde::Deserialize)]
         #[serde(deny_unknown_fields)]
@@ -34,12 +34,14 @@ impl<W> Context<'_, W> {
     }
 }
 
-/// An operation's response with what goes with it. A handler that has nothing to add returns the response alone.
+/// A successful response with its HTTP status and follow-up work. A handler can also return the bare response, which
+/// means 200 and no follow-up.
 pub(crate) struct Done<T> {
     pub(crate) response: T,
     pub(crate) status: u16,
-    /// As in a [`Response`].
+    /// The mails to queue after the response is sent.
     pub(crate) to_publish: Vec<Reservation>,
+    /// Whether to queue all due mails after the response, instead of waiting for the job that runs every minute.
     pub(crate) sweeps: bool,
     pub(crate) is_dry_run: bool,
 }
@@ -67,7 +69,7 @@ impl<T> Done<T> {
         }
     }
 
-    /// The same, after which the mails that are due go to the queue.
+    /// Requests that all due mails be queued after the response.
     pub(crate) fn then_sweep(self) -> Self {
         Self { sweeps: true, ..self }
     }
@@ -86,7 +88,7 @@ impl Failure {
         Self::Refused(Response::problem(code, detail))
     }
 
-    /// The response to a request that is no operation.
+    /// Converts the failure to an HTTP response, for endpoints outside the operators' API.
     pub(crate) fn respond<W: World>(self, world: &W) -> Response {
         match self {
             Self::Refused(response) => response,

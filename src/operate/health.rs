@@ -1,4 +1,5 @@
-//! `GET /health`: whether the pipeline behind the endpoints moves, not only whether the endpoints answer.
+//! `GET /health`: reports whether mail is actually being sent, not just whether the Worker responds. Each problem
+//! found, such as late mails, a long pause or a missing secret, is listed as a *trouble* and makes the status 503.
 
 use core::time::Duration;
 
@@ -21,17 +22,21 @@ use crate::ports::database::{DatabaseError, DatabaseObject};
 use crate::ports::{Clock as _, World};
 use crate::provider::webhook_secrets::WebhookSecrets;
 
-/// Ticks that may be missed before the relay counts as stopped.
+/// How many ticks (runs of the relay, which queues due mails every minute) may be missed before it counts as stopped.
 const TICKS_MISSED_MAX: u32 = 5;
-/// Ticks within which a pause that has run out gets its probe, if a mail waits.
+/// After a pause expires, a trial call (the *probe*) follows within this many ticks, if any mail is waiting.
 const PROBE_TICKS: u32 = 3;
-/// How long a request or a mail may wait for memory before that is a trouble.
+/// How long a request or a mail may wait for memory before that is reported.
 const MEMORY_WAIT_MAX: Duration = Duration::from_secs(10);
-/// How long it stays a trouble that a request got no memory.
+/// For how long it is reported that a request was refused for lack of memory.
 const REFUSAL_SHOWN_FOR: Duration = Duration::from_secs(60);
 
-/// Whether a pause stops all mail, or all of a family, and needs a person or has lasted too long. A pause without strikes was lifted.
-/// That of one provider stops only the families that have no other which is known to work.
+/// Whether a pause is serious enough to report. All of these must hold:
+///
+/// - It stops all mail, or it stops a whole family (kind of mail) and no operator chose that. A provider's pause counts
+///   only if some family has no working provider left.
+/// - Its reason needs an operator, or it has lasted too long.
+/// - It is still active. `strikes` is 0 for a pause that has been lifted.
 fn stops_sending(pause: &Pause, all: &[Pause], config: &Config, now: Millis) -> bool {
     let is_paused = |provider| {
         all.iter()
@@ -46,7 +51,8 @@ fn stops_sending(pause: &Pause, all: &[Pause], config: &Config, now: Millis) -> 
         pause.scope == "*" || pause.set_by == "system" || Cause::Restored == pause.reason.as_str()
     };
     let is_grave = alarms_at_once(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX;
-    // A provider's pause holds until a probe has succeeded. The system's other pauses are given the time for their next probe.
+    // A provider's pause is active until a probe succeeds. Other automatic pauses count as active a little past their
+    // end, because the next probe may renew them.
     let probe_time = if pause.set_by == "system" {
         config.timing.tick.saturating_mul(PROBE_TICKS)
     } else {
@@ -70,7 +76,7 @@ const fn trouble_of(error: &DatabaseError) -> Trouble {
     }
 }
 
-/// 200 where intake and pipeline work, 503 otherwise; details for operators only.
+/// Responds with 200 if there are no troubles, and with 503 otherwise. Only operators get the details.
 pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let mut health = health(world, config).await;
     let is_operator = bearer(request).is_some_and(|token| config.operators.tokens.admits(token));
@@ -196,12 +202,12 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
 }
 
 responses! {
-    /// Whether the pipeline moves. Only an operator gets more than `status`, `troubles`, `version` and `deployment`.
+    /// Whether mail is being sent. Only an operator gets more than `status`, `troubles`, `version` and `deployment`.
     struct Health {
         /// `ok` or `troubled`.
         status: &'static str,
         troubles: Vec<Trouble>,
-        /// The release of Sealpost that answers.
+        /// The running release of Sealpost.
         version: &'static str,
         /// The id that `sealpost deploy` gave this upload; null for one that was made otherwise.
         deployment: Option<String>,
@@ -209,7 +215,7 @@ responses! {
         details: Option<HealthDetails>,
     }
 
-    /// The pause of everything; null twice where there is none.
+    /// The pause of all mail; both fields are null if there is none.
     struct WidePause {
         reason: Option<String>,
         until: Option<Time>,
@@ -221,7 +227,7 @@ responses! {
         oldest_due_at: Option<Time>,
     }
 
-    /// The memory for large requests and files in the instance that answers.
+    /// The memory for large requests and files in the instance that responds.
     struct InstanceMemory {
         reserved_bytes: usize,
         /// Requests and mails that wait for it.

@@ -1,4 +1,4 @@
-//! `GET /v1/mails`: which mails are owed, which went out, and which did not arrive.
+//! `GET /v1/mails`: lists for operators the mails that are waiting, were sent, or did not reach their recipient.
 
 use super::handler::{Context, Failure};
 use super::story::time;
@@ -31,7 +31,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<M
     };
     let (from, until) = match (time("settledFrom"), time("settledUntil")) {
         (Ok(None), Ok(None)) => (None, None),
-        // A waiting mail has no time of settling to filter by.
+        // A waiting mail has not finished (settled) yet, so these filters cannot apply to it.
         (Ok(from), Ok(until)) if which != Which::Waiting => (from, until),
         _ => {
             return Err(Failure::refused(
@@ -59,7 +59,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<M
     Ok(page.respond(&rows, |mail| format!("{}.{}", mail.place, mail.seq), shown))
 }
 
-/// One mail, as lists have it.
+/// Converts a database row to a list entry.
 pub(crate) fn shown(mail: &ListedMail) -> Mail {
     Mail {
         id: mail.id.clone(),
@@ -75,7 +75,7 @@ pub(crate) fn shown(mail: &ListedMail) -> Mail {
 }
 
 responses! {
-    /// One mail, as lists have it.
+    /// One mail in a list.
     struct Mail {
         id: String,
         seq: i64,

@@ -1,4 +1,5 @@
-//! `POST /v1/intents/{id}/message`: the mail itself, with its files' names and its timeline. The operator log records it first.
+//! `POST /v1/intents/{id}/message`: shows an operator a mail's addresses, text, attachment names and timeline, with
+//! one-time codes hidden. The access is recorded in the operator log first.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +17,7 @@ use crate::mail::delivery::Details;
 use crate::pipeline::view::{MailView, ShownHead, Wording, mailbox};
 use crate::ports::{Clock as _, World};
 
-/// Where the text of a response is from.
+/// Where the shown text comes from, or why there is none.
 #[derive(Clone, Copy, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -67,7 +68,7 @@ impl TextSource {
     }
 }
 
-/// Logs the access, and answers with the mail.
+/// Logs the access, and responds with the mail.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMessage, Failure> {
     let Context { world, config, .. } = context;
     let id = intent_id(context.value)?;
@@ -76,6 +77,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
     let (mail, files, reports, course) = message(world.database(), id, &attribution)
         .await?
         .ok_or_else(no_such_intent)?;
+    // `Ok` if the mail can be sent again, with `true` if it may also go to another address.
     let again =
         sendable(world, config, &mail, now).map(|(family, stored)| !config.policy.has_secrets(family.name, &stored));
     let mail = mail.into_stored();
@@ -122,6 +124,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
     })
 }
 
+/// Extracts the provider's own message from an attempt or event, with secrets hidden; `None` if there is no text.
 fn report(row: &ReportRow, view: &MailView<'_>) -> Option<Report> {
     let details: Details = serde_json::from_str(row.details.as_deref().unwrap_or("{}")).ok()?;
     let said = ["diagnosticCode", "message", "reason"]
@@ -157,7 +160,7 @@ responses! {
         position: usize,
         /// False for a file that the provider fetches, and in a mail with one-time codes or links.
         can_be_downloaded: bool,
-        /// Empty if the mail's letter cannot be read.
+        /// Empty if the mail's content cannot be read.
         name: String,
         content_type: Option<String>,
         /// Null for a file that the provider fetches.
@@ -165,7 +168,7 @@ responses! {
         inline: bool,
     }
 
-    /// What the provider or the receiving server said, in its own words. Show it as text only.
+    /// The provider's or receiving server's own message. Show it as text only.
     struct Report {
         at: Time,
         /// `attempt` for the response to an attempt, or else the type of the provider's event, such as `bounced`.
@@ -189,13 +192,13 @@ responses! {
         #[serde(flatten)]
         course: Timeline,
         content: TextSource,
-        /// What a person has to know about `content`.
+        /// A readable explanation of `content`.
         notice: Option<&'static str>,
         from: Option<String>,
         to: Vec<String>,
         cc: Vec<String>,
         bcc: Vec<String>,
-        /// Those whom the app named, and to whom it was not sent.
+        /// The recipients to whom it was not sent.
         left_out: Vec<String>,
         reply_to: Vec<String>,
         subject: Option<String>,

@@ -1,4 +1,4 @@
-//! `GET /metrics`: the figures as Prometheus collects them (text format 0.0.4). No label names a person or a mail.
+//! `GET /metrics`: Sealpost's metrics in the Prometheus text format (0.0.4). No label identifies a person or a mail.
 
 use core::fmt::Write as _;
 use std::collections::BTreeMap;
@@ -18,7 +18,7 @@ const CONTENT_TYPE: &str = "text/plain; version=0.0.4; charset=utf-8";
 /// Milliseconds of a second.
 const MS: i64 = 1_000;
 
-/// Answers with the metrics.
+/// Responds with the metrics.
 pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Response, DatabaseError> {
     let now = world.clock().now();
     let (figures, counters, rates, claims_ms) = metrics(world.database(), now, config.policy.held_families()).await?;
@@ -31,6 +31,8 @@ pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Respons
     })
 }
 
+/// Formats all metrics except those of `rates_text`. `claims_ms` has the sorted durations of recent sends. The two ages
+/// are those of the longest-waiting ordinary mail and bulk mail.
 fn text(figures: &Figures, counters: &[Counter], claims_ms: &[i64], [age_ms, bulk_age_ms]: [i64; 2]) -> String {
     let mut text = Exposition(String::new());
     text.metric(
@@ -100,7 +102,7 @@ fn text(figures: &Figures, counters: &[Counter], claims_ms: &[i64], [age_ms, bul
     text.0
 }
 
-/// What became of each family's mails since the beginning, and how long they took.
+/// Formats the all-time delivery counts and the latency histogram of each family (kind of mail).
 fn rates_text(rows: &[RateRow]) -> String {
     let mut families: BTreeMap<&str, Counts> = BTreeMap::new();
     for row in rows {
@@ -134,10 +136,10 @@ fn rates_text(rows: &[RateRow]) -> String {
     text.0
 }
 
-/// A metric of the rates: its name, its type, its count and its help.
+/// A delivery metric: its name, its Prometheus type, the function that reads its value, and its help text.
 type Outcome = (&'static str, &'static str, fn(&Counts) -> i64, &'static str);
 
-/// Prometheus takes a counter that falls for one that has begun anew, so those that a later event can lower are gauges.
+/// Prometheus treats a decreasing counter as a reset, so values that a later event can lower are gauges.
 const OUTCOMES: [Outcome; 4] = [
     (
         "sealpost_sent_total",
@@ -165,7 +167,7 @@ const OUTCOMES: [Outcome; 4] = [
     ),
 ];
 
-/// Names of tallies with the label that each becomes.
+/// These two lists map a stored counter's name to its label value.
 const DUPLICATES: [(&str, &str); 2] = [("duplicate", "key"), ("send_id_duplicate", "send_id")];
 const SHADOW: [(&str, &str); 3] = [
     ("shadow_duplicate", "duplicate"),
@@ -173,7 +175,7 @@ const SHADOW: [(&str, &str); 3] = [
     ("shadow_window_closed", "window_closed"),
 ];
 
-/// Mails that ended without being sent: the metric, the tally that it is, and its help.
+/// The metrics for mails that ended unsent, as (metric name, stored counter, help text).
 const KEPT_BACK: [(&str, &str, &str); 2] = [
     (
         "sealpost_expired_total",
@@ -215,7 +217,7 @@ impl Exposition {
         }
     }
 
-    /// Writes each family's tally of this name, with the extra label `more` if given.
+    /// Writes each family's counter of this name, with the extra label `more` if given.
     fn families(&mut self, metric: &str, name: &str, more: Option<(&str, &str)>, counters: &[Counter]) {
         for counter in counters.iter().filter(|counter| counter.name == name) {
             let labels: Vec<_> = [("family", counter.family.as_str())].into_iter().chain(more).collect();

@@ -1,4 +1,8 @@
-//! What operators read and change.
+//! The operators' API: everything that people can inspect or change in a running Sealpost, plus `/health` and
+//! `/metrics`.
+//!
+//! Each action is an *operation*. `catalogue` lists them all, `run` executes one for the HTTP API, the dashboard or
+//! `/mcp`, and most other modules hold the handlers.
 
 pub(crate) mod cancel;
 pub mod catalogue;

@@ -1,4 +1,5 @@
-//! Operations that watch the service: alarms, the daily reconciliation, undelivered mails and the operator log.
+//! The operators' endpoints for monitoring: alarms, undelivered mails, the operator log (the audit trail), and the
+//! daily reconciliation, which checks that every recorded mail still exists and every sent mail has a provider event.
 
 use core::time::Duration;
 
@@ -54,7 +55,7 @@ fn shown(alarm: &alarms::Raised, config: &Config) -> RaisedAlarm {
     }
 }
 
-/// Lists the newest days. There are never many, so the list has only one page.
+/// Lists the reconciliation results of the newest days. There are never many, so the list has only one page.
 pub(crate) async fn reconciliation<W: World>(context: Context<'_, W>) -> Result<Items<ReconciledDay>, Failure> {
     let page = Page::of(context.request)?;
     let rows_max = page.limit.saturating_as::<i64>();
@@ -136,6 +137,7 @@ pub(crate) async fn accept<W: World>(context: Context<'_, W>) -> Result<MissingA
     })
 }
 
+/// Lists mails that the provider accepted at least `hours` ago, and for which it has reported no final event.
 pub(crate) async fn undelivered<W: World>(
     Context { world, request, .. }: Context<'_, W>,
 ) -> Result<Paged<UndeliveredMail>, Failure> {
@@ -164,6 +166,7 @@ pub(crate) async fn undelivered<W: World>(
     ))
 }
 
+/// Lists the operator log. With `which=changes`, lines that only record access to personal data are left out.
 pub(crate) async fn audit<W: World>(
     Context { world, request, .. }: Context<'_, W>,
 ) -> Result<Paged<LogEntry>, Failure> {
@@ -208,12 +211,12 @@ responses! {
         told_at: Option<Time>,
         unheard: bool,
         text: String,
-        /// Of a pause: the dashboard's page with the provider's response; only its path without `PUBLIC_URL`.
+        /// For a pause: the dashboard's page with the provider's response; only its path without `PUBLIC_URL`.
         #[serde(skip_serializing_if = "Option::is_none")]
         link: Option<String>,
     }
 
-    /// Whether everything of one day added up.
+    /// The result of one day's reconciliation.
     struct ReconciledDay {
         day: String,
         at: Time,
@@ -241,7 +244,7 @@ responses! {
         at: Time,
     }
 
-    /// What did not add up on a day.
+    /// The discrepancies of one day.
     struct Differences {
         day: String,
         missing: Vec<MissingRows>,
@@ -258,7 +261,7 @@ responses! {
         accepted: i64,
     }
 
-    /// A mail that the provider took, and of which nothing final was heard.
+    /// A mail that the provider accepted, and for which it has sent no final event.
     struct UndeliveredMail {
         id: String,
         seq: i64,

@@ -1,4 +1,7 @@
-//! Lists, sets and lifts pauses, of everything or of one family.
+//! The endpoints with which operators list, set and lift pauses. A pause stops sending for its *scope*: all mail (`*`),
+//! one family (kind of mail), or one provider. Only Sealpost itself pauses a provider.
+//!
+//! A scope has one active pause. A shorter one is stored *behind* it, and takes over if the longer one is lifted.
 
 use serde::Deserialize;
 use serde_json::json;
@@ -18,7 +21,7 @@ use crate::ports::{Clock as _, World};
 const EVERYTHING: &str = "*";
 /// The longest pause that an operator may set, in ms: 90 days. For a longer wait, put the family on hold.
 const UNTIL_MS_MAX: i64 = 90 * 86_400_000;
-/// The longest scope that is looked for; a family's name is shorter.
+/// The length limit for a scope in a request. Every family's name is shorter.
 const SCOPE_BYTES_MAX: usize = 64;
 
 pub(crate) async fn list<W: World>(Context { world, .. }: Context<'_, W>) -> Result<Items<ShownPause>, Failure> {
@@ -134,7 +137,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<Pause
     Ok(Done::from(response).then_sweep())
 }
 
-/// Formats the pauses, without those that ran out behind another.
+/// Formats the pauses, leaving out any that expired while waiting behind a longer one.
 pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<ShownPause> {
     pauses
         .iter()
@@ -143,7 +146,8 @@ pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<ShownPause> {
         .collect()
 }
 
-/// One pause, as lists and answers have it. It names nobody.
+/// Converts a pause to its response form, which has no personal data. `probing` means that a trial call is testing
+/// whether sending works again.
 fn shown(pause: &Pause, now: Millis) -> ShownPause {
     let state = if pause.behind {
         "behind"
@@ -191,7 +195,7 @@ responses! {
         under_way: i64,
     }
 
-    /// A pause that was lifted, and the mails that it woke.
+    /// A lifted pause, and how many mails it has released.
     struct PauseLifted {
         scope: String,
         pause: Option<ShownPause>,

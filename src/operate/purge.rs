@@ -1,11 +1,8 @@
-//! `POST /v1/queues/{name}/purge`: cancels many mails at once.
+//! `POST /v1/queues/{name}/purge`: an operator cancels all unsent mails that match a filter, up to 1000 per request.
 //!
-//! IO steps, and what a crash right after each leaves behind:
-//!
-//! 1. *Choose* (one transaction that only reads). After a crash nothing has changed.
-//! 2. *Purge* (one transaction): the rows are canceled, each with a line in the operator log. Their messages that are still in
-//!    the queue find settled rows and are acknowledged. An operator who got no response repeats the operation, which takes the next
-//!    rows.
+//! A read selects the mails. One write then cancels them and adds a line for each to the operator log, so a crash
+//! leaves either all of them canceled or none. Their queue messages are left alone: the consumer will find finished
+//! mails and acknowledge them. An operator who got no response can repeat the request, which cancels the next mails.
 
 use az::SaturatingAs;
 use serde::Deserialize;
@@ -27,10 +24,10 @@ use crate::ports::{Clock as _, World};
 /// The most rows of one purge. One transaction changes them all, and writes an event and a log line for each.
 const PURGES_MAX: i64 = 1_000;
 
-/// What becomes of the mails that a purge passes over.
+/// The warning if some matching mails could not be canceled.
 const GOES_ON: &str = "Those passed over are being sent, or may have gone out. They go on as soon as nothing keeps them, also when a pause ends.";
 
-/// A removed app cannot be told from a misspelt one.
+/// An unknown app is only a warning, because a removed app cannot be distinguished from a misspelt name.
 const NO_SUCH_APP: &str = "No mail matches, and no app has this name now. If you expected mails, check its spelling.";
 
 #[derive(Deserialize)]

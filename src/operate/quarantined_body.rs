@@ -1,4 +1,8 @@
-//! Hides one-time codes, links and sensitive mail in unreadable input before an operator sees it.
+//! Redacts quarantined input before an operator sees it.
+//!
+//! The quarantine holds input that Sealpost could not read: queue messages, provider events and apps' mail requests
+//! (*intents*). One-time codes and links in it are masked. If it may belong to a *sensitive* family, a kind of mail
+//! that no operator may read, only its outline is shown.
 
 use serde_json::Value;
 
@@ -11,10 +15,10 @@ use crate::mail::message::secrets::{HIDDEN_CODE, Secrets, values_in};
 use crate::pipeline::view::MailView;
 use crate::ports::database::{Database, DatabaseError};
 
-/// The texts of an event that are tried as ids. A real event has about fifty.
+/// How many strings of a provider event are tried as mail ids at most. A real event has about fifty.
 const IDS_MAX: usize = 500;
 
-/// The body of a parking entry from this source, as it may be shown.
+/// Returns the redacted body of a quarantine entry. The `source` of provider events is `receipts`.
 pub(super) async fn without_secrets(
     database: &impl Database,
     config: &Config,
@@ -24,7 +28,7 @@ pub(super) async fn without_secrets(
     if body.is_empty() || source == "outbox" || Envelope::read(Some(body)).is_ok() {
         return Ok(of_intent(body));
     }
-    // What names no family and no mail may belong to any.
+    // Input whose family cannot be determined is treated as sensitive if any family is.
     let may_be_sensitive = config.policy.families().any(|family| family.sensitive);
     if source != "receipts" {
         let intent: Value = serde_json::from_str(body).unwrap_or_default();
@@ -32,8 +36,8 @@ pub(super) async fn without_secrets(
         let is_sensitive = family.map_or(may_be_sensitive, |family| config.policy.is_sensitive(family));
         return Ok(if is_sensitive { outline(body) } else { of_intent(body) });
     }
-    // The event was not understood, so any of its texts may be what names its mail.
-    // A message id is stored with `_` for `@`.
+    // The event could not be parsed, so any string in it may be the id of its mail. Message ids are stored with `_` in
+    // place of `@`.
     let ids = body.split(['"', '\\', '<', '>']).map(|text| text.replace('@', "_"));
     let ids: Vec<String> = ids.filter(|text| is_message_id(text)).take(IDS_MAX).collect();
     Ok(match named_by(database, &ids).await? {
@@ -46,7 +50,7 @@ pub(super) async fn without_secrets(
     })
 }
 
-/// The names of an object's members, and the values that say what it is and for whom.
+/// Masks all values of a JSON object except its family, recipient, type and time. Any other text is masked entirely.
 fn outline(body: &str) -> String {
     let Ok(Value::Object(mut members)) = serde_json::from_str(body) else {
         return HIDDEN_CODE.to_owned();
@@ -59,7 +63,8 @@ fn outline(body: &str) -> String {
     Value::Object(members).to_string()
 }
 
-/// A refused intent brings its own secrets, perhaps as numbers or without names. One that is no JSON is cut off before them.
+/// Masks every occurrence of the values in an intent's `secret` field, whatever their JSON type. If the field cannot be
+/// parsed, the text is cut off where it begins.
 fn of_intent(body: &str) -> String {
     let Some((before, _)) = body.split_once(&format!("\"{SECRET}\"")) else {
         return body.to_owned();

@@ -1,4 +1,5 @@
-//! The queue as its operators see it: figures and dead letters.
+//! The operators' read-only endpoints under `/v1/queues`: the queues' settings, mail counts by state, and dead letters
+//! (mails that could not be sent and wait for an operator).
 
 use core::time::Duration;
 
@@ -16,13 +17,14 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
-/// Another name of the main queue, the same wherever Sealpost runs.
+/// An alias for the main queue that works in every deployment.
 const MAIN: &str = "main";
 
-/// Requires the name of the main queue. The dead-letter queue has no mails of its own.
+/// Checks that the path names the main queue. Cloudflare's dead-letter queue is not accepted, because dead letters are
+/// stored in the database and not there.
 ///
 /// # Errors
-/// The response to give to any other name.
+/// The error response for any other name.
 pub(crate) fn is_main(config: &Config, name: &str) -> Result<(), Response> {
     if name == MAIN || name == config.queue_name {
         return Ok(());
@@ -126,7 +128,8 @@ pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Pa
     let (Ok(after), Ok(class)) = (after, class) else {
         return Err(query_invalid().into());
     };
-    // Any family is accepted, because one that this version does not know is often the cause.
+    // Search even for a family that this version does not define, because a removed family is a common cause of dead
+    // letters. It is refused below only if nothing is found.
     let family = request.parameter("family");
     let filter = Filter {
         class,
@@ -204,7 +207,7 @@ responses! {
         recipient: i64,
     }
 
-    /// The figures of the main queue.
+    /// The statistics of the main queue.
     struct QueueStats {
         ready: i64,
         in_flight: i64,
@@ -225,7 +228,7 @@ responses! {
         more: bool,
     }
 
-    /// A mail that cannot go on by itself.
+    /// A mail that could not be sent, and waits for an operator.
     struct DeadMail {
         id: String,
         seq: i64,

@@ -1,4 +1,5 @@
-//! `GET /v1/rates`: what became of the mails of the last days, by family and by day.
+//! `GET /v1/rates`: how many mails were sent, delivered, bounced and complained about in recent days, by day and by
+//! family (kind of mail), along with the bounce and complaint rates that the provider tolerates.
 
 use std::collections::BTreeMap;
 
@@ -13,14 +14,14 @@ use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 use crate::provider::lowest_tolerance;
 
-/// The days of a response where the request names no number.
+/// The default of the parameter `days`.
 const DAYS_DEFAULT: i64 = 7;
-/// The most days of a response.
+/// The maximum of the parameter `days`.
 pub(crate) const DAYS_MAX: i64 = 366;
 
 type ByDay = BTreeMap<i64, Counts>;
 
-/// Answers with the rates.
+/// Responds with the rates.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, Failure> {
     let Context {
         world, config, request, ..
@@ -103,10 +104,10 @@ fn date(day: i64) -> String {
 }
 
 responses! {
-    /// What became of some mails. Each counts on the UTC day on which the provider accepted it.
+    /// Delivery counts. Each mail counts on the UTC day on which the provider accepted it.
     struct RateCounts {
         sent: i64,
-        /// Those that were complained about are among them.
+        /// Includes mails that were complained about.
         delivered: i64,
         bounced: i64,
         complained: i64,
@@ -144,7 +145,7 @@ responses! {
         period: PeriodRates,
     }
 
-    /// From which shares on the provider may review or stop an account, and from which on Sealpost raises an alarm.
+    /// The rates at which the provider may review or stop an account, and at which Sealpost raises an alarm.
     struct RateLimits {
         /// The strictest provider in use. Null if the limits of none are known; the figures are then a guide.
         provider: Option<&'static str>,
@@ -154,7 +155,7 @@ responses! {
         complaint_alarm_percent: f64,
     }
 
-    /// What became of the mails of some days, today included.
+    /// The delivery counts of some days, today included.
     struct Rates {
         from: String,
         until: String,

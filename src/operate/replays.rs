@@ -1,4 +1,7 @@
-//! Lists the replays of backlogs with their totals.
+//! `GET /v1/replays` and `GET /v1/replays/{batch}`: show operators the results of replays.
+//!
+//! In a *replay*, an app submits a backlog of mail requests under one batch name, and Sealpost skips those that it
+//! already has. The totals count the mails that were new, already known, or known with different content.
 
 use super::handler::{Context, Failure};
 use super::story::time;
@@ -50,7 +53,7 @@ pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<ReplaySumm
 }
 
 responses! {
-    /// What the requests of a replay in one mode came to.
+    /// The totals of a replay's requests in one mode.
     struct ReplayTotals {
         mode: String,
         requests: i64,
@@ -68,7 +71,7 @@ responses! {
         totals: ReplayTotals,
     }
 
-    /// What a replay came to.
+    /// The totals of one replay.
     struct ReplaySummary {
         batch: String,
         modes: Vec<ReplayTotals>,

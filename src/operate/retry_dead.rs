@@ -1,4 +1,8 @@
-//! `POST /v1/queues/{name}/retry-dead`: chooses the mails that an operator wants retried.
+//! `POST /v1/queues/{name}/retry-dead`: retries dead letters, which are mails that could not be sent and wait for an
+//! operator.
+//!
+//! This module parses the request and selects the mails; `dead_letters.rs` retries them. With the scope `purged` or
+//! `failed`, `undo.rs` does the selection.
 
 use az::SaturatingAs;
 use serde::Deserialize;
@@ -68,6 +72,7 @@ impl RetryArguments {
         .map(Option::as_deref)
     }
 
+    /// Returns `None` if the arguments are out of range, or mix several ways of selecting.
     fn selection(self) -> Option<Selection> {
         match (self.seq, self.ids, self.class, self.family, self.limit) {
             // The cursor `after` is valid only with a filter.
@@ -120,6 +125,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
         ));
     };
     let mut unsendable = Vec::new();
+    // `next` is the cursor for the next page, and `chosen_by` is the filter as the operator log records it.
     let (seq, ids, next, chosen_by) = match selection {
         Selection::Seq(seq) => {
             let id = queues::id_of(world.database(), seq).await?;
@@ -136,7 +142,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
                 class,
                 family: family.as_deref(),
             };
-            // One extra row tells whether there is another page.
+            // Read one extra row to detect another page.
             let rows_max = limit.saturating_add(1).saturating_as::<i64>();
             let known = config.policy.known_templates();
             let mut chosen = queues::next_dead(world.database(), filter, after, rows_max, known).await?;
@@ -173,7 +179,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
     Ok(RetriedMails { items, next })
 }
 
-/// What became of one row.
+/// Converts the decision about one mail to its response entry.
 pub(crate) fn item(row: &Retried) -> RetriedMail {
     RetriedMail {
         id: Some(row.id.clone()),
@@ -184,7 +190,7 @@ pub(crate) fn item(row: &Retried) -> RetriedMail {
 }
 
 responses! {
-    /// What became of one mail.
+    /// The result for one mail.
     struct RetriedMail {
         id: Option<String>,
         seq: Option<i64>,
@@ -192,7 +198,7 @@ responses! {
         why: Option<&'static str>,
     }
 
-    /// What became of the mails that were chosen.
+    /// The results for the selected mails.
     struct RetriedMails {
         items: Vec<RetriedMail>,
         /// Only for a choice by scope, class, family or limit: send it as `after` to go on.

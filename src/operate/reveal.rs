@@ -1,4 +1,5 @@
-//! `POST /v1/intents/{id}/reveal` and `POST /v1/mails/reveal`: show who mails are for. The operator log records it first.
+//! `POST /v1/intents/{id}/reveal` and `POST /v1/mails/reveal`: show an operator the recipients of one or several mails.
+//! Ordinary lists contain no addresses, so this access is recorded in the operator log first.
 
 use serde::Deserialize;
 
@@ -21,7 +22,7 @@ struct ListArguments {
     note: Option<String>,
 }
 
-/// Logs the access, and answers with the recipient.
+/// Logs the access, and responds with the recipients of one mail.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Revealed, Failure> {
     let (world, config, id) = (context.world, context.config, context.value);
     let note = note(context.only_note()?)?;
@@ -43,7 +44,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Reveale
     })
 }
 
-/// Logs the access once, and answers with the recipients and the subject of each mail.
+/// Logs the access once, and responds with the recipients and the subject of each mail.
 pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<RevealedMail>, Failure> {
     let Context { world, config, .. } = context;
     let ListArguments { ids, note: text } = context.request.json_body()?;
@@ -56,6 +57,7 @@ pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<Reve
     let items = rows.iter().map(|row| {
         let view = MailView::of(&row.mail, config);
         let [to, ..] = view.as_ref().map(MailView::mailboxes).unwrap_or_default();
+        // Large template data is not loaded, so a subject that comes from the template cannot be rendered then.
         let is_cut = row.is_cut == Some(true);
         RevealedMail {
             id: row.mail.id.clone(),
@@ -68,18 +70,18 @@ pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<Reve
 }
 
 responses! {
-    /// Who a mail is for and what it is about. Both are empty once its text is gone.
+    /// A mail's recipients and subject. Both are empty once its content is deleted.
     struct RevealedMail {
         id: String,
         to: Vec<String>,
-        /// Those whom the app named, and to whom it was not sent.
+        /// The recipients to whom it was not sent.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         left_out: Vec<String>,
         /// Also null for a mail with more than 40 kB of template data.
         subject: Option<String>,
     }
 
-    /// Who a mail is for. As in a header, several mailboxes are separated by commas.
+    /// A mail's recipients. As in a header, several mailboxes are separated by commas.
     struct Revealed {
         id: String,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -88,7 +90,7 @@ responses! {
         cc: Option<String>,
         #[serde(skip_serializing_if = "Option::is_none")]
         bcc: Option<String>,
-        /// Those whom the app named, and to whom it was not sent.
+        /// The recipients to whom it was not sent.
         #[serde(skip_serializing_if = "Option::is_none")]
         left_out: Option<String>,
     }

@@ -1,4 +1,7 @@
-//! Runs an operation of the catalogue: for its own route, for the dashboard and `/mcp`, or for a producer.
+//! Runs an *operation*, one of the operator actions listed in `catalogue`: checks the role, applies `dryRun` and
+//! `orderId`, calls the handler and converts errors.
+//!
+//! The HTTP API, the dashboard and `/mcp` all come through here. So do apps, which may use two of the operations.
 
 use serde::Deserialize;
 use serde_json::{Map, Value};
@@ -18,11 +21,11 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::json;
 use crate::ports::World;
 
-/// What an operation came to, or its refusal.
+/// An operation's result, or its error response.
 pub(crate) type Outcome = Result<Done<OperationResponse>, Response>;
 
 impl Done<OperationResponse> {
-    /// The response as JSON, in which it leaves the process.
+    /// Serialises the result as a JSON response.
     pub(crate) fn response(&self) -> Response {
         let mut response = Response::json(self.status, &self.response);
         if let (true, Value::Object(members)) = (self.is_dry_run, &mut response.body) {
@@ -36,7 +39,7 @@ impl Done<OperationResponse> {
     }
 }
 
-/// The response to an operator.
+/// Builds the HTTP response for an operator. It is JSON, unless `accept` requests an attachment's raw bytes.
 pub(crate) fn to_response(outcome: Outcome, accept: Option<&str>) -> Response {
     match outcome {
         Ok(Done {
@@ -48,7 +51,7 @@ pub(crate) fn to_response(outcome: Outcome, accept: Option<&str>) -> Response {
     }
 }
 
-/// Runs an operation for a producer, who may read a mail's history and cancel a mail.
+/// Runs an operation for an app, which may only read a mail's history or cancel a mail.
 pub(crate) async fn for_producer<W: World>(
     world: &W,
     config: &Config,
@@ -56,6 +59,7 @@ pub(crate) async fn for_producer<W: World>(
     operation: &Operation,
     id: &str,
 ) -> Result<Response, Failure> {
+    // For an app that is restricted to its own mails, other apps' mails do not exist.
     if let Some(names) = &config.owner()
         && origin(world.database(), id, names).await?.is_none()
     {
@@ -68,12 +72,12 @@ pub(crate) async fn for_producer<W: World>(
     }
 }
 
-/// The body of a producer's cancel, which has no arguments.
+/// The body of an app's cancellation, which has no arguments.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct NoArguments {}
 
-/// Cancels a mail for its producer, who may ask for a dry run as an operator may.
+/// Cancels a mail for an app. Like an operator, the app may request a dry run.
 async fn cancel_for_producer<W: World>(
     world: &W,
     request: &Request<'_>,
@@ -81,7 +85,7 @@ async fn cancel_for_producer<W: World>(
     id: &str,
 ) -> Result<Response, Failure> {
     let mut options = options(request)?;
-    // The prefix keeps the operation ids of producers and operators from colliding.
+    // The prefix keeps the operation ids of apps and operators from colliding.
     options.id = options.id.map(|id| format!("producer {id}"));
     let rest = Request {
         body: options.body.as_deref().or(request.body),
@@ -90,7 +94,8 @@ async fn cancel_for_producer<W: World>(
     // An unreadable body is refused, because it may have asked for a dry run.
     if rest.body != Some(&[]) {
         rest.json_body::<NoArguments>()?;
-        // A body with a repeated name was not parsed by `options`, so it is refused here.
+        // `options` ignores a body that its stricter parser rejects, such as one with a duplicate field. Refuse it
+        // here.
         if rest.body.and_then(|body| json::read(body).ok()) != Some(Value::Object(Map::new())) {
             return Ok(Response::problem(
                 RefusalCode::OperationInvalid,
@@ -122,7 +127,7 @@ pub(crate) async fn run_call<W: World>(world: &W, config: &Config, operator: &Op
     }
 }
 
-/// Runs an operator's request, or its dry run if the body has `dryRun`.
+/// Runs an operator's request, or its dry run if the body has `dryRun`. `value` is the path parameter.
 pub(crate) async fn operate<W: World>(
     world: &W,
     config: &Config,
@@ -134,7 +139,7 @@ pub(crate) async fn operate<W: World>(
     operator.require(operation.role)?;
     let options = options(request)?;
     if options.dry && operation.effect == Effect::Reveals {
-        // Revealed data cannot be rolled back, so its line in the operator log must not be either.
+        // A dry run would show personal data and then roll back the log line that records the access.
         return Err(Response::problem(
             RefusalCode::OperationInvalid,
             "To reveal has no dry run.",

@@ -1,4 +1,9 @@
-//! `POST /v1/mails/search`: finds mails by an address, an id or a key. It is a POST so that no address stands in a URL.
+//! `POST /v1/mails/search`: finds mails by an exact address, id or key, or lists the newest. It is a POST to keep
+//! addresses out of URLs.
+//!
+//! A *key* is the value, such as an order number, by which Sealpost deduplicates an app's requests. Keys are stored
+//! only as hashes that also cover the family (kind of mail) or app, and a revision number. The search therefore hashes
+//! the text in each plausible combination, and looks all of them up.
 
 use serde::Deserialize;
 use serde_json::{Map, Value};
@@ -22,14 +27,15 @@ use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::provider;
 
-/// A key is only stored as a hash with its revision, so each revision is a guess. These many are tried, from 0.
+/// How many revision numbers are tried, starting from 0.
 const REVISIONS: u32 = 10;
-/// The most keys that one form of a text is tried as. Low revisions come first.
+/// The limit on the hashes computed for one spelling of the text. Low revisions are tried first.
 const KEYS_MAX: usize = 1_000;
-/// The most ways in which one text is read as one family's key: each field of digits may be a text or a number.
+/// The limit on interpretations of a text as one family's key. Each numeric field doubles them, because the app may
+/// have sent a string or a number.
 const READINGS_MAX: usize = 16;
 
-/// The arguments of both searches.
+/// The arguments of this endpoint and of `find.rs`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct SearchArguments {
@@ -41,12 +47,12 @@ pub(super) struct SearchArguments {
     recorded_until: Option<String>,
     pub(super) limit: Option<usize>,
     pub(super) after: Option<String>,
-    /// Only a search by parts is logged, and takes one.
+    /// A note for the operator log. Only `find.rs` is logged and accepts it.
     pub(super) note: Option<String>,
 }
 
 impl SearchArguments {
-    /// What is sought, which may be nothing.
+    /// The trimmed search text, which may be empty.
     pub(super) fn text(&self) -> Result<&str, Failure> {
         let text = Some(self.q.as_deref().unwrap_or_default().trim());
         text.filter(|text| text.len() <= KEY_TEXT_BYTES_MAX)
@@ -58,7 +64,10 @@ impl SearchArguments {
         self.app.as_ref().map(|app| config.producers.names_of(app))
     }
 
-    /// Refuses a mistyped family or app, which would look as if there were no such mail. An app that is gone may have older ones.
+    /// Refuses an unknown family or app, so that a typo does not look like an empty result.
+    ///
+    /// A removed app may still have old mails, so an app is refused only if this one page covered all mails. `is_last`
+    /// means that no page follows.
     pub(super) fn refuse_unknown(&self, config: &Config, rows_found: usize, is_last: bool) -> Result<(), Response> {
         let is_all = is_last && self.after.is_none();
         if rows_found == 0
@@ -75,7 +84,7 @@ impl SearchArguments {
     }
 }
 
-/// Answers with a page of mails.
+/// Responds with a page of mails.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMails, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
@@ -108,7 +117,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMa
     })
 }
 
-/// The mails that a text names as a whole, and the hash of the recipient if it names one.
+/// Returns the mails whose address, id or key is exactly this text, and the recipient's hash if the text identifies
+/// one.
 pub(super) async fn named<W: World>(
     world: &W,
     config: &Config,
@@ -137,7 +147,7 @@ pub(super) async fn named<W: World>(
             .collect(),
     };
     let rows = find(world.database(), &sought, filter).await?;
-    // A Message-ID looks like an address, but is no recipient of the mails that it finds.
+    // A `Message-ID` looks like an address. If none of the found mails has it as a recipient, return no hash.
     let is_id = !rows.is_empty() && rows.iter().all(|row| row.reach.of(hash.as_deref()).hash.is_empty());
     Ok((rows, hash.filter(|_| !is_id)))
 }
@@ -177,14 +187,16 @@ pub(super) fn filter<'a>(
     })
 }
 
-/// The business keys that a text may stand for, in every family and for every app.
+/// Computes the key hashes that a text may stand for, for every app and every family (or `only` one).
 fn keys(config: &Config, text: &str, only: Option<&str>) -> Vec<String> {
-    // Resend's API has no revisions. Of a batch, its key finds the first mail.
+    // An idempotency key sent to the Resend-compatible API, which has no revisions. The 0 is the position in a batch,
+    // so a batch's key finds its first mail.
     let of_emails = Identity::Caller(format!("0 key {text}"));
     let apps = config
         .producers
         .names()
         .flat_map(|name| config.producers.names_of(name));
+    // Each entry is (namespace, key, number of revisions to try).
     let mut readings: Vec<_> = apps.map(|app| (format!("{app}/"), of_emails.clone(), 1)).collect();
     let families = config.policy.families();
     for family in families.filter(|family| only.is_none_or(|name| name == family.name)) {
@@ -208,7 +220,8 @@ fn keys(config: &Config, text: &str, only: Option<&str>) -> Vec<String> {
     keys
 }
 
-/// A text as a caller's own key, and as the family's key fields: a JSON object, or the values in their order.
+/// Interprets a text as an idempotency key chosen by the app, and as the values of the family's key fields. Those may
+/// be a JSON object, or plain values in the fields' order.
 fn identities(family: &Family, text: &str) -> Vec<Identity> {
     let fields = family.key_fields;
     let values: Vec<String> = match serde_json::from_str::<Map<String, Value>>(text) {
@@ -225,6 +238,8 @@ fn identities(family: &Family, text: &str) -> Vec<Identity> {
             words.map(str::to_owned).collect()
         }
     };
+    // Build every combination of string and number values. Start with one empty tuple, or with none if the number of
+    // values is wrong.
     let mut tuples = vec![Vec::new(); usize::from(!fields.is_empty() && values.len() == fields.len())];
     for (field, value) in fields.iter().zip(values) {
         let number = value.parse().ok().filter(|number: &i64| number.to_string() == value);
@@ -240,7 +255,7 @@ fn identities(family: &Family, text: &str) -> Vec<Identity> {
     tuples.chain([Identity::Caller(text.to_owned())]).collect()
 }
 
-/// A mail as it stands for the person who was sought, if one was.
+/// Converts a row to a result. With `hash`, the state is that recipient's, and not the whole mail's.
 pub(super) fn shown(row: &FoundRow, hash: Option<&str>) -> FoundMail {
     let reached = row.reach.of(hash);
     FoundMail {
@@ -259,7 +274,7 @@ pub(super) fn shown(row: &FoundRow, hash: Option<&str>) -> FoundMail {
 }
 
 responses! {
-    /// A mail that a search has found. If `q` names a recipient, its state is what is known of them.
+    /// A mail that a search has found. If `q` names a recipient, the state is that recipient's.
     struct FoundMail {
         id: String,
         seq: i64,
@@ -269,7 +284,7 @@ responses! {
         status: Status,
         cause: String,
         delivery: Option<&'static str>,
-        /// Whether a bounce, a complaint or the provider's suppression is not known to be somebody else's.
+        /// Whether a bounce, a complaint or the provider's suppression may be about this recipient or another.
         unclear: bool,
         created_at: Time,
         settled_at: Option<Time>,

@@ -1,5 +1,8 @@
-//! `POST /v1/intents/{id}/send-again`: records a new mail with the letter and the files of one that is finished.
-//! The copy of a dead letter takes its place.
+//! `POST /v1/intents/{id}/send-again`: an operator sends a copy of a finished mail, to the same recipients, one of
+//! them, or a corrected address.
+//!
+//! The copy is a new mail with the original's content and attachments. If the original is a dead letter (it could not
+//! be sent, and waits for an operator), the copy replaces it.
 
 use serde::Deserialize;
 
@@ -123,15 +126,18 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     let order = context
         .order_id
         .map_or_else(|| request_id(world.random()), str::to_owned);
-    // No family can declare a key field with a space, so no app's key is ever this one.
+    // The copy's deduplication key is made of the original's id and the operation's id, so a repeated request finds the
+    // same copy. It cannot collide with an app's key, because their field names never contain a space.
     let identity = Identity::Tuple(vec![(format!("again {id}"), KeyValue::Text(order))]);
     let hash_of = |address: &Address| recipient_hash(&config.recipient_secret, address);
+    // `hash` is set if the copy goes to a single chosen recipient.
     let hash = match (&to, arguments.recipient_hash) {
         (Some(_), Some(_)) => return Err(refused(NO_RECIPIENT)),
         (Some(to), None) => Some(hash_of(to)),
         (None, hash) => hash.map(|hash| hash.to_ascii_lowercase()),
     };
     if let Some(copy) = copy_with(&identity, &first, &copies, config) {
+        // This request repeats an earlier one. It counts as a duplicate only if it has the same recipients.
         let is_for_as_many = copy
             .further_recipients
             .is_none_or(|further| (further == 0) == hash.is_some());
@@ -149,7 +155,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     let is_other = hash.is_some() && own.is_none();
     if hash.is_some() {
         let obstacle = if to.is_some() { HAS_SECRET } else { NO_RECIPIENT };
-        // Even another spelling may be another mailbox.
+        // A mail with secrets goes only to the stored address, because another spelling with the same hash could be
+        // another mailbox.
         let alone = to.filter(|_| !config.policy.has_secrets(family.name, &content)).or(own);
         content.recipients = alone.ok_or_else(|| refused(obstacle))?.into();
     }
@@ -185,7 +192,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     })
 }
 
-/// The copy that an earlier request with this identity has made. Its key at the provider holds its business key.
+/// Finds the copy that an earlier request made with this key. A mail's idempotency key for the provider contains the
+/// key's hash.
 fn copy_with<'a>(identity: &Identity, first: &Original, copies: &'a [CopyRow], config: &Config) -> Option<&'a CopyRow> {
     config.keys.accepted().find_map(|secret| {
         let key = business_key(secret, &first.family, identity, 0);
@@ -193,7 +201,8 @@ fn copy_with<'a>(identity: &Identity, first: &Original, copies: &'a [CopyRow], c
     })
 }
 
-/// The family and the letter of a mail that may be sent again, unless its recipient is suppressed.
+/// Checks that a mail can be sent again, and returns its family's settings and its content. Suppressions are not
+/// checked here.
 pub(crate) fn sendable<'a, W: World>(
     world: &W,
     config: &'a Config,
@@ -221,7 +230,7 @@ pub(crate) fn sendable<'a, W: World>(
     if fits { Ok((family, content)) } else { Err(NOT_SENDABLE) }
 }
 
-/// Applies the consumer's rules to the copy of the mail `id`.
+/// Predicts which recipients of the copy will be left out because of a suppression or `ALLOWED_RECIPIENTS`.
 async fn who_gets_it<W: World>(
     world: &W,
     config: &Config,
@@ -229,7 +238,7 @@ async fn who_gets_it<W: World>(
     content: &MailContent,
     now: Millis,
 ) -> Result<Vec<CopyRecipient>, DatabaseError> {
-    // The copy for a single recipient is refused if they are suppressed.
+    // A single recipient needs no query here, because `record_copy` refuses the copy if they are suppressed.
     let facts = if content.recipients.are_several() {
         Some(about(world.database(), &[id], config.program()).await?)
     } else {
@@ -256,8 +265,9 @@ async fn who_gets_it<W: World>(
     Ok(all)
 }
 
+/// Builds the request for the copy, as an app would have submitted it.
 fn intent(first: &Original, family: &Family, identity: Identity, mut content: MailContent, now: Millis) -> Intent {
-    // A mailbox drops a mail whose Message-ID it has already.
+    // Remove the original's Message-ID, because mailboxes discard a mail whose id they have already seen.
     content
         .head
         .headers
@@ -286,7 +296,8 @@ fn intent(first: &Original, family: &Family, identity: Identity, mut content: Ma
     }
 }
 
-/// The intake's row for the intent. It belongs to the app of the first mail, and has its files, which the database copies.
+/// Builds the copy's database row. It belongs to the original's app, and its size includes the attachments, which SQL
+/// copies.
 fn new_row<W: World>(
     world: &W,
     config: &Config,
@@ -302,16 +313,17 @@ fn new_row<W: World>(
     Ok(NewIntent {
         app: first.app.clone(),
         content_bytes: row.content_bytes.saturating_add(file_bytes),
-        // It gets the facts of the first mail instead.
+        // These rows link a mail to its one-time codes. `record_copy` copies them from the original.
         facts: Vec::new(),
-        // This is how support reaches somebody whose limit a stranger has used up.
+        // The copy is exempt from `max_per_recipient`, so support can reach a person whose limit somebody else has used
+        // up.
         limit: None,
         ..row
     })
 }
 
 responses! {
-    /// Somebody whom the new mail names.
+    /// A recipient of the new mail.
     struct CopyRecipient {
         recipient_hash: String,
         /// Whether a suppression or `ALLOWED_RECIPIENTS` keeps the mail from them, as things stand.
@@ -320,7 +332,7 @@ responses! {
         suppressed_for: Option<String>,
     }
 
-    /// The mail that repeats another.
+    /// The new copy of a mail.
     struct NewCopy {
         /// Null in a dry run.
         id: Option<String>,
@@ -331,7 +343,7 @@ responses! {
         /// By position. A duplicate does not have them.
         #[serde(skip_serializing_if = "Option::is_none")]
         recipients: Option<Vec<CopyRecipient>>,
-        /// The first mail.
+        /// The original mail.
         resend_of: String,
         /// Whether the first mail was a dead letter. It is canceled then, and cannot be retried any more.
         replaces_dead_letter: bool,

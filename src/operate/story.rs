@@ -1,4 +1,5 @@
-//! `GET /v1/intents/{id}`: one intent's history, without personal data.
+//! `GET /v1/intents/{id}`: one mail's state and history, without personal data. (The API calls a recorded mail an
+//! *intent*.) The module also has a few helpers that other handlers share.
 
 use super::handler::{Context, Failure};
 use crate::db::operate::inspect;
@@ -11,10 +12,10 @@ use crate::mail::status::{Phase, Status};
 use crate::mail::time::Millis;
 use crate::ports::World;
 
-/// Checks that an outside text can be an intent's id.
+/// Checks that a text from a request has the format of a mail's id.
 ///
 /// # Errors
-/// The response to give where it cannot.
+/// The "not found" response if it does not.
 pub(crate) fn intent_id(text: &str) -> Result<&str, Response> {
     if is_outbox_id(text) {
         Ok(text)
@@ -23,17 +24,17 @@ pub(crate) fn intent_id(text: &str) -> Result<&str, Response> {
     }
 }
 
-/// The response where no intent has the id that was asked for.
+/// The error response for an unknown mail id.
 pub(crate) fn no_such_intent() -> Response {
     Response::problem(RefusalCode::NoSuchIntent, "There is no intent with this id.")
 }
 
-/// Answers an operator.
+/// The handler for operators. Requests from apps go through `run.rs`.
 pub(crate) async fn respond<W: World>(Context { world, value, .. }: Context<'_, W>) -> Result<Story, Failure> {
     story(world, intent_id(value)?).await
 }
 
-/// Answers with a mail's state, attempts, state changes and receipts.
+/// Responds with a mail's state, attempts, state changes and provider events.
 pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failure> {
     let story = inspect::story(world.database(), id).await?.ok_or_else(no_such_intent)?;
     let attempts: Vec<_> = story
@@ -72,6 +73,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
         })
         .collect();
     let row = story.intent;
+    // If the mail was sent again as a new one, the fields about its state come from that replacement.
     let told = inspect::in_its_place(world.database(), &row).await?;
     Ok(Story {
         second_copy: second_copy(&row),
@@ -112,7 +114,8 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
     })
 }
 
-/// `None` also for a mail that ended before its second copy left.
+/// Describes the deliberate second send of an `at_least_once` mail whose first attempt got no clear response. Returns
+/// `None` for other mails, and for one that ended before the second send.
 pub(super) fn second_copy(row: &inspect::IntentRow) -> Option<SecondCopy> {
     let first = row.first_copy_provider.clone()?;
     let second = match (&row.second_copy_provider, row.status) {
@@ -134,7 +137,7 @@ pub(super) fn second_copy(row: &inspect::IntentRow) -> Option<SecondCopy> {
     })
 }
 
-/// A moment as every response shows it.
+/// Wraps a timestamp so that it is serialised as RFC 3339.
 pub(crate) fn time(unix_ms: i64) -> Time {
     Time(Millis::new(unix_ms))
 }
@@ -153,13 +156,13 @@ responses! {
         provider: Option<String>,
     }
 
-    /// Of a mail whose family has `at_least_once`: it was sent a second time, or is about to be.
+    /// For a mail whose family has `at_least_once`: it was sent a second time, or is about to be.
     struct SecondCopy {
         /// The provider that gave no clear response to the first copy.
         first_provider: String,
         /// The provider that has, or may have, accepted the second; null while that waits.
         provider: Option<String>,
-        /// The same for a person.
+        /// A readable description.
         text: String,
     }
 
@@ -173,7 +176,7 @@ responses! {
         replay_batch: Option<String>,
     }
 
-    /// What the provider told of the mail.
+    /// An event that the provider reported about the mail.
     #[serde(rename = "Receipt")]
     struct ProviderEvent {
         #[serde(rename = "news")]
@@ -195,7 +198,7 @@ responses! {
         recipients_left_out: usize,
         status: Status,
         cause: String,
-        /// The mail that was sent in its place, if the state is that mail's. The attempts are still its own.
+        /// The id of its replacement, if the state shown is that mail's. The attempts are still its own.
         #[serde(skip_serializing_if = "Option::is_none")]
         state_of: Option<String>,
         dead_letter_class: Option<String>,

@@ -18,14 +18,16 @@ use crate::ports::World;
 /// A step with its time in Unix ms.
 type Timed = (i64, TimelineStep);
 
-/// Answers with the timeline.
+/// Responds with the timeline.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timeline, Failure> {
     let course = course(context.world.database(), intent_id(context.value)?).await?;
     let course = course.ok_or_else(no_such_intent)?;
     Ok(timeline(&course, context.config))
 }
 
-/// Puts a mail's attempts, states, receipts and events for the app into one order. Of steps with the same time, the cause comes first.
+/// Merges a mail's attempts, state changes, provider events and events for the app into one chronological list.
+///
+/// The sort is stable, and causes are added before their effects, so steps with the same time keep a logical order.
 pub(super) fn timeline(course: &Course, config: &Config) -> Timeline {
     let (story, row) = (&course.story, &course.story.intent);
     let recorded = match &row.resend_of {
@@ -68,7 +70,7 @@ pub(super) fn timeline(course: &Course, config: &Config) -> Timeline {
     }));
     let pruned = "Its retention ended: the text, the addresses and the details of its way were removed.";
     steps.extend(row.pruned_at.map(|at| step(at, "pruned", pruned, None)));
-    // The clocks of two Workers may differ.
+    // Workers' clocks may differ, so no step is allowed to sort before the mail's creation.
     steps.order_by_key(|(at, _)| *at.max(&row.created_at));
     let mut timeline: Vec<_> = steps.into_iter().map(|(_, step)| step).collect();
     timeline.dedup_by(|later, earlier| later.step == "waiting" && later.text == earlier.text);
@@ -100,7 +102,10 @@ fn about(position: usize, text: &str) -> String {
     format!("Recipient {}: {text}", position.saturating_add(1))
 }
 
-/// Whether the webhook posts this app's events: to its own endpoint, or to the common one unless it is kept apart.
+/// The webhook endpoint that receives this app's events: its own, or else the shared one (named ""), unless the app is
+/// isolated.
+///
+/// `tokens` are the token hashes stored with the mail. They identify an app that has since been renamed.
 fn endpoint_of<'a>(config: &'a Config, app: Option<&str>, tokens: &[String]) -> Option<&'a AppEndpoint> {
     let is_renamed = config.producers.names().all(|name| Some(name) != app);
     let is_its = |name: &String| Some(name.as_str()) == app || (is_renamed && tokens.contains(name));
@@ -139,7 +144,8 @@ fn failed_attempt(attempt: &AttemptRow) -> Option<Timed> {
     Some((at, shown))
 }
 
-/// The changes of state that matter to a person. Once the retention has taken them, the mail's row still has the last.
+/// The steps for the state changes that matter to a reader. If retention has deleted the history, the final state comes
+/// from the mail's row.
 fn states(story: &Story) -> Vec<Timed> {
     let row = &story.intent;
     let is_change = |from, to| from != Some(to) || to == Status::Retry;
@@ -194,7 +200,8 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
     })
 }
 
-/// What the provider told of the mail. Once the retention has taken the receipts, the mail's row still has their result.
+/// The steps for the provider's events. If retention has deleted them, their result comes from the mail's row.
+/// `left_out` has the positions of recipients who were not sent the mail.
 fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
     let row = &story.intent;
     let provider_events = story.provider_events.iter();
@@ -240,7 +247,7 @@ fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
             None if row.recipients > 1 && kind != EventKind::Failed => format!("At least one recipient: {text}"),
             None => text.to_owned(),
         };
-        // The provider has its own clock, and nothing is delivered before it is accepted.
+        // The provider's clock may be behind ours, so never show a delivery before the mail's acceptance.
         Some(step(at.max(row.settled_at.unwrap_or(at)), kind.as_str(), &text, detail))
     });
     let unsubscribed = "The recipient used its link to unsubscribe.";
@@ -250,7 +257,8 @@ fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
     steps.chain(unsubscribed).collect()
 }
 
-/// An event for the app, at the time when it was made: when the endpoint took it is not stored.
+/// The step for an event reported to the app. It has the event's creation time, because the time of its webhook
+/// delivery is not stored.
 fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<Timed> {
     let name = AppEventType::of(&event.word, event.is_provider_event)?.as_str();
     let endpoint = endpoint_of(config, story.intent.app.as_deref(), &story.intent.app_tokens);
@@ -285,19 +293,20 @@ responses! {
         /// `recorded`, `waiting`, `attempt_failed`, a state that the mail ended in, a type of the provider's events,
         /// `second_copy`, `left_out`, `unsubscribed`, `app_event`, `sent_again` or `pruned`.
         step: &'static str,
-        /// The same for a person.
+        /// A readable description.
         text: String,
         /// The cause, the provider's code, the kind of a bounce, or the type of an event for the app.
         code: Option<String>,
-        /// Only of an `app_event`: `in_feed` where no endpoint takes it, or else `on_its_way`, `accepted`, `refused` or `given_up`.
+        /// Only for an `app_event`: `in_feed` if no endpoint receives it, or else `on_its_way`, `accepted`, `refused`
+        /// or `given_up`.
         #[serde(skip_serializing_if = "Option::is_none")]
         outcome: Option<&'static str>,
-        /// Of `attempt_failed` and `sent`: which provider it was.
+        /// For `attempt_failed` and `sent`: the provider.
         #[serde(skip_serializing_if = "Option::is_none")]
         provider: Option<String>,
     }
 
-    /// What is known of one recipient.
+    /// The outcome for one recipient.
     struct RecipientState {
         recipient_hash: String,
         /// Only where the mail's text is shown.
@@ -307,7 +316,7 @@ responses! {
         state: &'static str,
         /// Whether it was not sent to them. Their state is `bounced` if the mail server refused them, or else `suppressed`.
         left_out: bool,
-        /// Whether a bounce, a complaint or the provider's suppression is not known to be somebody else's.
+        /// Whether a bounce, a complaint or the provider's suppression may be about this recipient or another.
         unclear: bool,
     }
 

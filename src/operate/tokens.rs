@@ -1,4 +1,5 @@
-//! `GET /v1/tokens`: the tokens that the Worker admits. Cloudflare shows no secret, so `sealpost token` has no other way to know them.
+//! `GET /v1/tokens`: lists the API tokens that the Worker accepts, by name and hash, with their rules. They are stored
+//! in Worker secrets, which Cloudflare never returns, so `sealpost token` has to get the list from here.
 
 use super::handler::{Context, Failure};
 use crate::config::{App, Operators, Token, TokenList, inspect};
@@ -13,12 +14,12 @@ pub(crate) async fn list<W>(context: Context<'_, W>) -> Result<Tokens, Failure> 
     Ok(listing(&config.producers, &config.apps, &endpoints, &config.operators))
 }
 
-/// [`inspect::parse`], with the tokens as the Worker lists them.
+/// Parses settings outside the Worker with [`inspect::parse`], and lists their tokens in this endpoint's format.
 pub fn parse_settings(given: &inspect::Given) -> serde_json::Value {
     inspect::parse(given, listing)
 }
 
-/// The list from its parts. `endpoints` names the apps that have one of their own.
+/// Builds the response. `endpoints` names the apps that have a webhook URL of their own.
 fn listing(producers: &TokenList, apps: &[App], endpoints: &[&str], operators: &Operators) -> Tokens {
     let listed = |kind, token: &Token, rules, dropped, settings: &[(&'static str, bool)]| ListedToken {
         kind,
@@ -77,11 +78,11 @@ responses! {
         name: String,
         /// Its SHA-256 in hex.
         hash: String,
-        /// The rules that hold for it.
+        /// The rules in effect for it.
         rules: String,
         /// The rules in its own secret.
         own_rules: String,
-        /// The restrictions among those that do not hold, because other rules of its app take their place.
+        /// The restrictions in `ownRules` that other rules of its app override.
         dropped: Vec<String>,
         /// The Worker's secret that has it.
         secret: String,
@@ -92,7 +93,7 @@ responses! {
     /// An app that sends through its service binding.
     struct BoundApp {
         name: String,
-        /// The rules that hold for it.
+        /// The rules in effect for it.
         rules: String,
     }
 

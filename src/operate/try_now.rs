@@ -1,5 +1,5 @@
-//! `POST /v1/queues/{name}/try-now`: mails that wait for their next try are due at once. They go to the queue after
-//! the response, as the pace allows.
+//! `POST /v1/queues/{name}/try-now`: an operator ends the backoff of mails that wait for a retry, for example after an
+//! outage. They are queued after the response, as fast as the rate limit allows.
 
 use serde::Deserialize;
 use serde_json::json;

@@ -1,7 +1,8 @@
-//! `retry-dead` with the scope `purged` or `failed`: brings back mails that ended without going out. Each keeps its row, and so its
-//! id and its dates.
+//! The operation `retry-dead` with the scope `purged` or `failed`: retries mails that an operator canceled in bulk
+//! (purged), or that failed. Each mail keeps its row, and so its id and dates.
 //!
-//! A page is one write. After a crash its mails are all back or all as they were, and a repetition finds only those that are not back.
+//! A request handles one page of mails in one write. After a crash either all of them are restored or none, and a
+//! repeated request selects only mails that have not been restored.
 
 use az::SaturatingAs;
 use serde_json::json;
@@ -20,7 +21,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::World;
 
-/// The reasons of the fragment `why_it_stays` that a chosen mail can have.
+/// The reasons why a selected mail must not be retried, as the SQL fragment `why_it_stays` returns them.
 const REASONS: [&str; 5] = [
     "called_off",
     "letter_gone",
@@ -29,7 +30,7 @@ const REASONS: [&str; 5] = [
     "maybe_replaced",
 ];
 
-/// Brings back the next page of the chosen mails that have this `status`.
+/// Retries the next page of matching mails. `status` is `Canceled` for purged mails, or `Failed`.
 pub(super) async fn bring_back<W: World>(
     context: &Context<'_, W>,
     status: Status,
@@ -37,10 +38,12 @@ pub(super) async fn bring_back<W: World>(
     by: Attribution<'_>,
 ) -> Result<RetriedMails, Failure> {
     let Context { world, config, .. } = *context;
-    // Whoever may not purge may not overrule a purge either.
+    // Purging needs an admin, so undoing it does too, although `retry-dead` otherwise needs a lower role.
     context.operator.require(Role::Admin)?;
     let (family, app) = (asked.family.as_deref(), asked.app.as_deref());
     let limit = asked.limit.unwrap_or(RETRIES_MAX);
+    // All four times must parse, the arguments that only dead letters take must be absent, and limit and app must be
+    // valid.
     let ([Ok(recorded_from), Ok(recorded_until), Ok(ended_from), Ok(ended_until)], (None, None, None), true) = (
         asked.times().map(|text| text.map(Millis::parse_rfc3339).transpose()),
         (asked.seq, &asked.ids, asked.class),

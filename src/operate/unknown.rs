@@ -1,4 +1,8 @@
-//! Unknown outcomes: lists them, looks them up at the provider, and records operators' verdicts.
+//! The operators' endpoints for `unknown` mails, which the provider may or may not have accepted. Sealpost does not
+//! retry them, because that could send a duplicate.
+//!
+//! An operator can list them, search for one through the provider's API (a *look-up*), or resolve it with a *verdict*:
+//! `sent`, `not_sent` or `send_again`.
 
 use core::time::Duration;
 
@@ -21,7 +25,7 @@ use crate::pipeline::look_up::{self, LookUpReport, LookUpRequest, LookUpResult};
 use crate::ports::subrequests::CONSUMER;
 use crate::ports::{Clock as _, World};
 
-/// The longest that an operator waits for a look-up: the pace's wait and a few calls that time out.
+/// The time limit of a look-up. It allows for waiting on the rate limit, and for a few calls that time out.
 const LOOK_UP_TIME_MAX: Duration = Duration::from_secs(90);
 
 /// Records an operator's verdict on one mail.
@@ -96,7 +100,8 @@ impl Verdict {
     /// Parses and checks the request.
     fn of(request: &Request<'_>) -> Result<Self, Response> {
         let mut verdict: Self = request.json_body()?;
-        // Cloudflare's id is a `Message-ID` in angle brackets. One that Sealpost wrote is not the provider's id.
+        // Cloudflare's mail service uses a `Message-ID` in angle brackets as its id, so convert that to the stored
+        // form. A `Message-ID` that Sealpost generated is not a provider's id, and fails the check below.
         if let Some(id) = &mut verdict.message_id
             && id.starts_with('<')
             && id.contains('@')
@@ -150,7 +155,7 @@ async fn resolve<W: World>(
         }
         VerdictWord::NotSent => (unknown::record_not_sent(database, id, &attribution).await?, None),
         VerdictWord::SendAgain => {
-            // The resend keeps the prefix of the first row, even if the family's has changed since.
+            // The new mail's id gets the original's prefix, even if the configured prefix has changed since.
             let prefix = id.rsplit_once('_').map_or(UUID, |(prefix, _)| prefix);
             let new_id = outbox_id(prefix, attribution.now, world.random());
             let relay_at = attribution.now.plus(config.timing.pending_grace);
@@ -205,6 +210,7 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -
         };
         return Resolved::Closed(closed).into();
     };
+    // A dry run returns no id, because its new mail was rolled back.
     let is_named = applied != Applied::InDryRun;
     let response = SentAgain {
         id: is_named.then(|| resend.id.clone()),
@@ -214,6 +220,7 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -
         may_duplicate: true,
         resend_of: id.to_owned(),
     };
+    // Queue the new mail after the response. A `publish_count` of 0 marks a bulk mail, which is queued later.
     let reservation = (!duplicate && resend.publish_count != 0).then_some(Reservation {
         id: resend.id,
         publish_count: 1,
@@ -229,7 +236,8 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -
     }
 }
 
-/// Answers a verdict on a mail that is not unknown. A repeated verdict gets the same response, and any other is refused.
+/// Handles a verdict on a mail that is already resolved or not unknown. A repeated verdict gets the same response, and
+/// any other is refused.
 async fn settled_before<W: World>(world: &W, id: &str, verdict: &Verdict) -> Result<Done<Resolved>, Failure> {
     let (row, resend) = unknown::verdict_state(world.database(), id)
         .await?
@@ -262,7 +270,7 @@ async fn look_up<W: World>(
     let calls = az::saturating_cast(config.timing.subrequests().beyond(CONSUMER));
     let look_up_request = LookUpRequest {
         attribution: Some(attribution),
-        // A dry run makes no calls, because calls and slots of the pace cannot be rolled back.
+        // A dry run makes no calls, because calls and their use of the rate limit cannot be rolled back.
         calls_max: if world.is_dry_run() {
             0
         } else {
@@ -308,7 +316,7 @@ fn looked_up(report: &LookUpReport) -> LookedUp {
     }
 }
 
-/// What a verdict came to.
+/// The result of a verdict.
 #[derive(serde::Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(untagged)]
@@ -318,7 +326,7 @@ pub(crate) enum Resolved {
 }
 
 responses! {
-    /// A mail of which nobody knows whether it went out.
+    /// A mail that may or may not have been sent.
     struct UnknownMail {
         id: String,
         seq: i64,
@@ -358,7 +366,7 @@ responses! {
         candidates: usize,
     }
 
-    /// What the provider has of a mail.
+    /// The result of a look-up at the provider.
     struct LookedUp {
         id: String,
         result: &'static str,

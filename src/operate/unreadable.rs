@@ -1,5 +1,8 @@
-//! The parking holds unreadable input until an operator replays or discards it. A body may hold personal data, so it is shown
-//! only singly and on request.
+//! The operators' endpoints for the quarantine (`/v1/parking`), which holds input that Sealpost could not read. An
+//! operator can *replay* an entry (process it again, for example after a fix is deployed) or discard it.
+//!
+//! An entry is a queue message, a provider event, a stored mail, or a row of the letterbox, the table where apps insert
+//! mail requests. Its body may hold personal data, so lists omit it and it is shown only on request.
 
 use az::SaturatingAs;
 use serde::Deserialize;
@@ -28,15 +31,15 @@ use crate::provider::author_of;
 
 /// The most entries that one operation discards.
 const DISCARDS_MAX: usize = 100;
-/// The prefix of an entry that is a row of the outbox.
+/// An entry for a stored mail is named by this prefix and the mail's id, instead of a hash.
 const ROW_PREFIX: &str = "row-";
-/// The prefix of an entry that is a letter in the letterbox.
+/// The corresponding prefix for a letterbox row.
 const LETTERBOX_PREFIX: &str = "box-";
 
-/// Checks that an outside text can name an entry.
+/// Checks that a text from a request has the format of an entry's name.
 ///
 /// # Errors
-/// The response to give where it cannot.
+/// The "not found" response if it does not.
 fn entry_hash(text: &str) -> Result<&str, Response> {
     let row = text.strip_prefix(ROW_PREFIX);
     let is_name = match row.or_else(|| text.strip_prefix(LETTERBOX_PREFIX)) {
@@ -234,7 +237,8 @@ async fn replay_row<W: World>(
     })
 }
 
-/// Replays an invalid letter by adopting it as it is now. The adoption closes the entry.
+/// Replays an invalid letterbox row by *adopting* it: recording its current content as a mail. That also closes the
+/// entry.
 async fn replay_letterbox_row<W: World>(
     world: &W,
     config: &Config,
@@ -245,7 +249,7 @@ async fn replay_letterbox_row<W: World>(
     // The operator log is written first, so that nothing is recorded without its line.
     unreadable::log_replay(world.database(), &entry.hash, attribution).await?;
     let adopted = adopt_letterbox_rows(world, config, RowSelection::Named(&[id])).await?;
-    // A dry run leaves the entry open, so the adoption's result tells whether the letter was valid.
+    // A dry run leaves the entry open, so the adoption's result shows whether the row was valid.
     let understood = adopted.adopted.iter().any(|letterbox_row| letterbox_row == id);
     let whole = unreadable::whole(world.database(), &entry.hash).await?;
     let whole = whole.filter(|whole| understood || whole.entry.state == State::Replayed);
@@ -305,7 +309,7 @@ fn replayed(entry: &Entry) -> ReplayedInput {
 }
 
 responses! {
-    /// An input that nobody understood.
+    /// An input that Sealpost could not read.
     #[serde(rename = "Parked")]
     struct Quarantined {
         hash: String,

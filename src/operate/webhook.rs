@@ -1,4 +1,5 @@
-//! Lists the events that the app's endpoint has not accepted, and sends them again.
+//! The operators' endpoints for the webhook, which posts events such as "mail bounced" to apps. They list the events
+//! that an app has not accepted, and schedule them to be posted again.
 
 use serde::Deserialize;
 

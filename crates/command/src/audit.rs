@@ -1,4 +1,7 @@
-//! `sealpost audit verify`: recomputes the hash chain of the operator log on this machine, so that it need not trust the server.
+//! `sealpost audit verify`: checks that nobody has altered the operator log, the audit trail of operators' actions.
+//!
+//! The log is a hash chain: each line has a *link*, the hash of that line and the previous link. This command downloads
+//! all lines and recomputes the links locally, so it does not have to trust the server.
 
 use anyhow::Context as _;
 use serde_json::{Map, Value};
@@ -11,11 +14,14 @@ use sealpost::mail::proof::chain::{BEGINNING, Line, link};
 use sealpost::mail::time::Millis;
 use sealpost::operate::catalogue::Operation;
 
-/// Lines of a page: the most that the endpoint gives.
+/// The largest page size that the endpoint allows.
 const PAGE_LINES: u32 = 100;
 
-/// Verifies the whole log. Its numbers have no gaps, because a rolled-back operation releases its own. `noted` is a link that
-/// somebody kept elsewhere and that the log must still contain.
+/// Verifies the whole log, and returns the exit code.
+///
+/// A gap in the line numbers means that lines were deleted, because a rolled-back operation uses up no number. `noted`
+/// is the value of `--since`: a link saved from an earlier run. The log must still contain it, which exposes a chain
+/// that was rewritten completely.
 pub(super) async fn verify(
     client: &Client<'_, impl Host>,
     operation: &Operation,
@@ -25,6 +31,7 @@ pub(super) async fn verify(
     let mut chain = BEGINNING.to_owned();
     let mut last_seq = 0;
     let mut is_there = noted.is_none();
+    // New lines get their link from a job that runs every minute. `waiting` counts the lines that have none yet.
     let (mut linked, mut waiting) = (0_u64, 0_u64);
     let mut after = Value::Null;
     loop {

@@ -1,4 +1,4 @@
-//! One request to the Worker.
+//! The HTTP client with which the `sealpost` command calls the Worker's operator API.
 
 use core::time::Duration;
 
@@ -9,9 +9,10 @@ use super::host::{Host, Reply, Request};
 use super::settings::Settings;
 use sealpost::operate::catalogue::{Call, Method};
 
-/// The timeout of one request, its body included. A look-up may wait a minute and a half for the provider's pace.
+/// The timeout of one request, including its body. It allows for `look-up`, which may spend 90 seconds querying the
+/// provider.
 const TIMEOUT: Duration = Duration::from_secs(120);
-/// Bytes of a response that are read: a page of a hundred entries has far fewer.
+/// The size limit for a response. A full page of a hundred entries is far smaller.
 pub(super) const RESPONSE_BYTES_MAX: u32 = 4 * 1024 * 1024;
 
 pub(super) struct Client<'a, H> {
@@ -19,7 +20,7 @@ pub(super) struct Client<'a, H> {
     pub(super) settings: Settings,
 }
 
-/// What the Worker answered.
+/// The Worker's JSON response, with a status below 500.
 pub(super) struct Response {
     status: u16,
     pub(super) body: Value,
@@ -31,7 +32,7 @@ impl Response {
         self.is_refused() && self.body.get("code").and_then(Value::as_str) == Some(code)
     }
 
-    /// Whether the Worker refuses because of the state of what was named, and not because of the request.
+    /// Whether the Worker refused a valid request because of its target's current state.
     pub(super) const fn is_conflict(&self) -> bool {
         self.status == 409
     }
@@ -43,7 +44,7 @@ impl Response {
 }
 
 impl<H: Host> Client<'_, H> {
-    /// Makes one call for a response of this type.
+    /// Sends one request with this `Accept` header, and returns the raw reply.
     pub(super) async fn exchange(
         &self,
         call: &Call,
@@ -69,7 +70,7 @@ impl<H: Host> Client<'_, H> {
         sent.with_context(|| format!("the Worker at {url} did not respond"))
     }
 
-    /// Makes one call for JSON.
+    /// Sends one request and parses the JSON response. A 5xx status is an error, whereas a 4xx response is returned.
     pub(super) async fn ask(&self, call: &Call) -> anyhow::Result<Response> {
         let url = &self.settings.url;
         let reply = self.exchange(call, "application/json", RESPONSE_BYTES_MAX).await?;
@@ -92,7 +93,7 @@ impl<H: Host> Client<'_, H> {
     }
 }
 
-/// Marks the error of a call that the database did not run, as when it is closed.
+/// Attached to an error when the database certainly wrote nothing, for example because it is closed for a restore.
 #[derive(Debug)]
 pub(super) struct NothingWritten;
 

@@ -1,4 +1,7 @@
-//! Builds the command line from the catalogue, so that every operation has a subcommand.
+//! Defines the arguments of `sealpost` with clap, and converts parsed arguments to JSON.
+//!
+//! Most subcommands are generated from the catalogue (`OPERATIONS`), the Worker's list of everything that operators can
+//! do. The others, such as `init` and `deploy`, come from `tools.rs`.
 
 use clap::builder::PossibleValuesParser;
 use clap::{Arg, ArgAction, ArgGroup, ArgMatches, Command, value_parser};
@@ -18,20 +21,21 @@ pub(super) const JSON: &str = "json";
 pub(super) const DRY: &str = "dry-run";
 pub(super) const YES: &str = "yes";
 const WATCH: &str = "watch";
-/// The operation whose responses can be verified, and the arguments for that.
+/// The names in `sealpost audit verify --since LINK`.
 const AUDIT: &str = "audit";
 const VERIFY: &str = "verify";
 const SINCE: &str = "since";
 /// The operations that the help leaves out, because `token list` and `suppress --file` run them.
 const HIDDEN: [&str; 2] = ["tokens", "import_suppressions"];
-/// The operations that also take a file, and the argument for that.
+/// The two subcommands that accept `--file`, a list of addresses to suppress or to allow again.
 pub(super) const SUPPRESS: &str = "suppress";
 pub(super) const LIFT: &str = "lift-suppression";
 const LIST: &str = "file";
-/// The text of a search.
+/// The argument that holds a search query.
 const SOUGHT: &str = "q";
 
-/// Builds the whole command. `variable` reads the environment, whose values are the defaults of the arguments that name them.
+/// Builds the whole command. `variable` looks up an environment variable; if an argument's variable is set, its value
+/// becomes the argument's default.
 pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
     let known = |argument: Arg| {
         let named = argument.get_env().and_then(|name| variable(name.to_str()?));
@@ -51,6 +55,7 @@ pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
     grouped(command)
 }
 
+/// Builds an operation's subcommand: the arguments from the catalogue, plus the options that only the command has.
 fn verb(operation: &'static Operation) -> Command {
     let mut command = Command::new(kebab_case(operation.name))
         .about(operation.about.trim_end_matches('.'))
@@ -125,8 +130,8 @@ fn verb(operation: &'static Operation) -> Command {
     }
     let yes = Arg::new(YES).long(YES).short('y').action(ArgAction::SetTrue);
     match operation.effect {
-        // A reveal does not prompt, but accepts `--yes` out of habit. It has no `--watch`, because each call writes a line to the
-        // operator log.
+        // An operation that shows personal data never prompts, but accepts `--yes` because users add it out of habit.
+        // It has no `--watch`, because each call is written to the operator log.
         Effect::Reveals => command.arg(yes.hide(true)),
         Effect::Changes => command
             .arg(
@@ -225,17 +230,17 @@ pub(super) fn arguments(
     Ok(arguments)
 }
 
-/// Whether a file of suppressions is given, which the host reads.
+/// Whether `--file` was given with a list of suppressions. The Node.js host handles that case.
 pub(super) fn imports(operation: &Operation, matches: &ArgMatches) -> bool {
     matches!(kebab_case(operation.name).as_str(), SUPPRESS | LIFT) && matches.contains_id(LIST)
 }
 
-/// Whether the log shall be verified.
+/// Whether the command is `audit verify`.
 pub(super) fn verifies(operation: &Operation, matches: &ArgMatches) -> bool {
     operation.name == AUDIT && matches.get_one::<String>(VERIFY).is_some()
 }
 
-/// The link that the log must still have.
+/// The value of `audit verify --since`: a hash from an earlier run, which the operator log must still contain.
 pub(super) fn noted(matches: &ArgMatches) -> Option<&str> {
     matches.get_one::<String>(SINCE).map(String::as_str)
 }
@@ -248,7 +253,7 @@ pub(super) fn watch(operation: &Operation, matches: &ArgMatches) -> Option<u64> 
     matches.get_one::<u64>(WATCH).copied()
 }
 
-/// The operation that a verb names.
+/// Finds the operation for a subcommand's name.
 pub(super) fn operation(verb: &str) -> Option<&'static Operation> {
     Operation::named(&verb.replace('-', "_"))
 }

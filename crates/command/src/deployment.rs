@@ -1,4 +1,7 @@
-//! What this folder knows of its deployments. `wrangler.toml` is in every clone; what `sealpost deploy` keeps may be old or missing.
+//! Finds a deployed Worker's URL, operator token and secrets in the project's folder, for example for `--env staging`.
+//!
+//! There are two sources. `wrangler.toml` is committed, and has each environment's `PUBLIC_URL`. `sealpost deploy` also
+//! saves URL, token and secrets in `.sealpost/`, but those local files may be outdated or missing.
 
 use core::time::Duration;
 
@@ -14,10 +17,11 @@ use sealpost::mail::proof::keys::{KeyRing, Secret};
 
 /// What `PUBLIC_URL` contains until the first deployment.
 const PLACEHOLDER: &str = "change-me";
-/// How long an address may take to show that it knows a token.
+/// The timeout of the request that tests whether a URL accepts a token.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// The file that a running stack writes as `dev.json`, and that `sealpost deploy` writes for a deployment.
+/// The content of a file in `.sealpost/`. `sealpost dev` writes `dev.json`, and `sealpost deploy` writes
+/// `deployed.json` or `deployed-ENVIRONMENT.json`.
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Kept {
@@ -28,6 +32,7 @@ pub(super) struct Kept {
 }
 
 impl Kept {
+    /// Reads the file of the local servers that `sealpost dev` runs.
     pub(super) fn of_stack(host: &impl Host) -> Self {
         Self::read(host, &path(host, "dev")).unwrap_or_default()
     }
@@ -42,7 +47,7 @@ fn path(host: &impl Host, name: &str) -> String {
     format!("{}/{name}.json", home.unwrap_or_else(|| in_project(host, ".sealpost")))
 }
 
-/// The path of one of the project's files. The host names the project's folder where that is not the current one.
+/// The path of a project file. The Node.js host sets `SEALPOST_PROJECT` if the project is not in the current folder.
 fn in_project(host: &impl Host, file: &str) -> String {
     let folder = host.variable("SEALPOST_PROJECT").filter(|folder| !folder.is_empty());
     folder.map_or_else(|| file.to_owned(), |folder| format!("{folder}/{file}"))
@@ -52,7 +57,8 @@ fn project(host: &impl Host) -> Option<Value> {
     toml::from_str(&host.read(&in_project(host, "wrangler.toml")).ok()??).ok()
 }
 
-/// The deployment of an environment of `wrangler.toml`. The file's top level is production, unless an environment has that name.
+/// Finds the URL and token for an environment of `wrangler.toml`. `production` means the file's top level, unless an
+/// environment has that name. `token` is the one that the user supplied.
 pub(super) async fn find(host: &impl Host, environment: &str, token: Option<String>) -> anyhow::Result<Settings> {
     let project = project(host);
     let named = project.as_ref().and_then(|all| all.get("env")?.get(environment));
@@ -66,7 +72,8 @@ pub(super) async fn find(host: &impl Host, environment: &str, token: Option<Stri
         .filter_map(|all| all.get("env")?.as_object())
         .flat_map(|all| all.values());
     let addresses = Vec::from_iter(project.iter().chain(others).filter_map(public_url));
-    // An address that was copied from another environment would lead to production.
+    // Outside production, ignore a `PUBLIC_URL` that another environment also has. It was probably copied, and would
+    // send a command meant for staging to production.
     let is_own =
         |url: &&str| environment == "production" || addresses.iter().filter(|other| *other == url).count() == 1;
     let urls = [table.and_then(public_url).filter(is_own), kept.worker_url.as_deref()];
@@ -100,11 +107,13 @@ fn distinct(texts: [Option<&str>; 2]) -> Vec<&str> {
     texts
 }
 
-/// Of several pairs of address and token, the first that is an admin's, or else the first that a Worker knows.
+/// Chooses among (URL, token) pairs by trying them. It prefers the first with admin rights, then the first that a
+/// Worker accepts at all, then simply the first. A single pair is returned untested.
 async fn best<'a>(host: &impl Host, pairs: &[(&'a str, &'a str)]) -> Option<(&'a str, &'a str)> {
     let mut known = None;
     for &(url, token) in pairs.iter().filter(|_| pairs.len() > 1) {
-        // This changes nothing, and judges the token even while the database is closed or down.
+        // This endpoint changes nothing, and checks the token even while the database is closed or down. Only an admin
+        // gets the response with `holdsData`.
         let request = Request {
             method: "POST",
             url: format!("{url}/v1/backup/state"),
@@ -128,7 +137,8 @@ async fn best<'a>(host: &impl Host, pairs: &[(&'a str, &'a str)]) -> Option<(&'a
     known.or(pairs.first().copied())
 }
 
-/// Each place of this machine that may have the secrets of a backup, with their proofs.
+/// Lists the local sources (saved files and environment variables) that may hold the secrets needed to restore a
+/// backup. Each secret is given as a hash, which the caller compares with the backup's.
 pub(super) fn secrets(host: &impl Host) -> Value {
     let project = project(host).unwrap_or_default();
     let environments = project.get("env").and_then(Value::as_object).into_iter().flatten();

@@ -1,4 +1,4 @@
-//! `sealpost file`: a mail's file of any size, saved or in base64.
+//! `sealpost file`: downloads one attachment of a mail, and saves it (`--output`) or prints it in base64.
 
 use anyhow::Context as _;
 use base64::Engine as _;
@@ -12,7 +12,7 @@ use super::host::{Host, Stream};
 use super::operate::respond;
 use sealpost::operate::catalogue::{Call, Operation};
 
-/// The operation.
+/// The name of the operation in the Worker's API.
 pub(super) const FILE: &str = "file";
 const OUTPUT: &str = "output";
 const CONTENT: &str = "content";
@@ -22,6 +22,8 @@ pub(super) fn output() -> Arg {
     arg.help("Save it as this new file, instead of printing it in base64")
 }
 
+/// Runs the subcommand, and returns the exit code. A small attachment arrives as base64 in the JSON response. For a
+/// large one that response has only the size, and a second request fetches the bytes.
 pub(super) async fn give(
     client: &Client<'_, impl Host>,
     operation: &Operation,
@@ -62,7 +64,7 @@ pub(super) async fn give(
     }
     let code = respond(host, operation, &response, json);
     if path.is_none() && !json {
-        // It is too long for a table.
+        // The content is printed separately, because it is too long for the table of fields.
         host.write(Stream::Output, &format!("{}\n", STANDARD.encode(&bytes)));
     }
     Ok(code)

@@ -1,4 +1,5 @@
-//! The command's interface to the machine that it runs on.
+//! The trait through which the `sealpost` command reaches files, the terminal and the network. The command runs as Wasm
+//! inside Node.js, so it cannot use them directly.
 
 use core::time::Duration;
 
@@ -9,7 +10,7 @@ use sealpost::ports::Clock;
 /// Where text goes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stream {
-    /// Standard output: what was asked for.
+    /// Standard output, for the command's result.
     Output,
     /// Standard error: everything else.
     Errors,
@@ -20,17 +21,17 @@ pub enum Stream {
 pub struct Request {
     /// `GET` or `POST`.
     pub method: &'static str,
-    /// The whole address.
+    /// The full URL.
     pub url: String,
     /// Goes out as a bearer token.
     pub token: Option<String>,
     /// JSON.
     pub body: Option<String>,
-    /// The type of answer that is asked for.
+    /// The value of the `Accept` header.
     pub accept: &'static str,
     /// The timeout of the whole exchange, the response's body included.
     pub timeout: Duration,
-    /// Bytes of a response that are read; a longer one is an error.
+    /// The size limit for the response. A longer response is an error.
     pub response_bytes_max: u32,
 }
 
@@ -43,7 +44,7 @@ pub struct Reply {
     pub body: Vec<u8>,
 }
 
-/// Why there is no whole response.
+/// Why no complete response arrived.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NoReply {
     /// The time ran out.

@@ -1,4 +1,5 @@
-//! Lays out names and values for a terminal. Values are not wrapped, so that each can be copied.
+//! Lays out the fields of a response for the terminal, as a table or as `label  value` lines. Only prose is wrapped, so
+//! that ids and hashes can be copied in one piece.
 
 use std::collections::HashSet;
 
@@ -15,10 +16,10 @@ pub(super) type Fact = (String, String);
 const SENTENCES: [&str; 1] = ["text"];
 /// The narrowest width to which prose is wrapped.
 const SENTENCE_COLUMNS_MIN: usize = 20;
-/// Spaces around a name that stands before its value.
+/// The spaces on a `label  value` line: one before the label, and two after it.
 const AROUND_NAME: usize = 3;
 
-/// Formats entries as a table where it fits, and otherwise as one block each.
+/// Formats entries as a table if it fits the terminal's `width`, and otherwise as a block of lines for each entry.
 pub(super) fn entries(entries: &[Vec<Fact>], width: Option<usize>) -> String {
     let table = table(entries);
     // Each column has a space on both sides, of which the last is not printed.
@@ -32,12 +33,12 @@ pub(super) fn entries(entries: &[Vec<Fact>], width: Option<usize>) -> String {
     blocks.join("\n\n")
 }
 
-/// Names and values, one below the other.
+/// Formats fields as aligned `label  value` lines.
 pub(super) fn facts(facts: &[Fact], width: Option<usize>) -> String {
     block(facts, longest_name(facts.iter()), width)
 }
 
-/// What people call a member; `dead.pipeline` is a member of a member.
+/// The display label for a JSON field. A nested name such as `dead.pipeline` becomes `Dead: Pipeline`.
 pub(super) fn label(name: &str) -> String {
     let labels: Vec<String> = name.split('.').map(catalogue::label).collect();
     printable(&labels.join(": "))
@@ -60,6 +61,7 @@ fn table(entries: &[Vec<Fact>]) -> Table {
     table
 }
 
+/// Formats one line for each field. `names` is the width of the label column.
 fn block(facts: &[Fact], names: usize, width: Option<usize>) -> String {
     let next_line = format!("\n{}", " ".repeat(names + AROUND_NAME));
     let capacity = width.map(|width| width.saturating_sub(names + AROUND_NAME));

@@ -1,4 +1,5 @@
-//! The command `sealpost` in a clone of the repository. It only starts the Node.js program that the npm package also has.
+//! The `sealpost` binary for a clone of the repository. It only launches `npm/sealpost.mjs`, the same Node.js program
+//! that the npm package installs.
 
 use std::io;
 use std::process::{Command, ExitCode};

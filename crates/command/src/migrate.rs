@@ -1,4 +1,5 @@
-//! `sealpost migrate`: brings a database up to date.
+//! `sealpost migrate`: applies missing schema migrations to a Turso database, or lists them with `migrate status`. It
+//! connects directly to the database, not through the Worker.
 
 use core::time::Duration;
 
@@ -12,12 +13,12 @@ use sealpost::db::migrations::{Applied, MIGRATIONS, MigrateError, applied, migra
 use sealpost::mail::time::Millis;
 use sealpost::ports::database::DatabaseError;
 
-/// One request to the database, its body included. A migration may take a while.
+/// The timeout of one database request, including its body. It is long because a migration can be slow.
 const TIMEOUT: Duration = Duration::from_secs(60);
-/// Bytes of a response that are read.
+/// The size limit for a response.
 const RESPONSE_BYTES_MAX: u32 = 16 * 1024 * 1024;
 
-/// Hrana over HTTP.
+/// The HTTP transport for Hrana, Turso's SQL protocol.
 struct Server<H> {
     host: H,
     url: String,
@@ -85,7 +86,7 @@ fn explained(error: MigrateError, usual: &'static str) -> anyhow::Error {
         return anyhow::anyhow!("{}: {error}", if is_silent { silent } else { usual });
     };
     let advice = match status {
-        // A token that is no JWT is a bad request to Turso.
+        // Turso responds with 400 to a token that is not a valid JWT.
         400 | 401 => {
             "the database refuses the token: DATABASE_TOKEN is wrong, has expired, or belongs to another database"
         }
@@ -107,8 +108,8 @@ fn address(url: &str) -> String {
     known.unwrap_or_else(|| url.to_owned())
 }
 
-/// Prints for each migration whether it is applied. A database that lacks one, or is newer, is a failure, so that a deployment
-/// can check first.
+/// Prints whether each migration is applied. Returns a failing exit code if the schema is older or newer than this
+/// program's, so that a script can check before deploying.
 fn status(host: &impl Host, had: &[Applied]) -> u8 {
     let mut lines = Vec::new();
     for migration in MIGRATIONS {

@@ -1,4 +1,7 @@
-//! The operators' subcommands: one for each operation of the catalogue, run by the Worker.
+//! Runs the subcommands that call the Worker's operator API, such as `stats`, `cancel` and `pause`.
+//!
+//! A subcommand that reads prints the response, repeatedly with `--watch`. One that changes something first shows a dry
+//! run and prompts for confirmation, unless `--yes` is given.
 
 use core::time::Duration;
 
@@ -17,7 +20,7 @@ use sealpost::operate::confirm::confirmed_part;
 /// Runs an operation with the parsed arguments.
 ///
 /// # Errors
-/// Where the Worker cannot be reached, or the response is not Sealpost's.
+/// The Worker cannot be reached, or the response does not come from Sealpost.
 pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMatches) -> anyhow::Result<u8> {
     let client = Client {
         host,
@@ -47,7 +50,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
             if !is_confirmed(host, &dry_run.body).await {
                 return Ok(NOT_CONFIRMED);
             }
-            // The result may have changed while the person read it.
+            // Repeat the dry run, because the data may have changed while the user was reading the first one.
             let now = ask(&client, operation, &with_dry_run(&arguments)).await?;
             if confirmed_part(&now.body) != confirmed_part(&dry_run.body) {
                 say(
@@ -60,7 +63,8 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
         return Ok(match send(&client, operation, &arguments).await? {
             Outcome::Responded(mut response) => {
                 if let Some(Value::String(undo)) = response.body.get_mut("undo") {
-                    // The undo must reach the same Worker.
+                    // The response suggests a command that undoes this one. Append `--env` or `--url`, so that the
+                    // suggested command reaches the same Worker.
                     let given = [settings::ENV, URL]
                         .into_iter()
                         .find_map(|flag| Some(format!(" --{flag} {}", matches.get_one::<String>(flag)?)));
@@ -130,7 +134,7 @@ pub(super) async fn is_confirmed(host: &impl Host, dry_run: &Value) -> bool {
     matches!(response.as_deref().map(str::trim), Some("y" | "Y" | "yes"))
 }
 
-/// Prints an operation's response and returns the exit code, which also tells whether it had any effect.
+/// Prints the response to a change, and returns the exit code, which is `NO_EFFECT` if no mail was affected.
 fn outcome(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
     let code = respond(host, operation, response, json);
     if !response.is_refused() && had_no_effect(&response.body) {
@@ -140,6 +144,7 @@ fn outcome(host: &impl Host, operation: &Operation, response: &Response, json: b
     }
 }
 
+/// Prints a response, and returns the exit code.
 pub(super) fn respond(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
     print(host, operation, response, json);
     code(response)
@@ -173,8 +178,8 @@ fn code(response: &Response) -> u8 {
     if response.is_refused() { REFUSED } else { DONE }
 }
 
-/// Whether an operation named mails and canceled or retried none of them, which a script must not mistake for success. A purge
-/// that canceled nothing and passed over some mails counts too.
+/// Whether an operation selected mails but could cancel or retry none of them. A script must not mistake that for
+/// success. It includes a purge that had to skip every matching mail.
 fn had_no_effect(body: &Value) -> bool {
     let results: Vec<&str> = body
         .get("items")

@@ -1,5 +1,8 @@
-//! `resolve --restored`: one verdict for all mails that a restore has made unknown. Each gets it by itself, with its own guards
-//! and its own line in the operator log, so a run that is interrupted is simply repeated.
+//! `sealpost resolve --restored`: applies one decision to all mails whose outcome is unknown because of a restore.
+//!
+//! A mail that was still waiting in a backup may have been sent since, so a restore can leave it `unknown`. The
+//! operator's *verdict* is then `not_sent` or `send_again`. Each mail is resolved by its own request, which is checked
+//! and logged separately, so an interrupted run can simply be repeated.
 
 use std::collections::BTreeMap;
 
@@ -17,11 +20,11 @@ use super::show;
 use sealpost::operate::catalogue::Operation;
 
 pub(super) const RESOLVE: &str = "resolve";
-/// The flag, and the cause of the mails.
+/// Both the name of the flag and the `cause` of the mails that it selects.
 const RESTORED: &str = "restored";
 const FAMILY: &str = "family";
 const ID: &str = "id";
-/// Mails in one page of the list, and between two lines of progress.
+/// The page size for listing mails. Progress is printed at the same interval.
 const PAGE_MAILS: usize = 100;
 
 pub(super) fn with_arguments(command: Command) -> Command {
@@ -47,6 +50,7 @@ pub(super) fn is_asked(operation: &Operation, matches: &ArgMatches) -> bool {
     operation.name == RESOLVE && matches.get_flag(RESTORED)
 }
 
+/// Lists the mails, prompts for confirmation, resolves them one by one, and returns the exit code.
 pub(super) async fn resolve(
     client: &Client<'_, impl Host>,
     operation: &Operation,

@@ -1,4 +1,5 @@
-//! Sends an operation until its outcome is known. Every try has the same id, so the operation runs once.
+//! Sends an operator's change (such as a cancellation) to the Worker, and retries if no response arrives. All attempts
+//! carry the same random id (`orderId`), so the Worker applies the change only once.
 
 use core::time::Duration;
 
@@ -9,9 +10,9 @@ use super::client::{Client, NothingWritten, Response};
 use super::host::Host;
 use sealpost::operate::catalogue::{ORDER_ID, Operation};
 
-/// Tries of an operation that gets no response.
+/// The maximum number of attempts.
 const TRIES_MAX: u32 = 3;
-/// The wait between tries, enough for a busy database or a deployment to pass.
+/// The delay between attempts, long enough for a busy database or a deployment to finish.
 const PAUSE: Duration = Duration::from_secs(1);
 /// Random bytes of an operation's id, enough to rule out collisions.
 const ID_BYTES: usize = 12;
@@ -20,14 +21,14 @@ const ID_BYTES: usize = 12;
 pub(super) enum Outcome {
     /// The Worker's response.
     Responded(Response),
-    /// It ran, and its response was lost.
+    /// An earlier attempt applied the change, but its response was lost.
     Done,
 }
 
 /// Sends an operation, and repeats it while no response comes.
 ///
 /// # Errors
-/// Where its outcome is still unknown after the last try.
+/// The outcome is still unknown after the last attempt, or the database cannot be used at all.
 pub(super) async fn send(
     client: &Client<'_, impl Host>,
     operation: &Operation,
@@ -39,6 +40,7 @@ pub(super) async fn send(
     let mut tries = 1;
     loop {
         match client.ask(&call).await {
+            // `order_known` means that the Worker has already run an operation with this id.
             Ok(response) if tries > 1 && response.has_code("order_known") => return Ok(Outcome::Done),
             Ok(response) => return Ok(Outcome::Responded(response)),
             Err(error) if tries == 1 && error.is::<NothingWritten>() => return Err(error),

@@ -1,5 +1,5 @@
-//! Finds the Worker's address and the operator's token in the arguments, the environment or a file. Without any of them, it uses
-//! the local stack of the current folder.
+//! Finds the Worker's URL and the operator's token in the arguments, the environment or a configuration file. If
+//! neither is given, the command uses the Worker that `sealpost dev` runs in the current folder.
 
 use anyhow::Context as _;
 use clap::{Arg, ArgMatches};
@@ -57,7 +57,7 @@ pub(super) fn arguments() -> [Arg; 4] {
 ]
 }
 
-/// Reads the settings; the command line outranks the environment, and both the file.
+/// Reads the settings. The command line overrides the environment, and both override the file.
 pub(super) async fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Result<Settings> {
     let given = |name: &str| matches.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
     if let Some(environment) = given(ENV) {
@@ -94,7 +94,7 @@ fn default_path(host: &impl Host) -> Option<String> {
     Some(format!("{folder}/sealpost/config.toml"))
 }
 
-/// Parses the configuration file. A file that was named must exist; the default one need not.
+/// Parses the configuration file. `must` makes a missing file an error, and is set if the user named the file.
 fn parse(host: &impl Host, path: &str, must: bool) -> anyhow::Result<File> {
     let text = match host.read(path) {
         Ok(Some(text)) => text,

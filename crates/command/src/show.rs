@@ -1,4 +1,5 @@
-//! Answers for people: lists as tables, everything else as labels and values.
+//! Formats any JSON response of the Worker for the terminal: lists of objects as tables, and other fields as labels and
+//! values. Control characters are removed or escaped, because responses can contain untrusted text.
 
 use jiff::SignedDuration;
 use serde_json::{Map, Value};
@@ -35,7 +36,7 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
         };
         list(&heading, items, width, &mut parts);
     }
-    // Empty lists are reported as "nothing" if the response has only identifying members besides.
+    // Print "nothing" if the response has only empty lists and identifying fields, such as the requested day.
     let only_names = object
         .facts
         .iter()
@@ -49,7 +50,7 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
     parts.join("\n\n")
 }
 
-/// A list below its heading, and then the lists that its entries have.
+/// Appends a list with its heading to `parts`, followed by any lists nested in its entries.
 fn list(heading: &str, items: &[Value], width: Option<usize>, parts: &mut Vec<String>) {
     let objects: Vec<Object<'_>> = items.iter().filter_map(Value::as_object).map(Object::of).collect();
     let (facts, lists): (Vec<_>, Vec<_>) = objects.into_iter().map(|object| (object.facts, object.lists)).unzip();
@@ -77,6 +78,7 @@ impl<'a> Object<'a> {
         object
     }
 
+    /// Adds one JSON field. Nested objects are flattened to names such as `dead.pipeline`.
     fn take(&mut self, name: String, value: &'a Value) {
         match value {
             Value::Object(members) => {
@@ -125,7 +127,8 @@ pub(super) const fn turns_text(character: char) -> bool {
     matches!(character, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
-/// A text from outside, without what would move the terminal's cursor or turn its text.
+/// Makes untrusted text safe to print, by removing or replacing characters that move the cursor or change the text
+/// direction.
 pub(super) fn printable(text: &str) -> String {
     let shown = text.chars().filter_map(|character| match character {
         '\n' => Some('\n'),
@@ -137,7 +140,7 @@ pub(super) fn printable(text: &str) -> String {
     shown.collect()
 }
 
-/// A value as JSON, with those characters as escapes. A program reads the same value from it.
+/// Serialises a value as JSON, with control and text-direction characters escaped. It still parses to the same value.
 pub(super) fn json(value: &Value) -> String {
     let mut text = String::new();
     for character in value.to_string().chars() {

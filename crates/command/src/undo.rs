@@ -1,4 +1,8 @@
-//! `retry-dead --scope purged` or `failed`: goes through all pages of the selection. A run that is interrupted is simply repeated.
+//! `sealpost retry-dead --scope purged` or `--scope failed`: retries mails that an operator canceled in bulk (purged),
+//! or that failed.
+//!
+//! The Worker handles one page of mails per request, so this module loops over the pages and adds up the results. An
+//! interrupted run can simply be repeated.
 
 use std::collections::BTreeMap;
 
@@ -14,10 +18,10 @@ use super::operate::{is_confirmed, respond, say};
 use super::send::{Outcome, send};
 use sealpost::operate::catalogue::{DRY_RUN, Operation};
 
-/// Mails between two lines of progress.
+/// Progress is printed each time this many mails are done.
 const PROGRESS_MAILS: usize = 1_000;
 
-/// With `--limit`, it is one request like any other.
+/// Whether this module handles the command. With `--limit` the user wants only one page, which needs no loop.
 pub(super) fn is_asked(operation: &Operation, arguments: &Map<String, Value>) -> bool {
     operation.name == "retry_dead"
         && arguments.get("scope").is_some_and(|scope| scope != "dead")
@@ -46,7 +50,8 @@ pub(super) async fn run(
     })
 }
 
-/// Returns the sums of all pages, or the first refusal.
+/// Sends the operation for every page, and returns the totals or the first refusal. `stayed` counts the mails that
+/// could not be retried.
 async fn all_pages(
     client: &Client<'_, impl Host>,
     operation: &Operation,

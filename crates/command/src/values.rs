@@ -1,16 +1,17 @@
-//! Shorthands for argument values, and their help texts.
+//! Expands shorthands on the command line before they are sent to the Worker: a duration such as `2h` in place of a
+//! time, and lists separated by commas or spaces.
 
 use jiff::tz::TimeZone;
 use jiff::{Span, Timestamp};
 
 use sealpost::operate::catalogue::{Argument, ArgumentType};
 
-/// The only time that lies ahead, so a duration counts from now on. For the others it counts back.
+/// The only time argument in the future: `--until 2h` is two hours from now. Elsewhere `2h` means two hours ago.
 const UNTIL: &str = "until";
-/// The time that names an entry, which no duration would hit.
+/// This argument identifies a suppression by its exact creation time, so it accepts no duration.
 const CREATED_AT: &str = "createdAt";
 
-/// What the help says of an argument.
+/// An argument's help text, with a hint about the accepted format.
 pub(super) fn help(argument: &Argument) -> String {
     let form = match argument.kind {
         ArgumentType::Time if argument.name == UNTIL => " [as 2026-12-24T16:00:00Z, or from now on: 90m, 2h, 3d]",

@@ -1,10 +1,11 @@
-//! Cuts the widest answers down to what fits a terminal. `--json` has all of them.
+//! Reduces the largest responses of the Worker to the fields that fit a terminal. `--json` bypasses this module and
+//! prints every field.
 
 use serde_json::{Map, Value, json};
 
 use sealpost::operate::catalogue::Operation;
 
-/// The response of an operation as people are shown it.
+/// Returns the part of an operation's response that is printed.
 pub(super) fn for_people(operation: &Operation, body: &Value) -> Value {
     match operation.name {
         "rates" => rates(body),
@@ -30,6 +31,7 @@ pub(super) fn for_people(operation: &Operation, body: &Value) -> Value {
     }
 }
 
+/// Selects a mail's state, its numbered recipients and the steps of its timeline.
 fn course(body: &Value) -> Map<String, Value> {
     let mut shown = pick(body, &["id", "family", "state"]);
     let each = list(body, "recipients").zip(1..).map(|(one, number): (_, u32)| {

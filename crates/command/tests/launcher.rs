@@ -1,4 +1,5 @@
-//! The clone's command passes its arguments to Node.js, and exits with that program's code.
+//! Tests that the `sealpost` binary passes its arguments to Node.js and exits with the same code. A shell script stands
+//! in for `node`.
 #![cfg(unix)]
 #![allow(clippy::unwrap_used, reason = "a test stops where something is not as expected")]
 

@@ -1,4 +1,7 @@
-//! The webhook's deliveries: the events that an endpoint has not accepted yet.
+//! The work queue of the webhook, which posts events about mails to the apps' endpoints.
+//!
+//! A *delivery* is one event that an endpoint has not accepted yet. A run of the webhook leases the due deliveries so
+//! that other runs skip them, posts them, and then deletes or reschedules them (`settle`).
 
 use serde::Serialize;
 
@@ -13,30 +16,31 @@ use crate::ports::database::{Database, DatabaseError};
 /// The most deliveries that one operation retries.
 pub const RETRY_ROWS_MAX: u32 = 10_000;
 
-/// What a run of the webhook leases.
+/// The parameters of `lease`.
 #[derive(Clone, Copy, Debug)]
 pub struct LeaseRequest<'a> {
     /// The names of all endpoints.
     pub endpoints: &'a [&'a str],
-    /// The positions of those whose deliveries are leased.
+    /// The endpoints to lease deliveries for, as indexes into `endpoints`.
     pub asked: &'a [usize],
-    /// The apps whose events go to no endpoint but their own.
+    /// The isolated apps, whose events never go to the endpoint that other apps share.
     pub kept_apart: &'a [String],
-    /// The names that apps have now.
+    /// The current names of all apps.
     pub apps: &'a [&'a str],
-    /// The most deliveries of each endpoint.
+    /// The maximum number of deliveries to lease for each endpoint.
     pub rows_max: usize,
-    /// Tells this lease from all others.
+    /// A unique id for this lease.
     pub token: &'a str,
     /// The time now.
     pub now: Millis,
     /// When the lease ends.
     pub until: Millis,
-    /// Another lease that ends before this time has lasted longer than a quick endpoint needs.
+    /// Another run's lease that ends before this time has been held longer than a fast endpoint needs. Its endpoint
+    /// then counts as behind.
     pub fresh_from: Millis,
-    /// If this is the webhook's first run: the time of the first events that it takes.
+    /// Used only on the webhook's very first run: events before this time are not posted.
     pub first_since: Millis,
-    /// Where retention begins.
+    /// Events before this time are past their retention period.
     pub kept_since: Millis,
 }
 
@@ -44,11 +48,11 @@ pub struct LeaseRequest<'a> {
 pub struct Delivery {
     /// Its event.
     pub event: EventRow,
-    /// Tries that have failed.
+    /// The number of failed attempts.
     pub tries: u32,
-    /// When they began.
+    /// When the attempts began.
     pub since: Millis,
-    /// Whether its endpoint has deliveries that failed, or that another run has had for a while.
+    /// Whether its endpoint has a backlog: deliveries that failed, or that another run has held for a while.
     pub is_behind: bool,
 }
 
@@ -66,13 +70,13 @@ impl FromRow for Delivery {
 /// The result of a lease.
 #[derive(Default)]
 pub struct Leased {
-    /// One for each endpoint that was asked.
+    /// One entry for each requested endpoint.
     pub shares: Vec<Share>,
     /// Whether more new events follow.
     pub has_more_events: bool,
 }
 
-/// What a lease has for one endpoint.
+/// The deliveries leased for one endpoint.
 pub struct Share {
     /// The endpoint's position in the settings.
     pub endpoint: usize,
@@ -89,7 +93,7 @@ struct Taken {
 
 /// Turns new events into deliveries, and leases those that are due.
 ///
-/// Not repeatable: after a lost response the lease runs out.
+/// The transaction is not retried. If the database's response is lost, the lease simply expires.
 pub async fn lease(database: &impl Database, request: &LeaseRequest<'_>) -> Result<Leased, DatabaseError> {
     let LeaseRequest { token, now, until, .. } = *request;
     let mut transaction = TransactionBuilder::write();
@@ -148,10 +152,10 @@ pub async fn lease(database: &impl Database, request: &LeaseRequest<'_>) -> Resu
     })
 }
 
-/// A delivery that failed, or that was not tried.
+/// A delivery to reschedule, because it failed or was not attempted.
 #[derive(Clone, Debug, Serialize)]
 pub struct PutOff {
-    /// Its event.
+    /// The sequence number of its event.
     pub seq: i64,
     /// When it is due (Unix ms); `None` to give it up.
     pub next_try_at: Option<i64>,
@@ -159,9 +163,9 @@ pub struct PutOff {
     pub error: Option<String>,
 }
 
-/// Deletes the deliveries that were accepted, and gives back the others.
+/// Deletes the accepted deliveries (`delivered` has their sequence numbers), and reschedules the others.
 ///
-/// Repeatable: the first run ends the lease.
+/// Safe to retry: the first run ends the lease, so a second changes nothing.
 ///
 /// # Errors
 /// [`DatabaseError`]; the lease runs out, and the events are posted again.
@@ -205,8 +209,9 @@ pub async fn undelivered(
     read_all(database, statement).await
 }
 
-/// Makes failed deliveries due, with all their tries: that of one event, given by its mail and row, or the next
-/// [`RETRY_ROWS_MAX`]. Returns how many.
+/// Makes failed deliveries due and resets their attempt count. Returns how many were changed.
+///
+/// `event` selects one delivery by (mail id, sequence number). Without it, the next [`RETRY_ROWS_MAX`] are retried.
 pub async fn retry(
     database: &impl Database,
     event: Option<(&str, i64)>,

@@ -1,4 +1,8 @@
-//! Reads the feed. The database has one writer at a time, so no event is ever committed behind a cursor.
+//! Reads the event feed, which apps poll to learn what happened to their mails.
+//!
+//! The cursor is a sequence number in the table `events`. The database has one writer at a time, so rows are committed
+//! in that order and a reader cannot miss one. Each read scans a *window* of `WINDOW_ROWS` rows after the cursor, and
+//! returns the events that the caller may see.
 
 use super::{EventRow, WINDOW_ROWS, start_feed};
 use crate::db::query::json;
@@ -8,29 +12,29 @@ use crate::mail::message::content::CONTENT_BYTES_MAX;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// A page ends once its letters have this many bytes (2 MiB), so that the database's response stays small.
+/// A page ends once its mails' content reaches 2 MiB, so that the database's response stays small.
 const PAGE_BYTES_MAX: usize = 2 * 1024 * 1024;
 
-/// What a caller asks of the feed.
+/// The parameters of `read`.
 #[derive(Clone, Copy, Debug)]
 pub struct FeedRequest<'a> {
     /// The cursor; `None` for the oldest event that is kept.
     pub after: Option<i64>,
-    /// The most events.
+    /// The maximum number of events to return.
     pub limit: usize,
-    /// The caller's names, if it reaches only its own mails.
+    /// Set if the calling app may see only its own mails: the names under which those are stored.
     pub owner: Option<&'a [String]>,
-    /// The caller's families, if it may use only some.
+    /// Set if the calling app is restricted to some families (kinds of mail).
     pub families: Option<&'a [String]>,
-    /// The apps whose events no other caller gets.
+    /// The isolated apps, whose events are hidden from all other callers.
     pub kept_apart: &'a [String],
-    /// The names that apps have now.
+    /// The current names of all apps.
     pub apps: &'a [&'a str],
-    /// Where retention begins.
+    /// Events before this time are past their retention period.
     pub kept_since: Millis,
 }
 
-/// What the feed has after a cursor.
+/// The result of reading the feed.
 pub enum Feed {
     /// The next events.
     Page {
@@ -38,12 +42,12 @@ pub enum Feed {
         events: Vec<EventRow>,
         /// The cursor for the next page.
         next: i64,
-        /// Whether the feed goes on after it.
+        /// Whether more rows follow that cursor.
         has_more: bool,
     },
-    /// Events after the cursor are gone.
+    /// The cursor is too old: some events after it have been deleted.
     Expired,
-    /// The feed has never given this cursor.
+    /// The cursor is beyond the end of the feed.
     UnknownCursor,
 }
 
@@ -53,7 +57,7 @@ struct Bounds {
     last: i64,
 }
 
-/// An event, and how many the window has for the caller, up to one more than the limit.
+/// An event, and the total number of the caller's events in the window, counted up to `limit + 1`.
 struct Match(EventRow, i64);
 
 impl FromRow for Match {
@@ -62,7 +66,8 @@ impl FromRow for Match {
     }
 }
 
-/// Reads a page. The very first read also starts the feed, in a second transaction, which is repeatable because it starts it once.
+/// Reads a page. If the feed has never been used, a second transaction initialises it and reads again. That is safe to
+/// retry, because initialising twice changes nothing.
 pub async fn read(database: &impl Database, request: &FeedRequest<'_>) -> Result<Feed, DatabaseError> {
     if let Some(feed) = read_in(TransactionBuilder::read(), database, request).await? {
         return Ok(feed);
@@ -109,7 +114,7 @@ fn page(after: Option<i64>, bounds: &Bounds, matches: Vec<Match>) -> Feed {
     }
     let next = match matches.last() {
         Some(Match(event, count)) if usize::try_from(*count) != Ok(matches.len()) => event.seq,
-        // The window has nothing more for this caller.
+        // The page has all of the caller's events in this window, so the cursor skips to the window's end.
         _ => after.saturating_add(WINDOW_ROWS).min(bounds.last),
     };
     Feed::Page {

@@ -1,4 +1,7 @@
-//! Events for the app. The table `events` is their outbox: each row is written in the transaction of its change.
+//! Storage for the events that Sealpost reports to apps, such as "mail sent" or "mail bounced".
+//!
+//! Each event is a row of the table `events`, written in the same transaction as the change that it describes. An app
+//! either polls for them (`feed`) or receives them by webhook (`deliveries`).
 
 pub mod deliveries;
 pub mod feed;
@@ -8,18 +11,20 @@ use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 
-/// Rows of `events` that the feed begins with at most: those of some 7,000 mails, whose receipts one transaction can copy.
+/// How many existing rows of `events` a newly started feed includes at most. That is about 7,000 mails, whose provider
+/// events one transaction can still copy.
 const EARLIER_ROWS_MAX: i64 = 50_000;
-/// Rows of `events` that one transaction looks through. A mail has about seven, of which two are for the app.
+/// How many rows of `events` one transaction scans. A mail has about seven rows, of which two are reported to the app.
 const WINDOW_ROWS: i64 = 2_000;
 
-/// An event with what is known of its mail. It has no `Debug`, because it is personal data.
+/// An event together with its mail. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
 #[allow(missing_docs, reason = "the fields are the columns of the fragment app_event")]
 #[derive_with(row)]
 pub struct EventRow {
     pub seq: i64,
     pub outbox_id: String,
+    /// The type of the provider event if `is_provider_event` is set, and otherwise the mail's new state.
     pub word: String,
     pub is_provider_event: bool,
     pub cause: String,
@@ -32,7 +37,7 @@ pub struct EventRow {
     pub mail: StoredMail,
 }
 
-/// Adds the statements that start the feed, unless it has been started. Events from before `kept_since` are no part of it.
+/// Adds the statements that initialise the feed on first use. Events from before `kept_since` are left out.
 fn start_feed(transaction: &mut TransactionBuilder, kept_since: Millis) {
     transaction.add(query!(
         "app_events/start_feed",

@@ -1,4 +1,5 @@
-//! Applications, and what was decided about them. A decision and its mail are one transaction.
+//! Reads people's applications to a programme, and stores decisions about them. A decision and the mail that announces
+//! it are written in one transaction, so neither can exist without the other.
 
 use super::forms::key_of;
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
@@ -12,7 +13,7 @@ use crate::ports::database::{Database, DatabaseError, Guard};
 /// Refuses a decision about an application that has changed since it was read.
 const NOT_AS_SEEN: Guard = Guard("application_not_as_seen");
 
-/// What can be decided. The words are those of the column, and of the mail.
+/// The decision on an application. The same names are used in the database and in the mail's data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(
     feature = "schemas",
@@ -20,11 +21,11 @@ const NOT_AS_SEEN: Guard = Guard("application_not_as_seen");
     schemars(rename_all = "snake_case", description = "")
 )]
 pub enum Decision {
-    /// There is a place.
+    /// The applicant gets a place.
     Accepted,
-    /// There is none.
+    /// The applicant gets no place.
     Declined,
-    /// There may be one later.
+    /// The applicant may get a place later.
     Waitlisted,
 }
 
@@ -69,11 +70,11 @@ pub struct Application {
     pub round: u32,
     pub decided_at: Option<i64>,
     pub outbox_id: Option<String>,
-    /// That mail's sequence number.
+    /// The sequence number of the last decision's mail, whose id is `outbox_id`.
     pub mail_seq: Option<i64>,
     /// The state of the last decision's mail.
     pub status: Option<Status>,
-    /// What became of it after it was accepted.
+    /// That mail's delivery result, such as `delivered` or `bounced`.
     pub delivery: Option<String>,
 }
 
@@ -113,7 +114,7 @@ pub async fn list(
     read_all(database, statement).await
 }
 
-/// What became of a decision.
+/// The result of `decide`.
 #[derive(Clone, Debug)]
 pub enum Decided {
     /// The decision is stored, and its mail is recorded.
@@ -122,11 +123,13 @@ pub enum Decided {
     Changed,
 }
 
-/// Stores a decision together with its mail. `seen` is the application as it was read. The mail of an earlier decision
-/// is canceled if it still waits. If it is being sent, it is canceled should that attempt fail.
+/// Stores a decision together with its mail (`intent`), unless the application has changed since it was read as `seen`.
 ///
-/// Not repeated after a lost response: the caller is told, and repeats it. It is repeated if the lock could not be had,
-/// since nothing ran.
+/// The mail of an earlier decision is canceled if it is still waiting. If it is being sent, it is canceled should that
+/// attempt fail.
+///
+/// If the database's response is lost, the error is returned and the app repeats its request. The transaction is
+/// retried automatically only if the database was locked, because nothing ran then.
 pub async fn decide(
     database: &impl Database,
     seen: &Application,

@@ -1,4 +1,5 @@
-//! Submitted forms. A form, its business rows and its mails are written in one transaction.
+//! Stores a submitted web form: a demo request, an application or a pledge. The submission, the business record that it
+//! creates and its mails are written in one transaction.
 
 use libsql::Value;
 
@@ -10,27 +11,27 @@ use crate::mail::message::address::Address;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
-/// Refuses another form under a known id.
+/// Aborts the transaction if the id was already used for a different submission.
 const OTHER_SUBMISSION: Guard = Guard("other_submission");
 /// Refuses a form whose address has reached [`HOURLY_MAX`].
 const TOO_MANY: Guard = Guard("too_many_forms");
 
-/// A form that was sent.
+/// The data that every submitted form has.
 #[derive(Clone, Copy, Debug)]
 pub struct Submission<'a> {
-    /// The id that the page gave it. The same id twice is a double click.
+    /// The id that the web page generated. A repeated id marks a duplicate, such as a double click.
     pub id: &'a str,
-    /// The address in it.
+    /// The sender's address.
     pub email: &'a Address,
     /// The sender's name.
     pub name: &'a str,
-    /// JSON: what was sent.
+    /// The submitted fields, as JSON.
     pub fields: &'a str,
-    /// Random, one for each request.
+    /// A random id for this HTTP request. If the stored submission has another one, this request is a duplicate.
     pub request: &'a str,
 }
 
-/// What a form becomes.
+/// The business record that a form creates.
 #[derive(Clone, Copy, Debug)]
 pub enum Fact<'a> {
     /// Somebody wants to see a demo.
@@ -42,14 +43,14 @@ pub enum Fact<'a> {
     },
     /// Somebody wants to take part.
     Application {
-        /// In what.
+        /// The programme that they apply for.
         programme: &'a str,
-        /// Why.
+        /// Their covering message.
         message: Option<&'a str>,
     },
     /// Somebody promises money.
     Pledge {
-        /// Decimal digits and perhaps a point.
+        /// A decimal number, such as `12.50`.
         amount: &'a str,
         /// ISO 4217.
         currency: &'a str,
@@ -58,7 +59,7 @@ pub enum Fact<'a> {
     },
 }
 
-/// What became of a form.
+/// The result of `submit`.
 #[derive(Clone, Debug)]
 pub enum Submitted {
     /// It is recorded, with its mails.
@@ -74,11 +75,13 @@ pub enum Submitted {
     TooMany,
 }
 
-/// Records a form with its business rows and mails. A known form changes nothing. `anybodys_keys` has, for each
-/// intent, the keys under which another sender of the form would have recorded it. The first intent is the mail to
-/// the address in the form.
+/// Records a form with its business record and its mails (`intents`). A repeated form changes nothing.
 ///
-/// Repeatable: business rows are written only where the submission is not there yet, intents where their key is not.
+/// The first intent is the mail to the address in the form. Mails are deduplicated by keys that can depend on the
+/// submitting app. `anybodys_keys` therefore lists, for each intent, the keys that it would have if another app or page
+/// had submitted the same form.
+///
+/// Safe to retry: the business record is written only if the submission is new, and a mail only if its key is new.
 pub async fn submit(
     database: &impl Database,
     submission: &Submission<'_>,
@@ -95,7 +98,7 @@ pub async fn submit(
     let id = submission.id;
     // Only mails can flood somebody, so a form without mails has no limit.
     let forms_max = if intents.is_empty() { i64::MAX } else { HOURLY_MAX };
-    // Spellings and tags of one address count as one person.
+    // Variants of one address, such as `Ada+news@example.com` and `ada@example.com`, share one limit.
     let person = submission.email.counted_as();
     let recording = Recording::new(intents, now, Options::default());
     let mut transaction = recording.begin();
@@ -133,7 +136,7 @@ pub async fn submit(
         owners = owners(intents)
     ));
     recording.insert(&mut transaction);
-    // The lead comes before the submission, because its statement asks whether the submission is new.
+    // The lead is written first, because its statement checks that the submission does not exist yet.
     transaction.add(lead(submission, fact, now));
     transaction.add(query!(
         "flows/submission",
@@ -223,7 +226,7 @@ fn row_of(submission: &Submission<'_>, fact: &Fact<'_>, intents: &[NewIntent], n
     }
 }
 
-/// The business key of the only intent.
+/// The deduplication key of the first intent, by which SQL finds the recorded mail.
 pub(in crate::db) fn key_of(intents: &[NewIntent]) -> Value {
     intents
         .first()

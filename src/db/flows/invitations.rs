@@ -1,4 +1,8 @@
-//! Invitations to a programme, each written with its mail.
+//! Stores and reads invitations of people to a programme. Each is written in the same transaction as its mail.
+//!
+//! An invitation's id is a hash, so inviting the same person twice gives the same id. The hash also covers a namespace
+//! (*key space*), which changes if the inviting app is renamed or isolated from other apps. The ids of the app's former
+//! namespaces are therefore checked too.
 
 use serde::Serialize;
 
@@ -11,10 +15,10 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard};
 
-/// Refuses an invitation for a colleague who has one under another id.
+/// Aborts the transaction if a person is already invited under the id of a former namespace.
 const UNDER_OTHER_ID: Guard = Guard("invited_under_other_id");
 
-/// One colleague who is invited. It has no `Debug`, because it is personal data.
+/// A person to invite. It has no `Debug`, because it is personal data.
 #[derive(Clone, Serialize)]
 pub struct Invited {
     /// A keyed hash of programme and address.
@@ -23,27 +27,27 @@ pub struct Invited {
     pub email: String,
     /// The name, if it is known.
     pub name: Option<String>,
-    /// The business key of the mail.
+    /// The deduplication key of the invitation's mail.
     pub key: String,
-    /// What the invitation would be in each former key space of the caller.
+    /// The invitation's id and keys in each of the app's former namespaces.
     pub former: Vec<FormerInvitation>,
 }
 
-/// The hashes that an invitation has if its app had another name or rule when it was made.
+/// An invitation's id and keys in a namespace that the app used earlier.
 #[derive(Clone, Debug, Serialize)]
 pub struct FormerInvitation {
     /// See [`Invited::id`].
     pub id: String,
-    /// The business keys of its mails.
+    /// The deduplication keys of its mails.
     pub keys: Vec<String>,
 }
 
 /// The programme, and who invites to it.
 #[derive(Clone, Copy, Debug)]
 pub struct Programme<'a> {
-    /// The app's id of it.
+    /// The programme's id as the app sent it.
     pub id: &'a str,
-    /// The same in the caller's key space.
+    /// The programme's id within the app's namespace, which is what is stored.
     pub own_id: &'a str,
     /// Its name.
     pub name: &'a str,
@@ -51,11 +55,12 @@ pub struct Programme<'a> {
     pub inviter: &'a str,
 }
 
-/// Stores invitations with their mails. Somebody who is invited already keeps that invitation and gets no second mail,
-/// unless the intent has a higher revision. Returns the mails in the order of `intents`; `None`, and writes nothing,
-/// if somebody has an invitation under another id (see [`ids_in_use`]).
+/// Stores invitations with their mails, and returns the mails in the order of `intents`.
 ///
-/// Repeatable: rows are inserted only where they are not there yet.
+/// A person who is already invited keeps that invitation and gets no second mail, unless the intent has a higher
+/// revision. Returns `None` and writes nothing if somebody is invited under another id (see [`ids_in_use`]).
+///
+/// Safe to retry: only missing rows are inserted.
 pub async fn invite(
     database: &impl Database,
     programme: Programme<'_>,
@@ -63,7 +68,7 @@ pub async fn invite(
     intents: &[NewIntent],
     now: Millis,
 ) -> Result<Option<Vec<RecordedIntent>>, DatabaseError> {
-    // An invitation is one person and one programme, so no other meaning can contradict it.
+    // Person and programme alone identify an invitation, so a repetition with other content is not a conflict.
     let recording = Recording::new(intents, now, Options::default());
     let mut transaction = recording.begin();
     transaction.guard(
@@ -92,8 +97,8 @@ pub async fn invite(
     }
 }
 
-/// The id of each colleague's invitation. It differs from the one in `invited` if the app had another name or rule when it
-/// invited them.
+/// Returns the id to use for each person's invitation. It differs from the one in `invited` if the app invited them in
+/// a former namespace.
 pub async fn ids_in_use(
     database: &impl Database,
     programme: Programme<'_>,

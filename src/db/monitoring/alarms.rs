@@ -1,4 +1,7 @@
-//! The stored alarms. The transaction at the end of each tick checks them.
+//! Raises, lists and ends alarms: conditions that need an operator, such as late mails or a paused provider.
+//!
+//! Each tick (a run of the job that starts every minute) re-evaluates all alarms in SQL. A new alarm is logged, and
+//! posted to `ALARM_URL` if that is set. The stored row records when it was reported and whether the post succeeded.
 
 use crate::db::operate::pauses::passing;
 use crate::db::query::json;
@@ -19,41 +22,43 @@ words!(Alarm);
 /// seldom to be ignored.
 const AGAIN_MS: i64 = 86_400_000;
 
-/// How long a provider has been paused before that is an alarm, in ms. A single error is over by then.
+/// How long a provider must be paused before an alarm is raised, in ms. A pause after a single error ends sooner.
 const DOWN_FOR_MS: i64 = 30_000;
 
 /// How long the alarm `recipient_limit` lasts after the last mail that was stopped, in ms.
 const LIMITED_FOR_MS: i64 = 3_600_000;
 
-/// One alarm.
+/// An active alarm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Raised {
-    /// Which.
+    /// The kind of alarm.
     pub code: Alarm,
-    /// How many, or how late in ms.
+    /// The measured value: a count, or a delay in ms.
     pub figure: i64,
-    /// Since when (Unix ms).
+    /// When it was raised (Unix ms).
     pub since: i64,
     /// When it was last reported (Unix ms): to the log, or to `ALARM_URL` once that has accepted it.
     pub told_at: Option<i64>,
     /// True if the log does not have it yet.
     pub is_new: bool,
-    /// Whether `ALARM_URL` has it: see [`Raised::is_to_be_posted`] and [`Raised::reached_nobody`].
+    /// The state of the post to `ALARM_URL`: 0 if accepted, 1 if failed, 2 if not posted yet.
     pub unheard: i64,
-    /// Of `sending_paused` and `provider_down`: the reason of the oldest pause; a code of ours.
+    /// For `sending_paused` and `provider_down`: the reason code of the oldest pause.
     pub reason: Option<String>,
     /// The mail whose response caused that pause.
     pub outbox_id: Option<String>,
-    /// Of `sending_paused`: the families that `pause_on_bounces` has paused, each with its reason. `reason` leaves them out.
+    /// For `sending_paused`: the mail families paused by `pause_on_bounces`, each with its reason. The field `reason`
+    /// ignores these pauses.
     pub paused_families: Option<String>,
-    /// Of the alarms about `per_day`: the names of the apps.
+    /// For alarms about the daily limit `per_day`: the affected apps.
     pub apps: Option<String>,
 }
 
-/// In the column `unheard`: its post was refused, or had no response.
+/// A value of the column `unheard`: the post was rejected or got no response.
 const NOT_TAKEN: i64 = 1;
-/// In the column `unheard`: it was not posted yet. Without `ALARM_URL` it stays so, and is posted once that is set.
+/// A value of the column `unheard`: the alarm has not been posted. Without `ALARM_URL` it keeps this value, and is
+/// posted once the URL is set.
 const NOT_POSTED: i64 = 2;
 
 impl Raised {
@@ -67,12 +72,12 @@ impl Raised {
         self.unheard == NOT_TAKEN
     }
 
-    /// The page with the provider's response.
+    /// A link to the dashboard page of the mail that caused the pause, which shows the provider's response.
     pub fn link(&self, public_url: Option<&str>) -> Option<String> {
         Some(mail_page(public_url, self.outbox_id.as_ref()?))
     }
 
-    /// What to do, for a person.
+    /// The alarm's message for an operator. `tolerance` holds the bounce and complaint rates that the provider allows.
     pub fn text(&self, public_url: Option<&str>, tolerance: Option<Tolerance>) -> String {
         let limit = tolerance.and_then(|tolerance| tolerance.warning(self.code));
         let families = self
@@ -97,18 +102,18 @@ impl Raised {
     }
 }
 
-/// What a tick knows that the database does not.
+/// The inputs of the alarm check that are not in the database.
 #[derive(Clone, Copy, Debug)]
 pub struct AlarmSettings {
-    /// `PARKED_ALARM_AT`; 0 for never.
+    /// How many quarantined (unreadable) inputs raise an alarm: the setting `PARKED_ALARM_AT`. 0 disables it.
     pub quarantined_alarm_at: u32,
-    /// Whether mails go out through several providers: a response of one says nothing of the others.
+    /// Whether several providers are in use. A recent response then does not prove that all of them work.
     pub several_providers: bool,
-    /// Messages that the queue holds, where the oldest of them is late; 0 otherwise.
+    /// The number of messages in the queue if the oldest of them is overdue, and otherwise 0.
     pub stuck: i64,
     /// The size of the Durable Object in MB, once it has reached `DATABASE_ALARM_MB`; 0 otherwise.
     pub large_mb: i64,
-    /// Whether it refuses new mails.
+    /// Whether the Durable Object is so full that it refuses new mails.
     pub is_full: bool,
 }
 
@@ -129,11 +134,14 @@ pub(in crate::db) struct AlarmCheck {
 impl AlarmCheck {
     /// Adds the statements that raise alarms, end those that are over, and list the rest.
     ///
-    /// A queue that refuses and a pause for a transient fault are reported only once they have lasted long. A missing queue binding
-    /// and any other pause by the system are reported at once. A provider counts as failing if the third try of a mail has failed and
-    /// no mail has had a response for a minute. With several providers the second condition is dropped, because the last response may
-    /// be another provider's. An alarm is reported again a day later, or when its figure has doubled. The latter does not apply to
-    /// lateness, which grows by itself.
+    /// The rules:
+    ///
+    /// - Queue errors, and pauses for transient faults, are reported only after they have lasted a long time.
+    /// - A missing queue binding, and any other automatic pause, is reported at once.
+    /// - A provider is failing if a mail's third attempt has failed and no mail has had a response for a minute. With
+    ///   several providers the second condition is dropped, because the last response may be another provider's.
+    /// - An alarm is reported again after a day, or when its value has doubled. Doubling does not count for delays,
+    ///   which grow by themselves.
     pub(in crate::db) fn add(
         transaction: &mut TransactionBuilder,
         now: Millis,
@@ -202,7 +210,7 @@ pub async fn raised(database: &impl Database) -> Result<Vec<Raised>, DatabaseErr
     read_all(database, all(None)).await
 }
 
-/// The statement that lists the alarms. Those reported at `now` are new.
+/// The statement that lists the alarms. It sets `is_new` on alarms whose report time equals `now`.
 fn all(now: Option<Millis>) -> Statement {
     query!("monitoring/alarms", now = now)
 }
@@ -220,7 +228,7 @@ pub enum Posted {
 /// again.
 ///
 /// # Errors
-/// [`DatabaseError`]; then the next tick posts them again, taken or not.
+/// [`DatabaseError`]; the next tick then posts the alarms again, even if this post was accepted.
 pub async fn record_post(
     database: &impl Database,
     alarms: &[Raised],

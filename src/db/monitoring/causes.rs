@@ -1,4 +1,5 @@
-//! Why mails do not go out: they are late, failing, paused or held, dead letters, or unknown.
+//! Counts the mails that are not going out, grouped by cause, for `GET /v1/causes` and the dashboard. They may be late,
+//! failing, paused, on hold, dead letters (given up until an operator acts), or of unknown outcome.
 
 use core::time::Duration;
 
@@ -10,22 +11,22 @@ use crate::mail::codes::provider::OUTAGE_CODES;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// The most mails that each part counts. An open dashboard asks every few seconds.
+/// Each category counts at most this many mails, because an open dashboard runs the query every few seconds.
 pub const CAUSE_ROWS_MAX: i64 = 1_000;
-/// A mail without an error is listed once it has been owed for this long, which is two ticks of the relay.
+/// A mail without an error is listed once it is overdue by this long: two runs of the job that queues due mails.
 const LATE: Duration = Duration::from_secs(120);
 
-/// Mails that one cause keeps.
+/// A group of mails that are held up by the same cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Kept {
     /// `failing`, `late`, `paused`, `held`, `unknown`, `webhook`, or the class of a dead letter.
     pub category: String,
-    /// The word in the mails' column `cause`, or `last_error` where they met an error of the provider.
+    /// The mails' column `cause`, or their `last_error` if the provider returned an error.
     pub cause: String,
-    /// Of a pause: what it is about. Of a hold: the family.
+    /// For a pause: the paused family (kind of mail), provider, or `*`. For a hold: the family.
     pub scope: Option<String>,
-    /// Why it is paused.
+    /// The reason code of the pause.
     pub reason: Option<String>,
     /// When the pause ends (Unix ms).
     pub until: Option<i64>,
@@ -33,15 +34,15 @@ pub struct Kept {
     pub has_run_out: bool,
     /// The mail whose response caused the pause.
     pub caused_by: Option<String>,
-    /// How many; at most [`CAUSE_ROWS_MAX`].
+    /// The number of mails; at most [`CAUSE_ROWS_MAX`].
     pub mails: i64,
-    /// Since when (Unix ms).
+    /// When the holdup began (Unix ms).
     pub since: i64,
-    /// One of them.
+    /// The id of one of the mails.
     pub example: Option<String>,
-    /// Their family, where it is one.
+    /// The mails' family, if they all have the same.
     pub family: Option<String>,
-    /// True if the provider has answered to another mail since the last of these failed.
+    /// True if the provider has responded about another mail since the last of these failed.
     pub responds_again: Option<bool>,
 }
 

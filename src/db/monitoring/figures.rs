@@ -1,44 +1,46 @@
-//! How much waits, and where, as an operator asks for it.
+//! Counts mails by state (ready, in flight, delayed and so on), for `sealpost stats` and the dashboard.
 
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// No figure counts further, so that a full table costs no more than a page of it.
+/// Counting stops here, so that the query stays cheap however large the tables are.
 pub const COUNT_MAX: i64 = 10_000;
 
-/// What waits, in figures; each at most [`COUNT_MAX`], and one more where there is more.
+/// The queue's statistics. A count above [`COUNT_MAX`] means that counting stopped there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Stats {
-    /// The open mails that the next figures were counted from: those that the relay looks at first.
+    /// How many unfinished mails were examined for `ready`, `in_flight` and `delayed`, in the order in which they are
+    /// due to be queued.
     pub open: i64,
-    /// Rows that are due and that nobody has claimed.
+    /// Mails that are due, and that no Worker is sending yet.
     pub ready: i64,
-    /// Rows that are claimed.
+    /// Mails that a Worker has claimed in order to send them.
     pub in_flight: i64,
-    /// Rows that wait for their time: back-off, pause, hold, `notBefore`.
+    /// Mails that are not due yet, because of a backoff, a pause, a hold or `notBefore`.
     pub delayed: i64,
-    /// Since when the longest-waiting mail has been owed (Unix ms).
+    /// When the longest-waiting mail became due (Unix ms).
     pub oldest_owed_at: Option<i64>,
-    /// Dead letters that were looked at for the next two: the oldest ones.
+    /// How many dead letters (mails given up until an operator acts) were examined for the next two counts, oldest
+    /// first.
     pub dead: i64,
-    /// Dead letters whose fault is in the pipeline.
+    /// Dead letters caused on our side, for example by a broken template.
     pub dead_pipeline: i64,
-    /// Dead letters whose mail was declined.
+    /// Dead letters that the provider declined.
     pub dead_recipient: i64,
     /// Unresolved mails with an unknown outcome.
     pub unknown: i64,
-    /// Inputs that wait for a person; dead letters, which are parked too, are counted above.
+    /// Unreadable inputs that wait for an operator. Quarantined dead letters are counted under `dead` instead.
     pub quarantined: i64,
     /// Mails that ended in the last day without reaching anybody.
     pub unreached: i64,
-    /// Receipts that wait for their row.
+    /// Provider events that have not been matched to a mail.
     pub provider_events_waiting: i64,
-    /// Suppressions that were looked at for the next figure.
+    /// How many suppressions (blocked recipients) were examined for `suppressed`.
     pub suppressions: i64,
-    /// Recipients of a suppression that is in force.
+    /// Recipients with an active suppression.
     pub suppressed: i64,
 }
 
@@ -48,9 +50,9 @@ pub struct Stats {
 pub struct Waiting {
     /// The family.
     pub family: String,
-    /// How many.
+    /// The number of mails.
     pub ready: i64,
-    /// Since when the first of them is owed (Unix ms).
+    /// When the oldest of them became due (Unix ms).
     pub since: i64,
 }
 
@@ -59,7 +61,8 @@ pub struct Waiting {
 pub enum Counted {
     /// All of [`Stats`].
     Everything,
-    /// What the dashboard shows. Suppressions and provider events, of which there may always be many, count as 0.
+    /// Only the counts that the dashboard shows. Suppressions and provider events, which can be numerous, are returned
+    /// as 0.
     ForDashboard,
 }
 

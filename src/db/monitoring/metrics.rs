@@ -1,4 +1,4 @@
-//! The figures that a monitoring system collects: one round trip, and a bounded number of rows.
+//! Reads the data for the Prometheus endpoint `/metrics`, in one round trip and from a bounded number of rows.
 
 use super::rates::{self, RateRow};
 use crate::db::row::{derive_with, row};
@@ -7,35 +7,36 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// The most rows that one figure reads.
+/// The maximum number of rows read for one metric.
 pub const METRIC_ROWS_MAX: i64 = 1_000;
-/// The claims that the percentile is taken from. Each scrape reads them all, and Cloudflare's free plan limits the rows read.
+/// How many recent claims (a Worker's lease on a mail while sending it) the latency percentile is based on. It is small
+/// because each scrape reads them all, and Cloudflare's free plan limits the rows read.
 const CLAIMS_MAX: i64 = 100;
 
-/// The figures that stand for the whole.
+/// The metrics that are not broken down by family (kind of mail).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Figures {
-    /// Rows that were ever recorded.
+    /// The number of mails ever recorded.
     pub minted: i64,
     /// Unresolved mails with an unknown outcome; at most [`METRIC_ROWS_MAX`].
     pub quarantine: i64,
-    /// Since when the longest-waiting mail has been owed (Unix ms). Bulk mails count from their admission, because they
-    /// wait for the pace on purpose before it.
+    /// When the longest-waiting mail became due (Unix ms). A bulk mail counts only once it is admitted to the queue,
+    /// because the rate limit delays it on purpose until then.
     pub waiting_since: Option<i64>,
     /// When the longest-waiting bulk mail became due for admission (Unix ms).
     pub bulk_waiting_since: Option<i64>,
 }
 
-/// One count of one family; see `tallies`.
+/// One counter of one family: a row of the table `tallies`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Counter {
-    /// What was counted.
+    /// The counter's name, such as `duplicate` or `expired`.
     pub name: String,
-    /// Whose.
+    /// The family.
     pub family: String,
-    /// How often, since the beginning.
+    /// The all-time total.
     pub value: i64,
 }
 
@@ -44,8 +45,10 @@ struct Claim {
     ms: Option<i64>,
 }
 
-/// Reads the figures, the tallies, the rates of all days, and the durations of the newest claims in ms, the shortest first.
-/// `held` is a JSON object of the known families, with 1 for a family that waits on purpose.
+/// Returns the overall metrics, the counters, the all-time delivery counts, and the sorted durations of the newest
+/// claims in ms.
+///
+/// `held` is a JSON object of the known families, with the value 1 for a family whose mails are on hold.
 pub async fn metrics(
     database: &impl Database,
     now: Millis,

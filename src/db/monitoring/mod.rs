@@ -1,4 +1,4 @@
-//! Figures and alarms.
+//! Database access for monitoring: alarms, queue statistics, metrics, and bounce and complaint rates.
 
 pub mod alarms;
 pub mod causes;

@@ -1,5 +1,9 @@
-//! The rates. Each tick adds the new rows of `events` to them, and a read adds what has come since. So they are exact and up to
-//! date, and a mail writes no row for them.
+//! Daily counts of sent, delivered, bounced and complained-about mails for each family (kind of mail), from which
+//! bounce and complaint rates are computed.
+//!
+//! Sending a mail does not update the counts, which saves a write. Instead each tick (the job that runs every minute)
+//! adds the new rows of `events`, and a read adds the rows since the last tick. Results are therefore exact and
+//! current.
 
 use crate::db::operate::pauses::UNTIL_LIFTED;
 use crate::db::query::json;
@@ -9,16 +13,18 @@ use crate::mail::rates::{Counts, pause_rules};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// Rows of `events` that one statement counts: those of some 15,000 mails. After a greater burst the rates catch up tick by tick.
+/// How many rows of `events` one statement counts, about 15,000 mails. A larger burst is counted over several ticks.
 const WINDOW_ROWS: i64 = 100_000;
-/// The most mails of one period by which a family is judged: its newest.
+/// The decision to pause a family looks at no more than this many of a period's newest mails.
 const JUDGED_MAILS_MAX: i64 = 100_000;
-/// An event that came so long before the last tick is still new, in ms: it may have been stored or matched only after it.
+/// A bounce or complaint up to this many ms before the last tick still counts as new, because it may have been stored
+/// or matched to its mail only after that tick.
 const OVERLAP_MS: i64 = 60_000;
-/// The day whose rows have the sums of all days.
+/// The special value of `day` for the rows that hold all-time totals.
 const ALL_DAYS: i64 = -1;
 
-/// A part of the counts of one family on one day.
+/// Counts for one family and day. A read can return two such rows, which the caller adds up: the stored counts, and
+/// those since the last tick.
 #[derive(Clone, Debug)]
 pub struct RateRow {
     /// In days since 1970.
@@ -50,14 +56,17 @@ impl FromRow for RateRow {
     }
 }
 
-/// Adds a tick's statements. Repeatable: the counts and the position change together.
+/// Adds the statements that count new events. Safe to retry: the counts and the position in `events` are updated
+/// together.
 pub(in crate::db) fn count(transaction: &mut TransactionBuilder) {
     transaction.add(query!("monitoring/count_rates", window = WINDOW_ROWS));
     transaction.add(query!("monitoring/move_rates", window = WINDOW_ROWS));
 }
 
-/// Pauses those of the families whose rates are too high. It runs after [`count`], and before the time of the last tick is
-/// overwritten. Repeatable: a family that it has paused is not judged.
+/// Adds the statements that pause any of `families` whose bounce or complaint rate is too high.
+///
+/// They must run after [`count`], and before the time of the last tick is overwritten. Safe to retry: a family already
+/// paused this way is skipped. An operator's pause is copied first, so that it resumes when the new pause is lifted.
 pub(in crate::db) fn pause_bouncing(transaction: &mut TransactionBuilder, families: &[&str], now: Millis) {
     if families.is_empty() {
         return;

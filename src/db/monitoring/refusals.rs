@@ -1,4 +1,7 @@
-//! Counts what apps were refused: by app and code for the overview, and by recipient for support.
+//! Counts the requests of apps that Sealpost refused, for example because of an invalid address.
+//!
+//! A refused mail is never stored, so these counts are its only trace in the database. They are kept by app and error
+//! code for the dashboard's overview, and by recipient so that support can explain a missing mail.
 
 use core::time::Duration;
 
@@ -14,7 +17,7 @@ use crate::ports::database::{Database, DatabaseError};
 const SHOWN_FOR: Duration = Duration::from_secs(3 * 86_400);
 /// The most rows of `outbox_refused_mails`: about 2 MB, however much is refused.
 const KEPT_ROWS_MAX: i64 = 10_000;
-/// The most of them that are shown for one recipient.
+/// The maximum number of refusals listed for one recipient.
 const SHOWN_ROWS_MAX: i64 = 20;
 
 /// The refusals of one app with one code.
@@ -44,15 +47,16 @@ pub struct RefusedFor {
 /// One refused mail or request.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Refusal {
-    /// The code of the first wrong field, or else of the refusal.
+    /// The error code of the first invalid field, or else of the whole request.
     pub code: &'static str,
-    /// Empty unless it names a family of the project.
+    /// The requested family (kind of mail); empty if the project has no such family.
     pub family: &'static str,
     /// The hashes of its valid recipients.
     pub hashes: Vec<String>,
 }
 
-/// Counts refusals. Not repeatable: after a lost response they may be missing.
+/// Adds refusals to the counts. If the database's response is lost, the write is not retried, because it could count
+/// them twice.
 pub async fn count(database: &impl Database, app: &str, refused: &[Refusal], now: Millis) -> Result<(), DatabaseError> {
     let refusals = json(&refused);
     let mut transaction = TransactionBuilder::write();
@@ -73,7 +77,7 @@ pub async fn count(database: &impl Database, app: &str, refused: &[Refusal], now
     transaction.run(database).await.map(drop)
 }
 
-/// Lists the counts that are shown.
+/// Lists the counts whose last refusal was within `SHOWN_FOR`.
 pub async fn lately(database: &impl Database, now: Millis) -> Result<Vec<Refused>, DatabaseError> {
     read_all(
         database,

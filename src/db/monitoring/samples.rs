@@ -1,26 +1,27 @@
-//! What the dashboard draws: a point for every ten minutes, written by the ticks.
+//! The data points of the dashboard's chart, one for every ten minutes. Each tick (the job that runs every minute)
+//! updates the current point.
 
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Milliseconds that one point stands for.
+/// The interval that one point covers, in ms.
 pub const SAMPLE_MS: i64 = 600_000;
-/// How long points are kept, in ms: a day is drawn, and the one before may be asked for.
+/// How long points are kept, in ms: the day that the chart shows, and the day before.
 const KEPT_MS: i64 = 2 * 86_400_000;
 
 /// One point.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Sample {
-    /// Its beginning (Unix ms).
+    /// The start of the interval (Unix ms).
     pub at: i64,
-    /// When the last tick of this time looked (Unix ms).
+    /// The time of the last tick in the interval (Unix ms).
     pub seen_at: i64,
-    /// The longest that a mail had been owed when a tick looked, in ms.
+    /// The longest that any mail was overdue at one of those ticks, in ms.
     pub late_ms: i64,
-    /// Mails that the provider took.
+    /// The number of mails that the provider accepted.
     pub sent: i64,
 }
 

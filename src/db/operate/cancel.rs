@@ -1,4 +1,5 @@
-//! Cancels a mail.
+//! Cancels one mail at the request of its app or an operator. If the mail was sent again as a new row, that copy is
+//! canceled too.
 
 use super::operator_log::Attribution;
 use crate::db::row::{derive_with, row};
@@ -7,12 +8,12 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// The cause of a mail that its producer has canceled.
+/// The `cause` stored for a mail that its app canceled.
 pub(in crate::db) const BY_PRODUCER: &str = "canceled_by_producer";
-/// The cause of a mail that an operator has canceled.
+/// The `cause` stored for a mail that an operator canceled.
 pub(super) const BY_OPERATOR: &str = "canceled_by_operator";
 
-/// Whether this cause means that a producer or an operator has canceled the mail.
+/// Whether this cause means that an app or an operator canceled the mail.
 pub fn is_called_off(cause: &str) -> bool {
     cause == BY_PRODUCER || cause == BY_OPERATOR
 }
@@ -21,27 +22,29 @@ pub fn is_called_off(cause: &str) -> bool {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Canceled {
-    /// The row.
+    /// The id of this mail, which is the requested one or a copy of it.
     pub id: String,
     /// Its state now.
     pub status: Status,
-    /// Why; a code of ours.
+    /// The reason code for that state.
     pub cause: String,
-    /// True if this request moved it.
+    /// True if this request changed its state.
     pub moved: bool,
-    /// True if it is frozen in a batch request. It goes out with the other mails of that request, or not at all.
+    /// True if the mail is part of a stored batch request to the provider. That request cannot be changed, so the mail
+    /// cannot be canceled alone.
     pub together: bool,
-    /// The state of the id that was named.
+    /// The state reported for the requested id, which takes the mail's copies into account.
     pub id_status: Status,
-    /// Its cause.
+    /// The reason code for `id_status`.
     pub id_cause: String,
 }
 
-/// Cancels a mail and its resends. Returns them all, or none if there is no such mail. The last is one that is still open,
-/// or else one that was canceled this way, or else the newest.
+/// Cancels a mail and its copies, and returns them all. The list is empty if there is no such mail.
 ///
-/// An operator's cancellation (`by`) is logged, and not repeated after a lost response. A producer's is repeatable: a
-/// second run finds the mails as the first one left them.
+/// The most relevant mail comes last: one that is still unfinished, or else one canceled this way, or else the newest.
+///
+/// `by` is set for an operator. That transaction writes the operator log, so it is not retried if the database's
+/// response is lost. An app's cancellation is safe to retry, because a second run changes nothing.
 ///
 /// # Errors
 /// [`DatabaseError`]; the caller repeats its request.
@@ -72,12 +75,14 @@ pub async fn cancel(
     transaction.run(database).await?.all(&canceled)
 }
 
-/// Adds the statements of a producer's [`cancel`] to a transaction that records another mail instead. A mail under a
-/// live claim is marked to be canceled later, because no caller will ask again.
+/// Adds an app's [`cancel`] to a transaction that records a replacement mail. A mail that is being sent is marked to be
+/// canceled later, because no caller will repeat the request.
 pub(in crate::db) fn call_off(transaction: &mut TransactionBuilder, id: &str, now: Millis) {
     transaction.add_all(statements(id, now, BY_PRODUCER, true));
 }
 
+/// The first statement cancels at once. The second marks mails for later cancellation; with `also_claimed`, that
+/// includes mails which a Worker is sending.
 fn statements(id: &str, now: Millis, cause: &'static str, also_claimed: bool) -> Vec<Statement> {
     vec![
         query!("operate/cancel", id = id, now = now, cause = cause),

@@ -1,21 +1,23 @@
-//! Discards unreadable input: one entry, or the oldest ones of a kind. Discarding the entry of a dead letter cancels
-//! its mail.
+//! Discards entries of the quarantine, where input that Sealpost could not read waits for an operator.
+//!
+//! An operator discards one entry, or the oldest that match a filter. If an entry stands for a stored mail that could
+//! not be read (a dead letter), that mail is canceled too.
 
 use super::operator_log::Attribution;
 use super::unreadable::{Entry, State, Whole, whole_of};
 use crate::db::transaction::TransactionBuilder;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// What became of an entry that was to be discarded.
+/// The result of discarding one entry.
 #[derive(Clone, Debug)]
 pub enum Closed {
-    /// This operation has closed it.
+    /// This operation discarded the entry.
     Now(Box<Entry>),
-    /// It was closed already.
+    /// The entry had already been discarded or replayed.
     Earlier,
 }
 
-/// Discards an entry: its body is removed, and the rest stays. `None` if there is no such entry.
+/// Discards an entry: deletes its body and keeps its metadata. Returns `None` if there is no such entry.
 pub async fn discard(
     database: &impl Database,
     hash: &str,
@@ -47,21 +49,21 @@ fn called_off(by: &Attribution<'_>) -> Statement {
     query!("operate/cancel_discarded", now = by.now)
 }
 
-/// Which open entries are meant.
+/// Selects the open entries to discard.
 #[derive(Clone, Copy, Debug)]
 pub struct EntryFilter<'a> {
-    /// From this source alone.
+    /// Only entries from this source, such as `queue`.
     pub source: Option<&'a str>,
-    /// Unreadable for this reason alone.
+    /// Only entries with this reason code.
     pub reason: Option<&'a str>,
 }
 
 /// The result of discarding many entries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Discarded {
-    /// The entries that it closed.
+    /// The hashes that identify the discarded entries.
     pub hashes: Vec<String>,
-    /// Whether entries of this kind are still open.
+    /// Whether more open entries match the filter.
     pub more: bool,
 }
 

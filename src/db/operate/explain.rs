@@ -1,4 +1,4 @@
-//! What the database has about one mail, for its explanation.
+//! Reads the data for `sealpost explain`, which shows an operator why a mail has not been sent and what happens next.
 
 use super::inspect::{AttemptRow, IntentRow, attempts_of, intent_of};
 use crate::db::facts::Facts;
@@ -8,24 +8,25 @@ use crate::mail::facts::{Conditions, Mail, Program};
 use crate::mail::wait::Wait;
 use crate::ports::database::{Database, DatabaseError};
 
-/// What is known of one mail.
+/// The data from which a mail's explanation is built.
 #[derive(Clone, Debug)]
 pub struct Known<'a> {
-    /// The mail.
+    /// The mail, in the form that the sending rules use.
     pub mail: Mail,
-    /// What decides its next step, apart from its own row.
+    /// The pauses, suppressions and settings that decide whether it can be sent.
     pub conditions: Conditions<'a>,
-    /// Its row, as it is shown.
+    /// The columns that are shown to the operator.
     pub row: IntentRow,
-    /// Every call that was planned for it.
+    /// Its attempts to call the provider.
     pub attempts: Vec<AttemptRow>,
-    /// Its letter, if it is a dead letter.
+    /// Its stored content. This is read only for a dead letter (a mail that was given up), to check it against its
+    /// template.
     pub content: Option<String>,
-    /// The cause for which it last waited, if it has expired.
+    /// For an expired mail: the reason code of its last wait.
     pub last_wait: Option<String>,
 }
 
-/// Reads a mail, what decides its next step, and its attempts. `None` if there is no such mail.
+/// Reads all of that data in one transaction. Returns `None` if there is no such mail.
 pub async fn known<'a>(
     database: &impl Database,
     id: &str,

@@ -1,4 +1,8 @@
-//! The statements of a search by parts of a text.
+//! The queries behind `sealpost find`, which searches mails by part of an address, name or subject.
+//!
+//! SQL matches the words against each mail's *search text*, a normalised copy of those fields. A mail without one is
+//! returned with its content, so that the caller can build the text, match it and store it. One page scans a bounded
+//! range of sequence numbers (`seq`), newest first.
 
 use serde_json::Map;
 
@@ -12,7 +16,8 @@ use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::search::{UNFOLDED_LETTERS, UNFOLDED_MARKS};
 use crate::ports::database::{Database, DatabaseError};
 
-/// A mail that matches, or that has no search text and so brings its letter. It has no `Debug`, because it is personal data.
+/// A mail that matches (`is_match`), or one without a search text, which the caller must check. It has no `Debug`,
+/// because it is personal data.
 #[allow(missing_docs, reason = "the fields are the columns of operate/find_parts")]
 #[derive_with(row)]
 pub struct Candidate {
@@ -21,7 +26,7 @@ pub struct Candidate {
     pub is_match: bool,
 }
 
-/// Logs the search without its words, and returns the lowest `seq` that this page may look at.
+/// Records the search in the operator log, without the words. Returns the lowest `seq` that this page may scan.
 pub async fn begin(database: &impl Database, before: i64, by: &Attribution<'_>) -> Result<i64, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(line(by, "mails_searched", "mails", "shown"));
@@ -29,7 +34,10 @@ pub async fn begin(database: &impl Database, before: i64, by: &Attribution<'_>) 
     transaction.run(database).await?.one(&end)
 }
 
-/// The newest candidates from `lowest_seq` on. It only reads, so that no mail waits for it.
+/// Returns the newest candidates down to `lowest_seq`. The scan is read-only, so it does not block sending.
+///
+/// Each of `words` is a search word with its alternative spelling. `readable` lists, as JSON, the families (kinds of
+/// mail) whose content operators may see.
 pub async fn candidates(
     database: &impl Database,
     words: &[[String; 2]],
@@ -68,7 +76,8 @@ pub async fn keep(database: &impl Database, texts: &[(i64, String)]) -> Result<(
     transaction.run(database).await.map(drop)
 }
 
-/// These mails, and when the oldest mail from `lowest_seq` on was recorded.
+/// Reads the mails in `seqs`. Also returns how far back the search went: the creation time of the first mail at or
+/// after `lowest_seq`.
 pub async fn found(
     database: &impl Database,
     seqs: &[i64],

@@ -1,4 +1,9 @@
-//! Removes one person's data at their request, before its retention ends.
+//! Erases one person's data at their request (`sealpost forget`), without waiting for the retention period to end.
+//!
+//! Mails to the person are found by the hash of their address. The address can also occur in mails to other people, in
+//! quarantined (unreadable) input, and in the letterbox, the table where apps insert mail requests. Those texts are
+//! searched first, and then one transaction deletes everything. Unfinished mails keep their data, and are counted in
+//! the result.
 
 use serde::Serialize;
 
@@ -17,32 +22,36 @@ use crate::ports::database::{Database, DatabaseError};
 
 /// The bytes of text that one round trip of the search reads. Its last text may go beyond that.
 const PAGE_BYTES_MAX: usize = 2 * 1024 * 1024;
-/// The letters to other people that one round trip looks through, and the most such round trips.
+/// How many mails to other people one round trip searches, and the maximum number of such round trips.
 const PAGE_CONTENTS_MAX: i64 = 5_000;
 const PAGES_MAX: usize = 20;
 
-/// Who is meant.
+/// The person to forget, with the options of the request.
 #[derive(Clone, Copy, Debug)]
 pub struct Person<'a> {
-    /// The recipient's hash, as mails have it.
+    /// The hash of their address, under which their mails are stored.
     pub recipient_hash: &'a str,
     /// The address, by which everything else is found.
     pub address: &'a Address,
-    /// The hash of the team's address. Mails to the team name the sender of a form.
+    /// The hash of the address that receives notifications about web forms. Those mails contain the submitter's
+    /// address.
     pub team_hash: &'a str,
     /// Whether pledges and their forms stay, because accounts have to be kept for years.
     pub keeps_pledges: bool,
-    /// Whether the mails that wait for them alone are canceled first.
+    /// Whether to first cancel waiting mails that have no other recipient.
     pub cancels_waiting: bool,
-    /// Whether every letter goes that has their address. It may stand in the footer of all mails.
+    /// Whether to also erase other people's mails that contain the address. This is optional, because the address might
+    /// be in the footer of every mail.
     pub erases_elsewhere: bool,
-    /// The families, which say whose mails have secrets.
+    /// The settings of the mail families, which determine whether a mail contains secrets such as one-time codes.
     pub policy: &'a Policy,
 }
 
 impl Person<'_> {
-    /// Whether a letter has their address. In one with secrets only the sender and the reply addresses count: a link with
-    /// an address at its end is itself a valid address, so a hit could confirm a guess at its code.
+    /// Whether a mail's content contains the person's address.
+    ///
+    /// In a mail with secrets, only the sender and reply addresses are checked. A secret link that ends in an address
+    /// is itself a valid address, so an operator could otherwise use this search to test guesses of the link's code.
     fn is_named_in(&self, family: &str, body: &str) -> bool {
         match MailContent::from_json(body) {
             Ok(content) if self.policy.has_secrets(family, &content) => {
@@ -83,22 +92,22 @@ pub struct Removed {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Kept {
-    /// The person's own that wait to be sent, or for an operator.
+    /// The person's own mails that wait to be sent, or wait for an operator.
     pub unfinished: usize,
-    /// Those that name the person and are not finished: mails to others, and letters in the letterbox.
+    /// Unfinished mails to others, and letterbox rows, that contain the address.
     pub mentions: usize,
-    /// Finished ones in a shared request that other mails may still be sent with.
+    /// The person's finished mails in a stored batch request that is still needed to send its other mails.
     pub shared: usize,
 }
 
-/// The texts that name a person, who is not known to be their recipient.
+/// The search results: texts that contain the address, apart from mails to the person.
 #[derive(Debug, Default)]
 struct Found {
     /// The hashes of unreadable input.
     quarantined: Vec<String>,
-    /// Refused letters of the letterbox, each with the number of its edits.
+    /// Invalid letterbox rows, as (id, edit count). The count detects a row that changed after the search.
     refused: Vec<(String, i64)>,
-    /// How many letters wait in the letterbox.
+    /// How many letterbox rows have yet to be processed.
     waiting: usize,
     /// The ids of the mails to others that are to be erased.
     naming_mails: Vec<String>,
@@ -126,14 +135,15 @@ pub struct Forgotten {
     pub kept: Kept,
     /// How many mails to other people have the address, and were left alone.
     pub elsewhere: usize,
-    /// Whether the search has reached the oldest letter.
+    /// False if the search hit `PAGES_MAX` before reaching the oldest mail.
     pub has_searched_all: bool,
     /// The keys of the removed attachments in the file store. The caller deletes their objects.
     pub objects: Vec<String>,
 }
 
-/// Removes the content of finished mails, unreadable input, and the rows of the flows. The mails stay as ids, states
-/// and times. The suppressions stay by hash, so that they still apply.
+/// Deletes the content of finished mails, quarantined input, and the person's forms, invitations and similar records.
+///
+/// The mails' ids, states and times remain. So do suppressions, which store only a hash and must keep blocking mail.
 ///
 /// The operation can be repeated after a lost response. It then removes what has arrived since.
 pub async fn forget(
@@ -225,7 +235,8 @@ pub async fn forget(
     let attachments: Vec<String> = results.all(&attachments)?;
     let kept: Kept = results.one(&kept)?;
     let letterbox = results.count(&letterbox)?;
-    // A refused letter that has been changed or adopted since it was read is found by the next run.
+    // An invalid letterbox row that was edited or processed since the search is reported as kept. The next run finds
+    // it.
     let in_letterbox = found
         .waiting
         .saturating_add(found.refused.len().saturating_sub(letterbox));
@@ -270,7 +281,8 @@ pub async fn newest_content(
     .await
 }
 
-/// Reads the texts that may name a person, and finds those that have the whole address. It changes nothing.
+/// Searches the quarantine, the letterbox and form notifications. SQL preselects by two fragments of the address, and
+/// Rust checks for the whole address.
 async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, DatabaseError> {
     #[derive_with(row)]
     struct Text {
@@ -313,7 +325,8 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
     }
 }
 
-/// Adds the mails to other people that have the address, and returns whether it has seen all.
+/// Searches mails to other people for the address, newest first, and adds the hits to `found`. Returns whether every
+/// mail was searched.
 async fn search_contents(
     database: &impl Database,
     person: Person<'_>,
@@ -328,7 +341,7 @@ async fn search_contents(
         body: String,
     }
     let email = person.address.hash_input();
-    // A text may spell an international domain in its own letters.
+    // SQL looks only for the part before a Punycode label, because the text may spell that domain in Unicode.
     let literal = email.split("xn--").next().unwrap_or_default();
     let mut first = i64::MAX;
     for _ in 0..PAGES_MAX {

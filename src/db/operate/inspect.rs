@@ -1,4 +1,5 @@
-//! Reads one mail's history, and the pipeline's health.
+//! Two read-only queries: the history of one mail (attempts, state changes and provider events), and the data for `GET
+//! /health`.
 
 use super::pauses::Pause;
 use crate::db::query::json;
@@ -11,10 +12,11 @@ use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// For how long an urgent mail may be held before that is a trouble, in ms. A change to the fallback takes less.
+/// How long an urgent mail may be held back before `/health` reports it, in ms. Switching to the fallback provider
+/// takes less.
 const URGENT_HELD_MS_MAX: i64 = 30_000;
 
-/// The most attempts and events that one answer shows: the newest ones.
+/// A history includes at most this many of the newest attempts, and as many events.
 pub(super) const STORY_ROWS_MAX: i64 = 200;
 
 /// A mail's row, without personal data.
@@ -56,16 +58,19 @@ pub struct IntentRow {
     pub app_tokens: Vec<String>,
     pub recipients: usize,
     pub recipients_left_out: usize,
-    /// How many of those were over `max_per_recipient`.
+    /// How many of the left-out recipients were over `max_per_recipient`.
     pub recipients_limited: usize,
     pub pruned_at: Option<i64>,
+    /// The number of attempts in doubt: the provider may have accepted them.
     pub doubts: u32,
+    /// Set if an `at_least_once` mail is sent twice on purpose: the provider whose response to the first copy was
+    /// unclear.
     pub first_copy_provider: Option<String>,
     /// The provider that has, or may have, accepted the second copy.
     pub second_copy_provider: Option<String>,
-    /// The mail that was sent in its place, if its id has the state of that one.
+    /// If the mail was sent again as a new row whose state is reported for this id too: that row's id.
     pub state_of: Option<String>,
-    /// One of `STATES`.
+    /// Status and delivery result combined into one word of `STATES`.
     pub state: String,
     /// When its recipient used its link to unsubscribe.
     pub unsubscribed_at: Option<i64>,
@@ -86,7 +91,7 @@ pub struct AttemptRow {
     pub http_status: Option<u16>,
     pub error: Option<String>,
     pub provider: Option<String>,
-    /// False for a dialogue that has not come to the step at which a mail is taken.
+    /// False for an SMTP session that ended before the step at which the server can accept the mail.
     pub was_offered: bool,
 }
 
@@ -105,7 +110,7 @@ pub struct EventRow {
     pub at: i64,
 }
 
-/// One event from the provider. `news` is the event type.
+/// One event that the provider reported, such as a delivery or a bounce.
 #[derive(Clone, Debug)]
 #[allow(
     missing_docs,
@@ -173,7 +178,8 @@ impl StoryRead {
     }
 }
 
-/// The row whose state this row's id has. Only a mail that was sent again costs a read.
+/// Returns the row whose state is reported for this mail: its replacement if `state_of` names one, and otherwise the
+/// row itself, without a query.
 pub async fn in_its_place(database: &impl Database, row: &IntentRow) -> Result<IntentRow, DatabaseError> {
     match &row.state_of {
         Some(id) => read_first(database, intent_of(id)).await?.ok_or(DatabaseError::Shape),
@@ -191,41 +197,42 @@ pub(in crate::db) fn attempts_of(id: &str) -> Statement {
     query!("operate/attempts", id = id, rows_max = STORY_ROWS_MAX)
 }
 
-/// How the pipeline is doing.
+/// The stored data from which `/health` is computed.
 #[derive(Clone, Debug, Default)]
 #[derive_with(row)]
 pub struct Health {
     /// The schema's version.
     pub schema_version: Option<i64>,
-    /// The oldest program that the schema still serves.
+    /// The lowest schema version that a Worker may be built for and still use this database.
     pub schema_serves_from: Option<i64>,
     /// When the relay last ran (Unix ms).
     pub last_tick_at: Option<i64>,
-    /// What the queue last refused with, while a mail that is due waits for it; a code of ours.
+    /// The code of the queue's last error, if a due mail is still waiting to be queued.
     pub broker_error: Option<String>,
-    /// Since when the longest-waiting mail has been owed (Unix ms).
+    /// When the longest-waiting mail became due (Unix ms).
     pub oldest_due_at: Option<i64>,
-    /// Whether a guard holds a mail of an urgent family. Quiet hours are no guard.
+    /// Whether an urgent mail is held back, for example by a pause or a limit. Quiet hours do not count.
     pub holds_urgent_mail: bool,
-    /// When the longest-waiting bulk mail became due for admission (Unix ms).
+    /// When the oldest bulk mail that is not yet queued became due (Unix ms). Bulk mails are queued gradually.
     pub bulk_due_at: Option<i64>,
-    /// Bulk rows that wait for their admission, counted up to 1000.
+    /// Bulk mails that wait to be queued, counted up to 1000.
     pub bulk_waiting: i64,
-    /// Why nothing is sent at the moment; a code of ours.
+    /// The reason code, if all sending is paused.
     pub pause_reason: Option<String>,
-    /// Until when (Unix ms).
+    /// When that pause ends (Unix ms).
     pub pause_until: Option<i64>,
-    /// Alarms that `ALARM_URL` did not take.
+    /// The number of alarms whose post to `ALARM_URL` failed.
     pub alarms_unheard: i64,
-    /// When the letter was written that has waited in the letterbox the longest (Unix ms, by the app's clock).
+    /// When the oldest unprocessed row of the letterbox, where apps insert mail requests, was written (Unix ms, by the
+    /// app's clock).
     pub letterbox_at: Option<i64>,
-    /// Inputs that wait for a person, counted up to 1000.
+    /// Unreadable inputs that wait for an operator, counted up to 1000.
     pub quarantined: i64,
     /// Unresolved mails with an unknown outcome, counted up to 1000.
     pub unknown: i64,
 }
 
-/// Reads the pipeline's health and all pauses, from indexes and single rows only.
+/// Reads the health data and all pauses, from indexes and single rows only. `urgent` names the urgent mail families.
 pub async fn health(
     database: &impl Database,
     urgent: &[&str],

@@ -1,4 +1,4 @@
-//! Mails as a person looks for them: those that are owed, those that went out, and those that did not arrive.
+//! The paginated lists behind `GET /v1/mails`: waiting mails, sent mails, and mails that did not reach their recipient.
 
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
@@ -6,12 +6,12 @@ use crate::mail::reach::Reach;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Which mails are meant.
+/// The list to read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Which {
-    /// Open mails, in the order in which the relay looks at them.
+    /// Unfinished mails, in the order in which they are due to be queued.
     Waiting,
-    /// The provider took them. The newest first.
+    /// Mails that the provider accepted, newest first.
     Sent,
     /// Mails that ended without reaching the recipient: refused, bounced, suppressed or expired. The newest first.
     Unreached,
@@ -33,11 +33,11 @@ pub struct ListedMail {
     pub waits_until: Option<i64>,
     /// When it went out, or ended otherwise (Unix ms).
     pub settled_at: Option<i64>,
-    /// Its place in the list, with `seq`.
+    /// The value by which the list is sorted. Together with `seq` it forms the cursor.
     pub place: i64,
 }
 
-/// One mail of a recipient.
+/// An entry in the list of one recipient's latest mails.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
@@ -46,6 +46,7 @@ pub struct Latest {
     pub family: String,
     pub cause: String,
     pub created_at: i64,
+    /// The mail's outcome for each of its recipients.
     pub reach: Reach,
 }
 
@@ -57,20 +58,20 @@ pub const fn beginning(which: Which) -> (i64, i64) {
     }
 }
 
-/// Which mails of a list are meant.
+/// Optional filters for a list.
 #[derive(Clone, Copy, Debug)]
 pub struct Of<'a> {
-    /// Of this family alone.
+    /// Only mails of this family (kind of mail).
     pub family: Option<&'a str>,
     /// For waiting mails: only those with this cause or last error.
     pub cause: Option<&'a str>,
-    /// Settled at or after this time alone.
+    /// Only mails that finished at or after this time.
     pub from: Option<Millis>,
-    /// Settled at or before this time alone.
+    /// Only mails that finished at or before this time.
     pub until: Option<Millis>,
 }
 
-/// Lists mails after the cursor. The period does not apply to waiting mails, which are not settled.
+/// Lists mails after the cursor. `from` and `until` are ignored for waiting mails, which have not finished.
 pub async fn mails(
     database: &impl Database,
     which: Which,

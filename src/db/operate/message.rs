@@ -1,4 +1,5 @@
-//! Reads all that is known of one mail: its course, and after a line in the operator log its letter.
+//! Reads one mail in full for an operator: its timeline, content and attachments. Content and attachments are personal
+//! data, so the transaction that reads them also records the access in the operator log.
 
 use super::inspect::{STORY_ROWS_MAX, Story, StoryRead};
 use super::operator_log::Attribution;
@@ -10,7 +11,7 @@ use crate::mail::reach::Reach;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
-/// A mail with its letter. It has no `Debug`, because it is personal data.
+/// A mail with its content, to be shown or sent again. It has no `Debug`, because it is personal data.
 #[allow(missing_docs, reason = "the fields are the columns of the outbox")]
 #[derive_with(row)]
 pub struct Original {
@@ -27,12 +28,12 @@ pub struct Original {
     pub not_before: Option<i64>,
     pub not_after: Option<i64>,
     pub content_bytes: usize,
-    /// The letter as it is stored, unless it is gone.
+    /// The stored content; `None` once it has been deleted.
     pub content: Option<String>,
 }
 
 impl Original {
-    /// The part from which the mail is shown.
+    /// Keeps the fields that are needed to render the mail.
     pub fn into_stored(self) -> StoredMail {
         StoredMail {
             id: self.id,
@@ -46,7 +47,7 @@ impl Original {
     }
 }
 
-/// A mail as which another was sent again.
+/// A new mail that was created when an operator sent the original again.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the fields are the columns of the outbox")]
 #[derive_with(row)]
@@ -57,7 +58,7 @@ pub struct CopyRow {
     pub recipient_hash: String,
     pub idempotency_key: String,
     pub created_at: i64,
-    /// How many it has beside its first; `None` if the original has only one.
+    /// The copy's number of recipients minus one; `None` if the original has a single recipient.
     pub further_recipients: Option<i64>,
 }
 
@@ -74,7 +75,8 @@ pub struct FileRow {
 }
 
 impl FileRow {
-    /// Its size, unless the provider fetches it. Four characters of base64 are three bytes.
+    /// The size in bytes; `None` if the provider fetches the file from a URL. Where SQL could not measure it, it is
+    /// computed from the base64 text.
     pub fn bytes(&self) -> Option<i64> {
         let base64 = self.long_content.as_deref().map(|json| json.trim_matches(['"', '=']));
         let bytes = base64.map(|text| az::saturating_cast(text.len().saturating_mul(3) / 4));
@@ -82,7 +84,8 @@ impl FileRow {
     }
 }
 
-/// The words of a provider or a mail server about a mail. It has no `Debug`, because it is personal data.
+/// A provider's or mail server's own message about a mail, such as a bounce reason. It has no `Debug`, because it is
+/// personal data.
 #[allow(missing_docs, reason = "the fields are the columns of operate/reports")]
 #[derive_with(row)]
 pub struct ReportRow {
@@ -96,7 +99,7 @@ pub struct ReportRow {
 /// The most reports that are shown of one mail: one for each of its recipients.
 const REPORTS_MAX: i64 = 50;
 
-/// An event for the app, and how far the webhook has come with it.
+/// An event that is reported to the app, with the state of its webhook delivery.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the fields are the columns of operate/app_events")]
 #[derive_with(row)]
@@ -110,16 +113,16 @@ pub struct AppEventRow {
     pub last_error: Option<String>,
 }
 
-/// All that happened to a mail, without personal data.
+/// The data for a mail's timeline, without personal data.
 #[derive(Clone, Debug)]
 pub struct Course {
-    /// Its row, attempts, changes of state and receipts.
+    /// Its row, attempts, state changes and provider events.
     pub story: Story,
     /// The events for the app, the newest first.
     pub app_events: Vec<AppEventRow>,
-    /// The mails as which it was sent again.
+    /// The copies created by sending it again.
     pub copies: Vec<CopyRow>,
-    /// What is known of each recipient.
+    /// The outcome for each recipient.
     pub reach: Reach,
 }
 
@@ -147,17 +150,17 @@ impl CourseRead {
     }
 }
 
-/// Reads a mail's course; `None` if there is no such mail.
+/// Reads the data for a mail's timeline; `None` if there is no such mail.
 pub async fn course(database: &impl Database, id: &str) -> Result<Option<Course>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let course = CourseRead::add(&mut transaction, id);
     course.read(&transaction.run(database).await?)
 }
 
-/// A mail with its files, the reports about it (the newest first), and its course.
+/// A mail with its files, the provider's messages about it (newest first), and its timeline data.
 pub type Message = (Original, Vec<FileRow>, Vec<ReportRow>, Course);
 
-/// Logs the access if there is a letter to show, and reads the mail; `None` if there is no such mail.
+/// Reads a mail, and logs the access if its content is still stored. Returns `None` if there is no such mail.
 pub async fn message(
     database: &impl Database,
     id: &str,

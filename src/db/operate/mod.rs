@@ -1,4 +1,4 @@
-//! What operators read and change.
+//! The database transactions behind the operators' API, whose handlers are in `src/operate/`.
 
 pub mod cancel;
 pub mod discard;

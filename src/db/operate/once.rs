@@ -1,15 +1,19 @@
-//! Things that happen once: operations with an id chosen by their caller, and the end of a dashboard session.
+//! Stores single-use ids. They make an operator's request idempotent: a second request with the same id (`orderId`) is
+//! refused. The same table marks dashboard sessions as signed out.
 
 use crate::db::guard::SCHEMA;
 use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Repeat, Rows, Transaction};
 
-/// Refuses an operation whose id is known.
+/// Aborts the transaction if its operation id has been used before.
 pub const OPERATION_ID: Guard = Guard("operation_id");
 
-/// Runs an operation's transaction at most once under this id, and returns the results of the operation's own statements. If the
-/// operation changes nothing, its id is forgotten, so that a repetition is evaluated anew and is not told that it was carried out.
+/// Runs an operation's transaction at most once under this id, and returns the results of the operation's own
+/// statements.
+///
+/// Two statements are added. The first inserts the id. The last deletes it again if the operation changed nothing, so
+/// that a repetition is evaluated afresh instead of being reported as already done.
 ///
 /// # Errors
 /// [`DatabaseError`]. The second time, the guard [`OPERATION_ID`] refuses the whole transaction.
@@ -27,7 +31,7 @@ pub async fn run_once(
         query!("operate/operation_once", id = id, now = now).named(OPERATION_ID),
     );
     statements.push(query!("operate/forget_operation", id = id));
-    // A second run would find the id that the first one wrote.
+    // An automatic retry would be refused because of the id that its own first attempt wrote.
     transaction.repeat = Repeat::Never;
     let mut results = database.run(transaction).await?;
     results.pop();
@@ -37,7 +41,7 @@ pub async fn run_once(
     Ok(results)
 }
 
-/// Records that this id is over. Repeatable.
+/// Marks an id as used. Safe to retry.
 pub async fn end(database: &impl Database, id: &str, now: Millis) -> Result<(), DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("operate/end_once", id = id, now = now));
@@ -45,7 +49,7 @@ pub async fn end(database: &impl Database, id: &str, now: Millis) -> Result<(), 
     Ok(())
 }
 
-/// Whether [`end`] has recorded this id.
+/// Whether this id has been marked as used.
 pub async fn is_over(database: &impl Database, id: &str) -> Result<bool, DatabaseError> {
     Ok(read_first::<()>(database, query!("operate/is_over", id = id))
         .await?

@@ -1,4 +1,7 @@
-//! The operator log: a line for each operation, written in the operation's own transaction.
+//! The operator log: the audit trail of operators' actions. Each line is written in the same transaction as the action.
+//!
+//! The log is a hash chain, which makes tampering detectable. Lines are inserted without a hash. The relay, which runs
+//! every minute (one *tick*), then *links* each new line by storing the hash of that line and the previous hash.
 
 use libsql::Value;
 
@@ -37,8 +40,8 @@ pub struct Attribution<'a> {
 /// The longest note; the column refuses a longer one.
 pub const NOTE_CHARS_MAX: usize = 1_000;
 
-/// Logs an operation on a mail. It runs after the operation's change. `subject` is an id or a hash of ours, and
-/// `result` is a code.
+/// The statement that logs an operation. It must run after the operation's change. `subject` is an id or a hash, never
+/// personal data, and `result` is a code.
 pub(in crate::db) fn line(by: &Attribution<'_>, action: &'static str, subject: &str, result: &str) -> Statement {
     query!(
         "operate/line",
@@ -59,7 +62,7 @@ const LINKS_MAX: i64 = 1_000;
 pub struct Linked {
     /// The line.
     pub line: Line,
-    /// The chain after it; `None` until the relay has linked it.
+    /// The line's hash in the chain; `None` until the relay has linked it.
     pub chain: Option<String>,
 }
 
@@ -77,8 +80,7 @@ pub(in crate::db) fn unlinked() -> Statement {
     query!("operate/unlinked_lines", rows_max = LINKS_MAX)
 }
 
-/// Adds these lines to the hash chain. Repeatable, and harmless if two ticks do it, because both compute the same
-/// hashes.
+/// Adds these lines to the hash chain. Retries and concurrent ticks are harmless, because they compute the same hashes.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick links them.
@@ -125,7 +127,7 @@ pub const VIEWS: &[&str] = &[
     "recipient_revealed",
 ];
 
-/// Lists lines of the log, `without` those of some actions.
+/// Lists lines of the log, leaving out the actions in `without`.
 pub async fn lines(
     database: &impl Database,
     start: Start,

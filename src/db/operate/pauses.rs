@@ -1,10 +1,14 @@
-//! Pauses stop sending for a while. A fault pauses everything, the families that it affects, or its provider; an operator
-//! pauses everything or one family. `pipeline/consume/breaker/` says how a pause that has run out is probed.
+//! Lists, sets and lifts pauses, which stop sending for a while.
 //!
-//! Mails that a pause holds back, including those that met its fault, have the cause `paused` and sleep until the pause
-//! should end. A pause may end earlier, so each tick and each transaction that can end one wakes the mails that no
-//! pause holds back any more (`wake`). Waking depends neither on the time that a mail was given, nor on the mails that
-//! still have to wait.
+//! A pause has a *scope*: all mail (`*`), one family (kind of mail), or one provider. Operators pause all mail or a
+//! family. The circuit breaker (`pipeline/consume/breaker/`) pauses any scope after a fault. When a pause expires, a
+//! trial call (the *probe*) goes first to test whether sending works. A scope has one active pause; shorter ones are
+//! stored *behind* it, and take over when it is lifted.
+//!
+//! Mails held back by a pause, including those whose failure caused it, get the cause `paused` and are rescheduled for
+//! its planned end. A pause can end earlier, so each transaction that can end one, and each tick of the job that runs
+//! every minute, *wakes* the mails that are no longer paused by making them due. Waking depends neither on a mail's
+//! scheduled time nor on other mails that must still wait.
 
 use core::time::Duration;
 
@@ -21,10 +25,11 @@ use crate::mail::time::Millis;
 use crate::mail::wait::{Ends, Wait};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// The most mails that one transaction wakes; each costs an update and an event. The next tick wakes the next ones, and
-/// no pace that we know sends as many in a minute.
+/// The most mails that one transaction wakes; each costs an update and an event. The next tick continues, and usual
+/// rate limits allow fewer mails a minute anyway.
 pub const WAKE_ROWS_MAX: i64 = 1_000;
-/// The mails that are woken to probe a quota. One would do, but it may have been canceled or suppressed.
+/// How many mails are woken to test whether the provider's quota is available again. One would do, but it may have been
+/// canceled or suppressed.
 const PROBE_ROWS_MAX: i64 = 3;
 
 /// The length of a pause that only an operator ends.
@@ -34,13 +39,13 @@ pub(in crate::db) const UNTIL_LIFTED: Duration = Duration::from_secs(3_650 * 86_
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Pause {
-    /// `*` for everything, or a family.
+    /// `*` for all mail, a family's name, or `provider:NAME`.
     pub scope: String,
-    /// Why; a code of ours.
+    /// The reason code.
     pub reason: String,
     /// When it runs out, or when its probe's response is overdue (Unix ms).
     pub until: i64,
-    /// How often in a row it was renewed; 0 where it was lifted, and no call has failed since.
+    /// How many times in a row the pause was renewed; 0 if it was lifted and no call has failed since.
     pub strikes: i64,
     /// `system` or `operator`.
     pub set_by: String,
@@ -54,8 +59,8 @@ pub struct Pause {
     pub behind: bool,
 }
 
-/// Lists all pauses. At most one is in force for each family and one for everything, with at most one for each reason
-/// waiting behind it. An expired pause is listed until a probe has lifted it.
+/// Lists all pauses. Each scope has at most one active pause, and at most one for each reason behind it. An expired
+/// pause is listed until a probe has succeeded.
 pub async fn list(database: &impl Database) -> Result<Vec<Pause>, DatabaseError> {
     read_all(database, all()).await
 }
@@ -72,8 +77,10 @@ pub(in crate::db) fn all() -> Statement {
     query!("operate/list_pauses")
 }
 
-/// Pauses a scope until then. A longer pause that is in force stays, and this one waits behind it, so each reason holds
-/// until it is lifted itself. Returns the pause, and how many claimed mails may still go out, counted up to a thousand.
+/// Pauses a scope. Returns the active pause, and how many mails are already being sent and may still go out (counted up
+/// to 1000).
+///
+/// If a longer pause is active, the new one is stored behind it, so that each reason has to be lifted separately.
 pub async fn set(
     database: &impl Database,
     scope: &str,
@@ -92,7 +99,7 @@ pub async fn set(
         note = by.note,
         selection = by.selection
     ));
-    // A partial pause makes way, because it would let mails pass.
+    // First remove a partial pause (one that stops only bulk mails and retries), because it would let other mails pass.
     transaction.add(query!("consume/lift_pauses", scopes = json(&[scope]), token = ""));
     transaction.add(query!(
         "operate/stand_behind",
@@ -115,7 +122,7 @@ pub async fn set(
     Ok((results.one(&pause)?, results.first(&under_way)?.unwrap_or(0)))
 }
 
-/// Removes waiting pauses that have expired, or that have the reason of the pause in force.
+/// Deletes the pauses behind the active one that have expired or have the same reason.
 fn in_front(scope: &str, now: Millis) -> Statement {
     query!("operate/pause_in_front", scope = scope, now = now)
 }
@@ -129,15 +136,16 @@ fn one(scope: &str) -> Statement {
 pub struct Lifted {
     /// The pause as it stands now; `None` if there is none.
     pub pause: Option<Pause>,
-    /// Rows that it woke.
+    /// The number of mails woken.
     pub woken: usize,
     /// Mails that only this pause held back and that are still to be woken, counted up to a thousand.
     pub remaining: i64,
 }
 
-/// Lifts a pause. It expires now, so a probe goes first, and the mails that it held back become due, a page with each
-/// lift and each tick. A probe in flight does not count any more. If an operator has paused the scope for another
-/// reason too, that pause takes over and no mail is woken.
+/// Lifts a pause by making it expire now, so a new probe goes first; the result of a probe in flight is ignored.
+///
+/// Up to `WAKE_ROWS_MAX` mails are woken, and later ticks or lifts wake the rest. If another pause is stored behind
+/// this one, it takes over and no mail is woken.
 pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -> Result<Lifted, DatabaseError> {
     let now = by.now;
     let mut transaction = TransactionBuilder::write();
@@ -185,7 +193,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
 /// Wakes mails that no pause holds back any more, the most urgent families first. With `lifted`, the scope that an
 /// operator has lifted in this transaction, only mails of that scope are woken.
 ///
-/// Repeatable: a second run finds the next ones.
+/// Safe to retry: a second run wakes the next mails.
 pub(in crate::db) fn wake(lifted: Option<&str>, now: Millis) -> Statement {
     query!(
         "operate/wake",
@@ -196,7 +204,7 @@ pub(in crate::db) fn wake(lifted: Option<&str>, now: Millis) -> Statement {
     )
 }
 
-/// Wakes the mails that wait for a provider, once the pause of this scope has ended. Repeatable, as [`wake`] is.
+/// Wakes the mails that wait for a provider, once the pause of this scope has ended. Safe to retry, like [`wake`].
 pub(in crate::db) fn wake_for_provider(scope: &str, now: Millis) -> Statement {
     query!(
         "operate/wake_for_provider",

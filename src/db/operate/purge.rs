@@ -1,4 +1,4 @@
-//! Cancels many mails at once.
+//! The queries behind `sealpost purge`, with which an operator cancels all unsent mails that match a filter.
 
 use az::SaturatingAs;
 use serde::{Deserialize, Serialize};
@@ -12,39 +12,39 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Which rows a purge may take.
+/// The states of the mails to cancel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Scope {
-    /// What waits, in the database or in the queue.
+    /// Mails that wait to be sent, whether or not they are already queued.
     #[default]
     Pending,
-    /// Dead letters.
+    /// Dead letters: mails that were given up until an operator acts.
     Dead,
     /// Both.
     All,
 }
 
-/// Which rows are meant. What may be in flight, or may have gone out, is never among them.
+/// Selects the mails to cancel. A mail that may be in flight, or may have gone out, is never selected.
 #[derive(Clone, Copy, Debug)]
 pub struct Purge<'a> {
     /// In these states.
     pub scope: Scope,
-    /// Of this family alone.
+    /// Only mails of this family (kind of mail).
     pub family: Option<&'a str>,
-    /// Of the app with these names alone.
+    /// Only mails of one app, given by all the names under which its mails are stored.
     pub app: Option<&'a [String]>,
-    /// Of the dead letters those of this class alone.
+    /// Only dead letters of this class.
     pub class: Option<DeadClass>,
-    /// Recorded at or after this time alone.
+    /// Only mails recorded at or after this time.
     pub recorded_from: Option<Millis>,
-    /// Recorded at or before this time alone.
+    /// Only mails recorded at or before this time.
     pub recorded_until: Option<Millis>,
-    /// At most so many: of what waits those that are due first, of dead letters the oldest.
+    /// The maximum number of mails. Waiting mails are chosen by due time, and dead letters by age.
     pub rows_max: i64,
 }
 
-/// Mails of one family that were in one state.
+/// The canceled mails of one family and previous state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct PurgedGroup {
@@ -56,18 +56,18 @@ pub struct PurgedGroup {
     pub count: i64,
 }
 
-/// What a purge came to.
+/// The result of a purge.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Purged {
-    /// The rows that it took.
+    /// The ids of the canceled mails.
     pub ids: Vec<String>,
-    /// What they were.
+    /// Their numbers by family and previous state.
     pub kinds: Vec<PurgedGroup>,
-    /// Rows that match and are still there, counted up to [`COUNT_MAX`].
+    /// Matching mails that are left for another purge, counted up to [`COUNT_MAX`].
     pub remaining: i64,
-    /// How many of those and of the purged ones were scheduled for later.
+    /// How many of the canceled and remaining mails were scheduled for later.
     pub scheduled: i64,
-    /// Open mails of the same selection that it may not cancel, counted up to [`COUNT_MAX`]. They go on.
+    /// Matching mails that were skipped because they may be in flight or sent, counted up to [`COUNT_MAX`].
     pub passed_over: i64,
 }
 

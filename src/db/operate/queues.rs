@@ -1,4 +1,5 @@
-//! Dead letters, as an operator asks for them.
+//! Lists and retries dead letters: mails that could not be sent, and wait for an operator to fix the cause. The same
+//! retry also restores mails that failed or were purged (canceled in bulk).
 
 use serde::{Deserialize, Serialize};
 
@@ -13,14 +14,14 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Whose fault a dead letter is. The words are those of the database column.
+/// The kind of fault that made a mail a dead letter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum DeadClass {
     /// The fault is in the pipeline, and the operator has to fix it.
     Pipeline,
-    /// The provider declined this mail until its tries were used up.
+    /// The provider declined this mail until its attempts were used up.
     Recipient,
 }
 
@@ -45,12 +46,12 @@ impl DeadClass {
 
 words!(DeadClass);
 
-/// Which dead letters are meant.
+/// Optional filters for dead letters.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Filter<'a> {
-    /// Of this class alone.
+    /// Only this class.
     pub class: Option<DeadClass>,
-    /// Of this family alone.
+    /// Only this family (kind of mail).
     pub family: Option<&'a str>,
 }
 
@@ -92,7 +93,7 @@ pub async fn dead_letters(
     .await
 }
 
-/// A dead letter that a retry by class and family would take.
+/// A dead letter selected for a retry by a filter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Chosen {
@@ -100,7 +101,7 @@ pub struct Chosen {
     pub id: String,
     /// Its number.
     pub seq: i64,
-    /// Whether it would become a dead letter again, because nothing that made it one has changed.
+    /// Whether a retry is pointless, because the cause of the failure is unchanged.
     pub is_unsendable: bool,
 }
 
@@ -126,14 +127,14 @@ pub async fn next_dead(
     read_all(database, next).await
 }
 
-/// Which purged or failed mails are meant.
+/// Selects purged or failed mails to retry.
 #[derive(Clone, Copy, Debug)]
 pub struct Ended<'a> {
     /// `Canceled` for the purged ones, or `Failed`.
     pub status: Status,
-    /// Of this family alone.
+    /// Only this family.
     pub family: Option<&'a str>,
-    /// Of the app with these names alone.
+    /// Only mails of one app, given by all the names under which its mails are stored.
     pub app: Option<&'a [String]>,
     /// Recorded from and until these times.
     pub recorded: (Option<Millis>, Option<Millis>),
@@ -141,7 +142,7 @@ pub struct Ended<'a> {
     pub ended: (Option<Millis>, Option<Millis>),
 }
 
-/// One of those mails.
+/// A purged or failed mail that matches the selection.
 #[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct EndedMail {
@@ -149,7 +150,7 @@ pub struct EndedMail {
     pub id: String,
     /// Its number.
     pub seq: i64,
-    /// Why it cannot be brought back.
+    /// The reason code, if the mail must not be retried.
     pub stays: Option<String>,
 }
 
@@ -180,18 +181,19 @@ pub async fn id_of(database: &impl Database, seq: i64) -> Result<Option<String>,
     read_first(database, query!("operate/id_of", seq = seq)).await
 }
 
-/// What becomes of a mail that an operator wants retried.
+/// The decision about one mail that an operator wants to retry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Retried {
     /// The mail.
     pub id: String,
     /// Its number.
     pub seq: i64,
-    /// A code of ours: `retried`, `suppressed`, `expired`, `canceled`, `still_unreadable`, `stays` or `not_dead`.
+    /// One of `retried`, `suppressed`, `expired`, `canceled`, `still_unreadable`, `stays` (left unchanged) or
+    /// `not_dead`.
     pub result: &'static str,
-    /// Why, as a cause; for `not_dead` the state.
+    /// The reason code, or the mail's current state if the result is `not_dead`.
     pub why: &'static str,
-    /// The state that the decision holds for.
+    /// The expected state. The decision is written only if the mail is still in it.
     pub was: Status,
     /// Its next state; `None` if it stays as it is.
     pub status: Option<Status>,

@@ -1,4 +1,5 @@
-//! Shows an operator who mails are for, and logs that.
+//! Reads mails' content so that an operator can see recipients and subjects. These are personal data, so the same
+//! transaction records the access in the operator log.
 
 use super::operator_log::Attribution;
 use crate::db::query::json;
@@ -7,10 +8,11 @@ use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::TransactionBuilder;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// A list reads the template data of letters up to this size, in bytes, so that a hundred of them stay below 4 MB.
+/// A list loads a mail's template data only up to this size, so that a hundred mails stay below 4 MB.
 pub(super) const LISTED_DATA_BYTES_MAX: i64 = 40_000;
 
-/// Returns the mail with its letter. If the letter is gone or there is no such mail, it returns `None` and logs nothing.
+/// Returns the mail with its content. If the content is deleted or there is no such mail, it returns `None` and logs
+/// nothing.
 pub async fn reveal(
     database: &impl Database,
     id: &str,
@@ -22,7 +24,7 @@ pub async fn reveal(
     transaction.run(database).await?.first(&content)
 }
 
-/// Logs this action, if the mail has a letter.
+/// The statement that logs this action, if the mail's content is still stored.
 pub(super) fn reveal_line(action: &'static str, id: &str, by: &Attribution<'_>) -> Statement {
     query!(
         "operate/reveal_line",
@@ -34,7 +36,7 @@ pub(super) fn reveal_line(action: &'static str, id: &str, by: &Attribution<'_>) 
     )
 }
 
-/// A mail with as much of its letter as a list needs. It has no `Debug`, because it is personal data.
+/// A mail with as much of its content as a list needs. It has no `Debug`, because it is personal data.
 #[allow(missing_docs, reason = "the fields are the columns of operate/reveal_mails")]
 #[derive_with(row)]
 pub struct ListedContent {
@@ -43,7 +45,7 @@ pub struct ListedContent {
     pub is_cut: Option<bool>,
 }
 
-/// Returns those of the mails that exist, and logs one line if any has a letter.
+/// Returns the requested mails that exist, and logs one line if any of them still has content.
 pub async fn reveal_mails(
     database: &impl Database,
     ids: &[String],

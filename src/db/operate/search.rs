@@ -1,4 +1,5 @@
-//! Finds mails by what a person knows of them, or lists the newest.
+//! The queries behind `sealpost search`: they find mails by an exact address, id or deduplication key, or list the
+//! newest mails.
 
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -7,7 +8,8 @@ use crate::mail::reach::Reach;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Mails that one page of the newest looks through. No index knows the filters, because each would cost every mail a row.
+/// How many mails one page scans at most. The filters have no indexes, because each index would add a write to every
+/// mail.
 pub(super) const WINDOW_ROWS: i64 = 100_000;
 
 /// One mail.
@@ -22,18 +24,18 @@ pub struct FoundRow {
     pub created_at: i64,
     pub settled_at: Option<i64>,
     pub resend_of: Option<String>,
-    /// A list of the newest mails reads only its status and delivery.
+    /// The outcome for each recipient. `newest` fills in only the overall status and delivery.
     pub reach: Reach,
 }
 
-/// Which mails a page has.
+/// The filters and the position of one page.
 #[derive(Clone, Copy, Debug)]
 pub struct Filter<'a> {
-    /// Of this family alone.
+    /// Only this family (kind of mail).
     pub family: Option<&'a str>,
-    /// Of the app with these names alone.
+    /// Only mails of one app, given by all the names under which its mails are stored.
     pub apps: Option<&'a [String]>,
-    /// In this one of `STATES` alone.
+    /// Only mails in this state, which is one of `STATES`.
     pub state: Option<&'a str>,
     /// Recorded at or after this time.
     pub from: Millis,
@@ -41,28 +43,28 @@ pub struct Filter<'a> {
     pub until: Millis,
     /// With a lower `seq` than this.
     pub before: i64,
-    /// So many at most.
+    /// The maximum number of mails.
     pub rows_max: i64,
 }
 
-/// All that a text may stand for.
+/// Every interpretation of the operator's search text. A mail is found if it matches any of them.
 #[derive(Clone, Debug)]
 pub struct Sought<'a> {
-    /// Our ids.
+    /// The Sealpost mail ids in the text.
     pub ids: &'a [String],
     /// The text in each form in which it may be the provider's id.
     pub texts: &'a [String],
-    /// The families whose mails a key may find, as JSON.
+    /// The families that may be searched by key, as JSON.
     pub readable: &'a str,
     /// The providers whose id it may be.
     pub providers: Vec<&'static str>,
-    /// A recipient.
+    /// The recipient's hash, if the text is an address or such a hash.
     pub recipient_hash: Option<&'a str>,
-    /// Business keys.
+    /// The hashed deduplication keys that the text could stand for.
     pub keys: Vec<String>,
 }
 
-/// The mails that are sought, the newest first.
+/// Returns the matching mails, newest first.
 pub async fn find(
     database: &impl Database,
     sought: &Sought<'_>,
@@ -87,7 +89,8 @@ pub async fn find(
     read_all(database, statement).await
 }
 
-/// The newest mails, and the cursor behind all that were looked through, unless those were the last.
+/// Returns the newest matching mails, and the cursor at the end of the scanned range. The cursor is `None` if there are
+/// no older mails.
 pub async fn newest(
     database: &impl Database,
     filter: Filter<'_>,

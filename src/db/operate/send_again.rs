@@ -1,4 +1,7 @@
-//! Records a mail that repeats another, with the intake's own statements.
+//! The queries behind `sealpost send-again`, which records a copy of a finished mail as a new mail.
+//!
+//! The handler reads and checks the original first. The write therefore has *guards*: statements that abort the
+//! transaction if a precondition does not hold. The copy is inserted by the same statements as an app's mail.
 
 use super::message::{CopyRow, Original};
 use super::operator_log::{Attribution, line};
@@ -8,17 +11,17 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError, Guard};
 
-/// Refuses the copy of a letter that was erased since it was read. A letter and its files go together, so it also keeps the copy
-/// from naming an object that the sweep may take.
+/// Aborts if the original's content was erased since it was read. Content and attachments are erased together, so the
+/// copy also cannot refer to a file in R2 that is about to be deleted.
 pub const CONTENT_THERE: Guard = Guard("letter_there");
-/// Refuses a mail to somebody who is suppressed.
+/// Aborts if the recipient is on the suppression list.
 pub const NOT_SUPPRESSED: Guard = Guard("not_suppressed");
-/// Refuses the copy of a mail whose state has changed since it was read.
+/// Aborts if the original's state has changed since it was read.
 pub const AS_IT_WAS_READ: Guard = Guard("as_it_was_read");
-/// Refuses a second copy of a dead letter for the same person.
+/// Aborts if the original is a dead letter (a mail that was given up) and this recipient already has a copy.
 pub const ONE_COPY_EACH: Guard = Guard("one_copy_each");
 
-/// Reads a mail with its letter, and the mails as which it was sent again; `None` if there is no such mail.
+/// Reads a mail with its content and its existing copies; `None` if there is no such mail.
 pub async fn original(database: &impl Database, id: &str) -> Result<Option<(Original, Vec<CopyRow>)>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let original = transaction.fetch(query!("operate/original", id = id));
@@ -27,8 +30,10 @@ pub async fn original(database: &impl Database, id: &str) -> Result<Option<(Orig
     Ok(results.first(&original)?.zip(Some(results.all(&copies)?)))
 }
 
-/// Records the new mail with the files of the mail `id`, which was read in this state, and logs it with this result. A dead
-/// letter ends in the same transaction, so that only its copy can go out.
+/// Records `new` as a copy of the mail `id`, with the same attachments, and writes `result` to the operator log.
+///
+/// `status` is the state in which the original was read. A dead letter is canceled in the same transaction, so that
+/// only its copy can go out.
 ///
 /// # Errors
 /// [`DatabaseError`], also where one of the guards above refuses.
@@ -60,7 +65,7 @@ pub async fn record_copy(
     if status == Status::DeadLetter {
         transaction.add(query!("operate/replace_dead", id = id, now = by.now));
     }
-    // A later revision must repeat the codes that go out with the copy.
+    // Link the copy to the original's one-time codes, so that a later revision of the mail repeats the same codes.
     transaction.add(query!(
         "provider_events/copy_secrets",
         id = id,

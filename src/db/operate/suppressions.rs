@@ -1,4 +1,7 @@
-//! Operators read, set and lift suppressions. The claim reads the same table.
+//! Lists, sets, imports and lifts suppressions for operators. A suppression blocks mail to one recipient, for one
+//! family (kind of mail) or for all. Each mail is checked against this table before it is sent.
+//!
+//! So that an import can be undone, a row records which imports contributed to it. These entries are its *grounds*.
 
 use super::mails::Latest;
 use super::operator_log::Attribution;
@@ -9,14 +12,14 @@ use crate::mail::facts::Suppression;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// The most changes of one recipient's history that one answer shows: the newest ones.
+/// How many of the newest changes to a recipient's suppressions are returned.
 const HISTORY_ROWS_MAX: i64 = 200;
-/// The most mails of one recipient that one answer shows. Somebody who misses a mail usually means a recent one.
+/// How many of a recipient's newest mails are returned. Somebody who misses a mail usually means a recent one.
 const MAILS_MAX: i64 = 20;
-/// The most grounds that a suppression keeps apart. A list that is imported every night must not grow its rows for ever.
+/// The most grounds that a row tracks separately. Without a limit, a nightly import would grow its rows for ever.
 const GROUNDS_MAX: i64 = 8;
 
-/// One recipient, for one family or for all.
+/// One suppression: a recipient, and a family or `*`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(
     missing_docs,
@@ -40,7 +43,7 @@ impl Entry {
     }
 }
 
-/// One change, as the triggers wrote it down.
+/// One change to a suppression, recorded by a database trigger.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(
     missing_docs,
@@ -68,13 +71,14 @@ pub struct Subject<'a> {
 /// Which suppressions are listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Listed {
-    /// Those that hold now.
+    /// Only active suppressions.
     InForce,
-    /// Also those that have ended.
+    /// Also lifted and expired suppressions.
     All,
 }
 
-/// Lists suppressions, the newest first, after the last one of the previous page. Without its time, they follow by hash.
+/// Lists suppressions, newest first. The cursor is the previous page's last entry: its creation time, recipient and
+/// family. A cursor without a time lists in hash order instead.
 pub async fn list(
     database: &impl Database,
     now: Millis,
@@ -126,8 +130,10 @@ pub async fn look_up(
     Ok((results.all(&entries)?, results.all(&history)?, results.all(&mails)?))
 }
 
-/// Suppresses a recipient, and returns the entry. A suppression that is in force and lasts as long stays with its
-/// reason, so a complaint does not turn into a manual entry that ends tomorrow.
+/// Suppresses a recipient, and returns the entry.
+///
+/// An active suppression that lasts at least as long is kept with its reason, so a complaint cannot turn into a manual
+/// entry that ends tomorrow.
 pub async fn suppress(
     database: &impl Database,
     subject: Subject<'_>,
@@ -164,13 +170,14 @@ pub struct List<'a> {
     pub hashes: &'a [&'a str],
     /// The families; `*` for all.
     pub families: &'a [&'a str],
-    /// The word of the column.
+    /// `bounced`, `complained`, `unsubscribed` or `manual`.
     pub reason: &'static str,
-    /// Whether families with `requested = true` still reach them.
+    /// Whether they still get mail that they requested themselves, such as a password reset (families with `requested =
+    /// true`).
     pub spares_requested: bool,
 }
 
-/// What becomes of the lifts of earlier suppressions.
+/// Whether a recipient whose suppression was lifted is suppressed again (`Undone`) or left alone (`Kept`).
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Lifts {
     Undone,
@@ -213,8 +220,9 @@ pub struct ImportCounts {
     pub lifted: String,
 }
 
-/// Suppresses a list for good. A lift stays, because the list may be older; so a repetition changes nothing.
-/// With an `id`, it can be [taken back](undo_import).
+/// Suppresses a list of recipients permanently. With an `id`, the import can be [undone](undo_import).
+///
+/// Lifted suppressions stay lifted, because the list may be older than the lift. Repeating an import changes nothing.
 pub async fn import(
     database: &impl Database,
     list: List<'_>,
@@ -239,6 +247,7 @@ pub async fn import(
         operator = by.operator,
         note = by.note
     ));
+    // A ground maps "ID REASON" to the columns that this import alone would set: `reason`, `until` and `spares_from`.
     let stops = (list.reason, None::<i64>, list.spares_requested.then_some(0));
     let ground = id.map(|id| serde_json::json!({ format!("{id} {}", list.reason): stops }).to_string());
     if let Some(ground) = ground.as_deref() {
@@ -255,7 +264,7 @@ pub async fn import(
     transaction.run(database).await?.one(&counts)
 }
 
-/// Takes back what an import did to these recipients. Returns for how many it did, and how many are still suppressed.
+/// Undoes an import for these recipients. Returns how many were affected, and how many are still suppressed.
 pub async fn undo_import(
     database: &impl Database,
     hashes: &[&str],
@@ -298,7 +307,7 @@ fn entry_of(subject: Subject<'_>) -> Statement {
 pub enum Lifted {
     /// It is lifted, by this operation or by an earlier one that meant the same suppression.
     Done(Entry),
-    /// The stored suppression is not the one that the operation means. It stays.
+    /// The stored suppression has another `created_at` than the request, and was not lifted.
     Changed,
     /// None is in force.
     NotThere,

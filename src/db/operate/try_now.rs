@@ -1,4 +1,5 @@
-//! Makes mails due that wait for their next try, so that they need not sit out their backoff after an outage.
+//! The transaction behind `sealpost try-now`. It makes mails that wait for a retry due at once, so that they need not
+//! sit out their backoff after an outage.
 
 use super::operator_log::Attribution;
 use super::pauses::WAKE_ROWS_MAX;
@@ -12,12 +13,14 @@ use crate::ports::database::{Database, DatabaseError};
 pub struct Woken {
     /// Mails that are due now.
     pub woken: usize,
-    /// Mails that still wait for their next try, counted up to [`WAKE_ROWS_MAX`].
+    /// Mails that still wait for a retry, counted up to [`WAKE_ROWS_MAX`].
     pub remaining: i64,
 }
 
-/// Makes the mails of this family, those with these ids, or all mails due now. The mails of a batch request become due
-/// together. Pauses, windows and the pace still apply, and no mail loses a try.
+/// Makes waiting mails due now: those of this family (kind of mail), those with these ids, or all.
+///
+/// Mails that share a batch request become due together. Pauses, sending periods and rate limits still apply, and no
+/// mail loses an attempt.
 pub async fn try_now(
     database: &impl Database,
     family: Option<&str>,

@@ -1,4 +1,5 @@
-//! The parking: unreadable input waits here for an operator.
+//! The quarantine (table `parking`): it stores input that Sealpost could not read, such as a malformed queue message or
+//! provider event. An entry is *open* until an operator replays it (has it processed again) or discards it.
 
 use libsql::Value;
 use serde::Serialize;
@@ -14,11 +15,11 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 pub struct UnreadableInput {
     /// SHA-256 of source, reason and whole body, in hex: the same input twice is one entry.
     pub hash: String,
-    /// Where it came from: a code of ours.
+    /// The kind of input, such as `queue`.
     pub source: &'static str,
-    /// Why it was not understood: a code of ours.
+    /// The code of the reason why it could not be read.
     pub reason: &'static str,
-    /// Where it came from more exactly, where that is known: a row's id, an event's id.
+    /// The id of the row or event that it came from, if known.
     pub origin: Option<String>,
     /// The raw body, cut to a limit. May hold personal data.
     pub body: String,
@@ -26,9 +27,9 @@ pub struct UnreadableInput {
     pub body_bytes: usize,
 }
 
-/// Parks these inputs in one statement. An entry that was closed is reopened.
+/// Quarantines these inputs in one statement. An entry that was closed is reopened.
 ///
-/// Repeatable: the counter of sightings may then count one sighting twice, and nothing depends on it.
+/// Safe to retry: an occurrence may then be counted twice, but nothing depends on that count.
 ///
 /// # Errors
 /// [`DatabaseError`]; the input must not be acknowledged then. `SchemaMismatch` if program and schema do not fit: a
@@ -45,15 +46,15 @@ pub async fn quarantine(
     Ok(())
 }
 
-/// An entry's state. The words are those of the database column.
+/// The state of a quarantined input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "ParkingState"))]
 #[serde(rename_all = "snake_case")]
 pub enum State {
-    /// It waits for a person.
+    /// It waits for an operator.
     #[serde(rename = "parked")]
     Quarantined,
-    /// It was understood after all.
+    /// It was processed again, successfully.
     Replayed,
     /// A person has decided that it is not needed.
     Discarded,
@@ -109,7 +110,7 @@ pub struct Entry {
 pub struct Whole {
     /// The entry.
     pub entry: Entry,
-    /// What is kept of the input.
+    /// The stored input, which may be truncated.
     pub body: String,
 }
 
@@ -122,8 +123,8 @@ impl FromRow for Whole {
     }
 }
 
-/// Lists entries after the cursor: open ones by first sighting and hash, closed ones by the time of their closing and
-/// hash.
+/// Lists entries after the cursor, a (time, hash) pair. Open entries are sorted by their first occurrence, and closed
+/// ones by when they were closed.
 pub async fn list(
     database: &impl Database,
     state: State,
@@ -146,7 +147,8 @@ pub async fn list(
     read_all(database, statement).await
 }
 
-/// Reads an entry with its body, and logs that. Apart from a replay, nothing else returns a body.
+/// Reads an entry with its body for display, and records the access in the operator log. Only this and a replay read a
+/// body.
 pub async fn show(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<Option<Whole>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
@@ -171,7 +173,8 @@ pub(in crate::db) fn whole_of(hash: &str) -> Statement {
     query!("operate/quarantined_whole", hash = hash)
 }
 
-/// Logs a replay before it runs, for an entry that its own source closes.
+/// Logs a replay before it runs. It is used for letterbox rows (mail requests that an app inserted by SQL), whose
+/// normal processing closes the entry.
 pub async fn log_replay(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
     let line = query!(
         "operate/quarantine_line",
@@ -188,9 +191,10 @@ pub async fn log_replay(database: &impl Database, hash: &str, by: &Attribution<'
     Ok(())
 }
 
-/// Replays an entry that has turned out to be a queue message for this mail. A waiting mail becomes due for the relay
-/// as soon as its own times allow; a claimed or settled one stays as it is. Returns the entry if the mail exists and
-/// the entry was still open.
+/// Replays an entry that has turned out to be a valid queue message for the mail `outbox_id`.
+///
+/// A waiting mail is queued again as soon as its schedule allows. A mail that is being sent or has finished is not
+/// changed. Returns the entry if the mail exists and the entry was still open.
 pub async fn replay_envelope(
     database: &impl Database,
     hash: &str,
@@ -213,7 +217,7 @@ pub async fn replay_envelope(
     transaction.run(database).await?.first(&entry)
 }
 
-/// Closes an entry whose event has been recorded after all. Returns the entry if it was still open.
+/// Marks an entry as replayed once its provider event has been recorded. Returns the entry if it was still open.
 pub async fn understood(
     database: &impl Database,
     hash: &str,

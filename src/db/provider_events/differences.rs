@@ -1,4 +1,5 @@
-//! The details behind a day's reconciliation.
+//! Lists the individual discrepancies of one day, for `sealpost differences`. The daily reconciliation only counts
+//! them: it checks that every recorded mail still exists, and that every sent mail has a provider event.
 
 use super::reconciliations::DAY_MS;
 use crate::db::operate::mails::ListedMail;
@@ -9,7 +10,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider::without_reports;
 
-/// Rows that were recorded and are not there: the first and the last number of a gap.
+/// A range of sequence numbers whose mails were recorded but are missing from the database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the two ends of the gap")]
 #[derive_with(row)]
@@ -18,7 +19,7 @@ pub struct Gap {
     pub last: i64,
 }
 
-/// An event that belongs to no mail. `news` is the event type.
+/// A provider event that matches no mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
@@ -28,12 +29,12 @@ pub struct Stray {
     pub at: i64,
 }
 
-/// One day's differences; the first entries of each list.
+/// One day's discrepancies. Each list is cut off at `rows_max` entries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Differences {
-    /// Numbers without a row.
+    /// The gaps in the mails' sequence numbers.
     pub missing: Vec<Gap>,
-    /// Mails that were owed by the end of that day, and still are or may be.
+    /// Mails that were due by the end of that day, and are still unsent or have an unknown outcome.
     pub owed: Vec<ListedMail>,
     /// Mails that the provider accepted on that day, and about which no event has arrived.
     pub silent: Vec<ListedMail>,
@@ -41,8 +42,8 @@ pub struct Differences {
     pub strays: Vec<Stray>,
 }
 
-/// Reads a day's differences as they are now, so mails that were settled since its reconciliation are not listed.
-/// `None` if the day was never reconciled.
+/// Reads a day's discrepancies from current data, so mails that have finished since are not listed. Returns `None` if
+/// the day was never reconciled.
 pub async fn differences(
     database: &impl Database,
     day: Millis,

@@ -1,9 +1,11 @@
-//! Records the provider's events and their effects: the mail that they belong to, proof of its acceptance, its
-//! delivery, and suppressions.
+//! Stores the events that a provider reports about mails (delivered, bounced, complained and so on) in the table
+//! `receipts`, and applies their effects. An event is matched to its mail, proves that the provider accepted that mail,
+//! updates its delivery result, and may suppress the recipient.
 //!
-//! The effects are set statements over the receipts that have a mail and are not processed. One transaction stores the
-//! event, writes its effects and marks it as processed. The set is therefore empty between transactions, and no receipt
-//! is marked without its effects.
+//! The statements for the effects apply to all events that have a mail and are not marked as processed. One transaction
+//! stores an event, applies the effects and sets the mark, so no event is marked without its effects, and none is left
+//! half done. An event whose mail cannot be found yet is matched later: when the result of the send is written (the
+//! mail is *settled*), or by the relay, which runs every minute.
 
 use std::sync::OnceLock;
 
@@ -21,10 +23,10 @@ use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// How far back the relay looks for receipts that may have found their row meanwhile, in ms.
+/// For how long the relay keeps trying to match an event to a mail, in ms.
 const WAITED_MS_MAX: i64 = 86_400_000;
-/// How many of the newest receipts without a mail one tick looks at. Those of other programs on the same account never
-/// find one.
+/// How many of the newest unmatched events one run of the relay examines. Events about mails that other programs sent
+/// through the same account never match.
 const WAITING_ROWS_MAX: i64 = 200;
 
 /// An event to record.
@@ -34,25 +36,25 @@ pub struct NewProviderEvent<'a> {
     pub event_id: &'a str,
     /// The event type.
     pub event_type: EventKind,
-    /// Of a bounce: its kind.
+    /// For a bounce: its kind.
     pub bounce: Option<BounceKind>,
-    /// Of a bounce: whether it is known to be no out-of-office reply.
+    /// For a bounce: true if it is certainly a rejection, and not an out-of-office reply.
     pub is_refusal: bool,
     /// When it happened, by the provider's clock.
     pub at: Millis,
-    /// The provider, as rows name it.
+    /// The provider's name.
     pub provider: &'a str,
     /// The account that this program sends through.
     pub provider_scope: &'a str,
     /// The provider's id of the mail.
     pub message_id: &'a str,
-    /// The outbox id that the mail carries.
+    /// Sealpost's id of the mail, if the event carries it as a tag.
     pub tagged_id: Option<&'a str>,
     /// Whom it is about.
     pub about: About<'a>,
-    /// Whether that also holds for a mail with several recipients.
+    /// Whether `about` is reliable even if the mail has several recipients.
     pub is_exact: bool,
-    /// What else the provider says, for the app.
+    /// Further fields of the event, which are passed on to the app.
     pub details: &'a Details,
 }
 
@@ -61,7 +63,7 @@ pub struct NewProviderEvent<'a> {
 pub enum About<'a> {
     /// The recipient with this hash.
     Recipient(&'a str),
-    /// Nobody is named: the one recipient of the row.
+    /// The event names nobody, so it is about the mail's only recipient.
     TheRow,
     /// The event names several recipients and does not say which one is meant. Nobody is suppressed on a guess.
     Unclear,
@@ -73,23 +75,23 @@ pub enum About<'a> {
 pub struct StoredEvent {
     /// Its position among the events of its transaction.
     pub position: usize,
-    /// The row, where there is one.
+    /// The id of the matching mail, if one was found.
     pub outbox_id: Option<String>,
-    /// The row's state now.
+    /// That mail's current state.
     pub status: Option<Status>,
-    /// True if this event proved that the mail was accepted, and nobody had known.
+    /// True if this event is the first proof that the provider accepted the mail.
     pub proved: bool,
-    /// True if it proved a second mail for the row.
+    /// True if the event shows that the mail went out twice.
     pub second_mail: bool,
-    /// True if its message id belongs to another row.
+    /// True if the event's message id belongs to another mail.
     pub conflict: bool,
     /// True if the mail has several recipients, and the event may be about more than one.
     pub recipient_unclear: bool,
-    /// True if it was known already.
+    /// True if the event had been stored before.
     pub known: bool,
 }
 
-/// An event as the statements read it.
+/// An event in the JSON form that the SQL statements read.
 #[derive(Clone, Serialize)]
 struct Listed {
     event_id: String,
@@ -107,13 +109,14 @@ struct Listed {
     is_refusal: bool,
     #[serde(skip)]
     details: Details,
-    /// Whether it goes into the short transaction.
+    /// Whether to use the fast path; see `store_event`.
     #[serde(skip)]
     is_ordinary: bool,
 }
 
 impl Item for Listed {
-    /// Ordinary events change only a delivery, which does not depend on their order.
+    /// Events that share one of these keys are not batched together. An ordinary event conflicts only with its own
+    /// duplicate, because delivery results do not depend on the order of events.
     fn touches(&self) -> Vec<String> {
         let about = [&self.message_id]
             .into_iter()
@@ -136,13 +139,13 @@ impl Item for Listed {
     }
 }
 
-/// Records an event in one transaction: the receipt, what it proves, the delivery, the suppression, and its mark as
-/// processed.
+/// Stores an event and applies all its effects in one transaction.
 ///
-/// Nearly all events are *ordinary*: they suppress nobody, and are about a mail whose acceptance is recorded. A short transaction
-/// tries that first. If it finds no such mail it writes nothing, and the whole one follows. Either may be shared with other events.
+/// Nearly all events are *ordinary*: they suppress nobody, and their mail is already recorded as sent. A short
+/// transaction tries that fast path first. If it finds no such mail it writes nothing, and the full transaction
+/// follows. Either may be batched with concurrent events.
 ///
-/// Repeatable: the event's id is there once, and every effect follows from the stored receipts.
+/// Safe to retry: an event id is stored only once, and every effect is derived from the stored events.
 ///
 /// # Errors
 /// [`DatabaseError`]; then nothing of the event was written, unless it is `Ambiguous`.
@@ -215,7 +218,8 @@ async fn store_list(
     transaction.run(database).await?.all(&result)
 }
 
-/// Updates the delivery of the mails with receipts that are not processed, of the mails of these events, and of the mail `id`.
+/// Recomputes the delivery result of the mails with unprocessed events, of the mails of `event_ids`, and of the mail
+/// `id`.
 pub(super) fn delivery(now: Millis, event_ids: Option<&Value>, id: Option<&str>) -> Statement {
     query!(
         "provider_events/delivery",
@@ -226,21 +230,23 @@ pub(super) fn delivery(now: Millis, event_ids: Option<&Value>, id: Option<&str>)
     )
 }
 
-/// The statements that link and process receipts which arrived before a settle wrote their mail's message id.
+/// The statements that match and process events which arrived before their mail's message id was stored. `settlements`
+/// lists the mails that have just got one.
 pub(in crate::db) fn joined_by(settlements: &Value, now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!("provider_events/join_settled", changes = &settlements)];
     statements.extend(consequences(now));
     statements
 }
 
-/// The statements that store and process the bounces in a settle's changes. Repeatable: their ids are made from the attempt's.
+/// The statements that store and process bounces for recipients whom an SMTP server rejected during a send. Safe to
+/// retry: the event ids are derived from the attempt's id.
 pub(in crate::db) fn bounced_in(changes: &Value, now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!("provider_events/record_bounces", changes = &changes, now = now)];
     statements.extend(consequences(now));
     statements
 }
 
-/// The statements with which the relay links and processes receipts whose mail got its message id in another way.
+/// The statements with which the relay matches and processes events whose mail got its message id in any other way.
 pub(in crate::db) fn joined_late(now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!(
         "provider_events/join_late",
@@ -251,6 +257,7 @@ pub(in crate::db) fn joined_late(now: Millis) -> Vec<Statement> {
     statements
 }
 
+/// Corrects the mails' states by what the events prove about acceptance, and then updates deliveries and suppressions.
 fn effects(now: Millis) -> Vec<Statement> {
     let mut statements = vec![
         query!("provider_events/disprove", now = now),
@@ -264,7 +271,7 @@ fn effects(now: Millis) -> Vec<Statement> {
     statements
 }
 
-/// Updates delivery and suppressions for mails that are known to be sent, and marks their receipts as processed.
+/// Updates delivery and suppressions for mails that are known to be sent, and marks their events as processed.
 fn consequences(now: Millis) -> [Statement; 3] {
     [
         delivery(now, None, None),
@@ -273,7 +280,8 @@ fn consequences(now: Millis) -> [Statement; 3] {
     ]
 }
 
-/// What each kind of event means for `delivery`: JSON object of `{word, rank, worse}` by the kind.
+/// A JSON object that lets SQL compare event types. For each type, `word` is the resulting `delivery`, `rank` its
+/// precedence, and `worse` that rank for a bad outcome or else 0.
 fn ranks() -> Value {
     static RANKS: OnceLock<String> = OnceLock::new();
     let text = RANKS.get_or_init(|| {

@@ -1,5 +1,8 @@
-//! Finds out what became of ambiguous mails: the transactions before and after a look-up, and the mails that an event
-//! may match.
+//! Queries for mails that are in doubt: the provider may have accepted them, but no clear response arrived.
+//!
+//! Two things can prove that such a mail was sent. A provider event may match it by recipient and subject
+//! (`ambiguous_mails`). Or a *look-up* finds it in the provider's list of sent mails; `begin` and `finish` are the
+//! transactions before and after those API calls. Each call uses one *slot*, a turn in the provider's rate limit.
 
 use serde::Serialize;
 
@@ -27,14 +30,15 @@ pub struct AmbiguousMail {
     pub status: Status,
     /// When the provider may first have seen it (Unix ms).
     pub first_call_at: Option<i64>,
-    /// The subject in its frozen request; `None` where it has no readable one.
+    /// The subject that was sent to the provider; `None` if it cannot be read.
     pub subject: Option<String>,
-    /// Whether one of its two copies is known to have the message id of the event.
+    /// For a mail that was sent twice on purpose: whether one of the copies is known to have the event's message id.
     pub has_the_id: bool,
 }
 
-/// The mails to this recipient that an event may be about; none if one of them has the event's message id. `subject_of` is
-/// asked for a mail without a request at this provider.
+/// Returns this recipient's mails in doubt, or nothing if a mail to them already has the event's message id.
+///
+/// `subject_of` supplies the subject of a mail that has no stored request for this provider.
 pub async fn ambiguous_mails(
     database: &impl Database,
     provider: &dyn Provider,
@@ -94,28 +98,28 @@ pub async fn due(
     read_all(database, statement).await
 }
 
-/// The settled mails that are searched for a cursor. On an account whose list is long, at least one of a hundred was
-/// sent.
+/// How many finished mails are examined to find a `cursor`. On an account busy enough to need one, at least one in a
+/// hundred was sent.
 const CURSOR_ROWS_MAX: i64 = 100;
 
-/// What a look-up begins with.
+/// The parameters of `begin`.
 #[derive(Clone, Debug)]
 pub struct BeginRequest<'a> {
-    /// The rows, each once.
+    /// The ids of the mails, without duplicates.
     pub ids: &'a [&'a str],
-    /// Only rows whose time has come: another tick may have taken them meanwhile.
+    /// Whether to skip mails whose look-up is no longer due, because another Worker has started it.
     pub due_only: bool,
     /// Now.
     pub now: Millis,
     /// When the mails are due again if this look-up never finishes.
     pub look_up_at: Millis,
-    /// How long a claim lasts, in ms: an attempt that was never closed may have called until then.
+    /// The length of a sender's lease on a mail, in ms. An attempt without a recorded end may have lasted this long.
     pub lease_ms: i64,
-    /// How long after an attempt's end the provider may have taken its mail, in ms.
+    /// How long after an attempt's end the provider may still have accepted the mail, in ms.
     pub call_ms: i64,
-    /// Calls that one row may need.
+    /// The maximum number of API calls for one mail.
     pub calls_max: u32,
-    /// Time between two calls at the provider's pace, in ms; 0 where there is none.
+    /// The time between two calls under the rate limit, in ms; 0 without a limit.
     pub call_interval_ms: i64,
     /// The longest that this look-up waits for its first slot, in ms.
     pub rate_limit_wait_ms_max: i64,
@@ -125,11 +129,11 @@ pub struct BeginRequest<'a> {
 #[derive(Clone)]
 #[derive_with(row)]
 pub struct UnknownMail {
-    /// The row.
+    /// The mail's id.
     pub id: String,
-    /// It has a letter only if the request of its first copy was given up.
+    /// The mail. Its content is loaded only if the stored request of its first copy was discarded.
     pub stored: StoredMail,
-    /// The provider to ask; `None` where no request was ever frozen.
+    /// The provider to query; `None` if no request was ever stored for the mail.
     pub provider: Option<String>,
     /// How often it was looked up.
     pub look_ups: u32,
@@ -139,7 +143,7 @@ pub struct UnknownMail {
     pub last_at: Option<i64>,
     /// JSON array of the message ids that the provider gave its attempts.
     pub message_ids: String,
-    /// The body of its frozen request, which only the provider can read. It is personal data.
+    /// The stored body of the send request, in the provider's own format. It is personal data.
     pub request_body: Option<String>,
     /// Its place among the mails of that body, from 0.
     pub request_position: Option<usize>,
@@ -153,15 +157,15 @@ pub struct UnknownMail {
 pub struct LookUpPlan {
     /// The rows that are still unknown, in the order of their slots.
     pub mails: Vec<UnknownMail>,
-    /// The first slot of the pace (Unix ms). Each call takes the next one, and `calls_max` are taken for each mail.
+    /// The time of the first slot (Unix ms). `calls_max` consecutive slots are reserved for each mail.
     pub first_slot_at: i64,
-    /// Whether the slots are taken: the pace gave one in time.
+    /// False if no slots were reserved, because the first was too far in the future.
     pub has_slots: bool,
 }
 
-/// Reads the mails to look up and takes slots of the pace, which look-ups share with sending.
+/// Reads the mails to look up, and reserves slots of the rate limit, which look-ups share with sending.
 ///
-/// Not repeated after a lost response: nothing is called then, and the rows are due again at `look_up_at`.
+/// Not retried if the database's response is lost. No call is made then, and the mails are due again at `look_up_at`.
 pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Result<LookUpPlan, DatabaseError> {
     let (ids, due_only, now) = (json(&request.ids), request.due_only, request.now);
     let mut transaction = TransactionBuilder::write();
@@ -201,35 +205,35 @@ pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Resu
     })
 }
 
-/// What a look-up found of one row.
+/// The result of looking up one mail.
 #[derive(Clone, Debug, Serialize)]
 pub struct Finding {
-    /// The row.
+    /// The mail's id.
     pub id: String,
     /// The provider's id of its mail, where it was found.
     pub message_id: Option<String>,
-    /// How often it was looked up now.
+    /// The number of look-ups so far.
     pub look_ups: u32,
     /// When it is due again (Unix ms).
     pub look_up_at: i64,
 }
 
-/// Slots of the pace that were taken and not used.
+/// Reserved slots that were not used, and are released.
 #[derive(Clone, Copy, Debug)]
 pub struct UnusedSlots<'a> {
     /// The provider.
     pub provider: &'a str,
-    /// Where the slots that were taken end (Unix ms).
+    /// The end of the reserved slots (Unix ms).
     pub taken_until: i64,
-    /// Where those end that were used (Unix ms).
+    /// The end of the used slots (Unix ms).
     pub used_until: i64,
 }
 
-/// Where a row stands after a look-up.
+/// A mail's state after a look-up.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct LookedUp {
-    /// The row.
+    /// The mail's id.
     pub id: String,
     /// Its state.
     pub status: Status,
@@ -240,7 +244,7 @@ pub struct LookedUp {
 /// Writes the findings: a mail that was found becomes `sent`, and the others get the time of their next look-up.
 /// `by` is the operator who asked and the result, for the operator log.
 ///
-/// Not repeated after a lost response: the look-up itself is repeated, by whoever asked for it.
+/// Not retried if the database's response is lost, because the whole look-up can be repeated.
 pub async fn finish(
     database: &impl Database,
     now: Millis,
@@ -261,7 +265,7 @@ pub async fn finish(
     let looked_up = transaction.fetch(query!("provider_events/looked_up", findings = &list));
     transaction.add_all(joined_by(&list, now));
     if let (Some((by, result)), Some(finding)) = (by, findings.first()) {
-        // The line has the time of the change, by which it finds the mail's previous state.
+        // The log statement finds the mail's previous state by the time of the change, so both must use the same `now`.
         let by = Attribution { now, ..*by };
         transaction.add(line(&by, "unknown_look_up", &finding.id, result));
     }

@@ -1,4 +1,5 @@
-//! The provider's events, unknown outcomes, and the daily reconciliation.
+//! Database access for establishing what happened to mails at the provider: its events (delivered, bounced and so on),
+//! mails with an unknown outcome, and the daily consistency check.
 
 pub mod differences;
 pub mod events;

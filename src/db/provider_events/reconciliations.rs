@@ -1,5 +1,5 @@
-//! The daily reconciliation compares the mails that were recorded with those that exist, and the mails that were sent
-//! with those that have events.
+//! The daily reconciliation, a consistency check that detects lost mails. It compares the number of mails ever recorded
+//! with the number still stored, and the number sent with the number for which the provider reported an event.
 
 use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
@@ -14,8 +14,7 @@ pub(in crate::db) const DAY_MS: i64 = 86_400_000;
 /// How long after its end a day is reconciled, in ms. Events about its last mails are still arriving.
 const GRACE_MS: i64 = 7_200_000;
 
-/// One day's figures. `heard` counts the sent mails that have an event, or whose provider has none. `counted` includes
-/// the mails that were deleted on purpose.
+/// One day's counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
@@ -23,14 +22,18 @@ pub struct Reconciliation {
     pub day: i64,
     pub at: i64,
     pub recorded: i64,
+    /// How many of the recorded mails still exist, or were deleted on purpose.
     pub counted: i64,
     pub sent: i64,
+    /// The sent mails that have a provider event, or whose provider sends no events.
     pub heard: i64,
+    /// Provider events that match no mail.
     pub strays: i64,
+    /// Mails that were due by the end of the day, and are not known to be finished.
     pub owed: i64,
 }
 
-/// The last day that is over: its beginning and its end.
+/// The start and end of the latest UTC day that ended at least `GRACE_MS` ago.
 fn last_day(now: Millis) -> [i64; 2] {
     let today = now
         .get()
@@ -46,13 +49,13 @@ pub(in crate::db) fn due(now: Millis) -> Statement {
     query!("provider_events/reconciliation_due", day = day, end = end)
 }
 
-/// Reconciles the last day, once. Counting reads every row, by the narrowest index, so it has a read transaction of its
-/// own and blocks no claim or settle. A second transaction stores the figures.
+/// Reconciles the last day. Counting scans an index of every mail, so it runs in a read-only transaction, which does
+/// not block sending. A second transaction stores the counts.
 ///
-/// Repeatable: a day that is reconciled stays as it is.
+/// Safe to retry: a day's stored counts are never overwritten.
 ///
 /// # Errors
-/// [`DatabaseError`]; the next tick asks again.
+/// [`DatabaseError`]; the scheduled job tries again a minute later.
 pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), DatabaseError> {
     let [day, end] = last_day(now);
     let counted = query!(
@@ -80,8 +83,10 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
     Ok(())
 }
 
-/// Records that an operator has accounted for a day's missing rows. Returns their number; `None` if all were accepted
-/// before, or the day is not reconciled.
+/// Records that an operator has accounted for a day's missing mails, which ends the alarm. `name` is the date for the
+/// operator log.
+///
+/// Returns their number; `None` if all were accepted before, or the day is not reconciled.
 pub async fn accept(
     database: &impl Database,
     (day, name): (Millis, &str),

@@ -1,7 +1,8 @@
-//! Mails with an unknown outcome, and operators' verdicts about them.
+//! Lists and resolves `unknown` mails, which the provider may or may not have accepted. Sealpost does not retry them,
+//! because that could send a duplicate. An operator gives a *verdict* instead: `sent`, `not_sent` or `send_again`.
 //!
-//! Each verdict is one transaction that checks that the mail is still unknown and unresolved, and writes the operator
-//! log. It is not repeated after a lost response: the operator repeats the operation, which finds what the first one did.
+//! Each verdict is one transaction, which checks that the mail is still unresolved and writes the operator log. It is
+//! not retried if the database's response is lost. The operator repeats the request, and sees whether it was applied.
 
 use super::events::{delivery, joined_by};
 use crate::db::operate::operator_log::{Attribution, line};
@@ -43,7 +44,7 @@ pub async fn unknown(database: &impl Database, after: i64, rows_max: i64) -> Res
     .await
 }
 
-/// What became of a verdict.
+/// The result of applying a verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VerdictResult {
     /// It was carried out now.
@@ -52,9 +53,9 @@ pub enum VerdictResult {
     NotUnknown,
     /// The message id belongs to another row. Nothing was written.
     MessageIdConflict,
-    /// There is no letter to send any more. Nothing was written.
+    /// The mail's content has been deleted, so it cannot be sent again. Nothing was written.
     ContentGone,
-    /// The provider has taken a mail of this row, under whatever id. Nothing was written.
+    /// There is proof that the provider accepted the mail, which contradicts `not_sent`. Nothing was written.
     ProofExists,
     /// Somebody canceled the mail when it may already have been accepted. Nothing was written.
     CalledOff,
@@ -66,12 +67,12 @@ const STILL_UNKNOWN: Guard = Guard("still_unknown");
 const MESSAGE_ID_FREE: Guard = Guard("message_id_free");
 /// Refuses `not_sent` if the provider is known to have accepted the mail.
 const NO_PROOF: Guard = Guard("no_proof");
-/// Refuses `send_again` if the letter is gone.
+/// Refuses `send_again` if the mail's content has been deleted.
 const CONTENT_THERE: Guard = Guard("letter_there");
 /// Refuses `send_again` if somebody has canceled the mail.
 const NOT_CALLED_OFF: Guard = Guard("not_called_off");
 
-/// Where this program's mails go out.
+/// The provider account that this deployment sends through.
 #[derive(Clone, Copy, Debug)]
 pub struct Account<'a> {
     /// The provider.
@@ -80,8 +81,8 @@ pub struct Account<'a> {
     pub scope: &'a str,
 }
 
-/// The verdict that the provider has the mail under this id: unknown -> sent. A mail that was never frozen gets
-/// `account`.
+/// Applies the verdict `sent`: the provider has the mail under `message_id`. `account` is stored if the mail has no
+/// provider yet.
 ///
 /// # Errors
 /// [`DatabaseError`]. After `Ambiguous`, repeating the operation shows whether it was carried out.
@@ -134,23 +135,25 @@ pub async fn record_not_sent(
         .map_or_else(refusal, |_| Ok(VerdictResult::Done))
 }
 
-/// The row that was made to be sent again.
+/// The new mail that the verdict `send_again` creates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Resend {
     /// Its id.
     pub id: String,
-    /// Its place in the order of publication.
+    /// Its sequence number.
     pub seq: i64,
     /// Its state.
     pub status: Status,
-    /// Its publications; 0 where the relay makes the first one.
+    /// How often it has been reserved for queueing; 0 if that is left to the relay, the job that queues due mails.
     pub publish_count: i64,
 }
 
-/// The verdict to send the mail again although it may have arrived. It creates a `pending` mail with the id `new_id`
-/// under the next idempotency key; the old mail stays unknown and is resolved. The endpoint has until `relay_at` to
-/// publish the new mail. A bulk mail is left to the relay, which admits it at the pace.
+/// Applies the verdict `send_again`, although the mail may have arrived.
+///
+/// It creates a `pending` mail with the id `new_id` and a new idempotency key. The old mail stays `unknown`, and is
+/// marked as resolved. The caller queues the new mail; if it has not by `relay_at`, the relay does. A bulk mail is
+/// always left to the relay, which queues it within the rate limit.
 pub async fn record_send_again(
     database: &impl Database,
     id: &str,
@@ -188,7 +191,7 @@ fn while_unknown(id: &str) -> TransactionBuilder {
     transaction
 }
 
-/// Says why a guard refused the verdict, and passes any other error on.
+/// Converts a failed guard (a statement that aborts the transaction) to its result, and passes any other error on.
 fn refusal(error: DatabaseError) -> Result<VerdictResult, DatabaseError> {
     match error.refused_by() {
         Some(STILL_UNKNOWN) => Ok(VerdictResult::NotUnknown),
@@ -206,7 +209,7 @@ fn refusal(error: DatabaseError) -> Result<VerdictResult, DatabaseError> {
 pub struct Verdict {
     /// Its state.
     pub status: Status,
-    /// Why.
+    /// The reason code for that state.
     pub cause: String,
     /// The provider's id, where it has one.
     pub provider_message_id: Option<String>,

@@ -1,5 +1,8 @@
-//! Deletes pruned mails and their keys after `DELETE_AFTER_DAYS`. A *pass* walks the outbox from its oldest mail, a page in each
-//! transaction, so it needs no index of the outbox, and a mail that has to stay holds up no other.
+//! Deletes old mails completely, with their deduplication keys, after `DELETE_AFTER_DAYS`. Their content is already
+//! gone by then: see `prune.rs`.
+//!
+//! A *pass* walks the table `outbox` from its oldest mail, one page per transaction, driven by the job that runs every
+//! minute (a *tick*). This needs no extra index on `outbox`, and a mail that must be kept does not block later ones.
 
 use core::time::Duration;
 
@@ -7,18 +10,22 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// The most mails of one page. Other writers wait for it, and a deleted mail costs nearly twice the time of a pruned one.
+/// The page size. It is small because the transaction blocks other writers, and deleting a mail takes nearly twice as
+/// long as pruning it.
 const ROWS_MAX: i64 = 250;
-/// The time between two passes, each of which reads the old mails that stay.
+/// The interval between passes. They are not run more often, because each rereads the old mails that must be kept.
 const REST: Duration = Duration::from_secs(3_600);
-/// The time until the next try if the first deletion fails. That may be an index that takes too long, and holds up all mail.
+/// The delay if the very first deletion fails. It is long because the cause may be an index whose creation times out,
+/// blocking all mail on each attempt.
 const RETRY_AFTER: Duration = Duration::from_secs(86_400);
 
-/// The tables that only the deletion searches by mail. No migration makes these indexes, because they cost each mail a written
-/// row. Without the first, the check of the foreign key would read all keys for each deleted mail.
+/// The tables that need an index on `outbox_id` only for deletion.
+///
+/// The indexes are created here and not by a migration, because they add a write to every mail. Without the one on
+/// `intent_keys`, the foreign key check would scan all keys for each deleted mail.
 const INDEXED: [&str; 5] = ["intent_keys", "letterbox", "applications", "invitations", "pledges"];
-/// The tables with rows of a mail, each with the column that names it. Pruning has emptied the first four, but a row that came
-/// later would stop every pass by its foreign key.
+/// The (table, column) pairs from which a mail is deleted. Pruning has already emptied the first four, but a row added
+/// since would make every pass fail on its foreign key.
 const ROWS_OF_MAIL: [(&str, &str); 10] = [
     ("letters", "outbox_id"),
     ("attachments", "outbox_id"),
@@ -67,6 +74,7 @@ pub async fn delete_page(
         ended_until = ended_until,
         rows_max = mails_max.min(ROWS_MAX)
     ));
+    // Unsubscribe links must keep working after their mail is deleted.
     transaction.add(query!("relay/keep_links"));
     for (table, column) in ROWS_OF_MAIL {
         let chosen = "SELECT value FROM json_each((SELECT chosen FROM outbox_deletion WHERE id = 1))";

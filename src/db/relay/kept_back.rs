@@ -1,25 +1,28 @@
-//! A mail that this version or this account must not send is held for an hour. The reason may be gone sooner: a version
-//! runs in which the family is live, or `PROVIDER_SCOPE` names the account again. The relay's tick checks both.
+//! Releases mails that were held back by the configuration, as soon as a deployment changes it.
+//!
+//! A mail is postponed for an hour if its family (kind of mail) is not live, or if it is tied to a provider account
+//! that is not configured (`PROVIDER_SCOPE`). The job that runs every minute checks both conditions, so that such a
+//! mail need not wait out the hour.
 
 use crate::db::operate::pauses::WAKE_ROWS_MAX;
 use crate::mail::time::Millis;
 use crate::ports::database::Statement;
 
-/// The families, providers and account that this version sends for.
+/// The running configuration, which decides which mails may be sent.
 #[derive(Clone, Copy, Debug)]
 pub struct Sender<'a> {
-    /// JSON object of the known families, 1 for one that is not live.
+    /// A JSON object with the known families as keys. The value is 1 for a family that is not live.
     pub held_families: &'a str,
     /// JSON array of the providers that this program can send through.
     pub providers: &'a str,
-    /// The account there.
+    /// The name of the provider account: `PROVIDER_SCOPE`.
     pub provider_scope: &'a str,
 }
 
-/// Wakes the mails that this version does not hold back, up to a limit for each reason. The next tick wakes the next
-/// ones.
+/// The statement that makes held mails due if this configuration allows them, up to `WAKE_ROWS_MAX` for each of the two
+/// conditions.
 ///
-/// Repeatable: a second run finds the next ones.
+/// Safe to retry: a second run releases the next mails.
 pub(in crate::db) fn released(by: &Sender<'_>, now: Millis) -> Statement {
     query!(
         "relay/release",

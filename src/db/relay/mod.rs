@@ -1,4 +1,5 @@
-//! What each tick of the relay writes after publishing.
+//! The housekeeping transactions of the relay, the job that runs every minute. Each run (a *tick*) first queues the due
+//! mails, and then uses these modules to record its health, release held mails and remove old data.
 
 pub mod delete;
 pub mod kept_back;

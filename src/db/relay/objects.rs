@@ -1,13 +1,15 @@
-//! Tells which objects of the file store no row names, and how far the sweep has come.
+//! Queries for the *sweep*, which walks through the file store (R2) and deletes orphaned objects: files that no mail's
+//! attachment refers to.
 
 use crate::db::query::json;
 use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::ports::database::{Database, DatabaseError};
 
-/// Returns those of the keys that no attachment names. With `sweep_after`, it also keeps where the next sweep goes on.
+/// Returns the object keys that no attachment refers to. With `sweep_after`, it also saves where the next sweep
+/// resumes.
 ///
-/// Repeatable: a second run writes the same. It is a write even without `sweep_after`, so that it has the schema guard and waits
-/// for an intake that is being committed.
+/// Safe to retry. It is a write transaction even without `sweep_after`, so that it checks the schema version, and waits
+/// for the commit of a new mail that may refer to one of the objects.
 pub async fn unnamed(
     database: &impl Database,
     keys: &[String],
@@ -21,7 +23,7 @@ pub async fn unnamed(
     transaction.run(database).await?.all(&unnamed)
 }
 
-/// The key after which the sweep goes on; empty for the start.
+/// Returns the key after which the sweep resumes; empty if it starts from the beginning.
 pub async fn sweep_position(database: &impl Database) -> Result<String, DatabaseError> {
     Ok(read_first(database, query!("relay/sweep_position"))
         .await?

@@ -1,9 +1,13 @@
-//! Retention. A mail that has been settled for long enough loses its letter, attachments, attempts and all events but
-//! the last. Its row and keys stay without personal data, until `delete.rs` takes them, if that is on. Mails that are
-//! open or need an operator are never pruned. Receipts are pruned by their own age, because their effects stay in the
-//! mails and suppressions; those of an unresolved unknown mail are evidence, and stay. Closed parking entries are
-//! pruned after the same time. Open ones stay, but an unreadable event names people, so it loses its body after that
-//! time.
+//! Removes personal data and history once the retention period (`RETENTION_MS`) is over. The job that runs every minute
+//! (a *tick*) prunes a bounded amount each time.
+//!
+//! - A finished (*settled*) mail loses its content, attachments, attempts and all events but the last. Its row and
+//!   deduplication keys remain, unless `delete.rs` is enabled and deletes them later. Mails that are unfinished or need
+//!   an operator are never pruned.
+//! - Provider events are deleted by their own age, because their effects are stored in mails and suppressions. Events
+//!   of a mail with an unresolved unknown outcome are kept as evidence.
+//! - Quarantine entries (unreadable input) are deleted a retention period after they were closed. Open entries remain,
+//!   but an unreadable provider event loses its body, because it contains addresses.
 
 use crate::db::monitoring::rates;
 use crate::db::row::{derive_with, row};
@@ -12,26 +16,27 @@ use crate::mail::app_event::FAILING_FOR;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Mails that one transaction may prune whatever their size. Other writers wait for it.
+/// How many mails one transaction may prune regardless of their size. It is small because pruning blocks other writers.
 pub const FEW_MAILS: i64 = 100;
-/// The most mails that it prunes, if their letters and attachments are within [`BYTES_MAX`].
+/// How many mails one transaction may prune if their content and attachments are within [`BYTES_MAX`].
 const MAILS_MAX: i64 = 500;
 const BYTES_MAX: i64 = 16_000_000;
-/// Receipts that one transaction prunes at most: a mail has several.
+/// How many provider events one transaction deletes at most. A mail has several.
 const PROVIDER_EVENTS_MAX: i64 = 1_500;
-/// Rows of `events` that one transaction takes out of the feed at most: more than the mails that it prunes have.
+/// How many rows of `events` one transaction drops from the apps' event feed at most. `MAILS_MAX` mails have fewer.
 const FEED_ROWS_MAX: i64 = 5_000;
-/// The most closed parking entries that one transaction prunes: as many as ten operations can discard.
+/// How many closed quarantine entries one transaction deletes at most: as many as ten operator requests can discard.
 const CLOSED_ENTRIES_MAX: i64 = 1_000;
 /// Unreadable events that lose their bodies in one transaction at most: a body has up to 64 KiB.
 const QUARANTINED_BODIES_MAX: i64 = 200;
-/// How long an operation's id is kept, in ms. An operation is repeated at once if at all, and a session ends after
-/// eight hours.
+/// How long the ids of operator requests and ended dashboard sessions are kept, in ms. A request is retried promptly if
+/// at all, and a session expires after eight hours.
 const OPERATION_KNOWN_MS: i64 = 2 * 86_400_000;
-/// How long a complaint or a permanent bounce waits for its mail, in ms: a person may say weeks later which mail it was.
+/// How long a complaint or permanent bounce that matches no mail is kept, in ms. An operator may identify its mail
+/// weeks later.
 const GRAVE_EVENT_MS: i64 = 90 * 86_400_000;
 
-/// Prunes up to `mails_max` mails. If more is due, it returns how many the next transaction may take.
+/// Prunes up to `mails_max` mails. If more is due, returns the `mails_max` for the next call.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick goes on.
@@ -46,7 +51,7 @@ pub async fn prune(
     pruned.next(&transaction.run(database).await?)
 }
 
-/// Prunes the oldest finished mails to make room, and leaves all else to the retention. Returns how many.
+/// Prunes the oldest finished mails before their retention is over, to free space in the database. Returns how many.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick goes on.
@@ -57,27 +62,27 @@ pub async fn prune_early(database: &impl Database, now: Millis, settled_until: M
         settled_until = settled_until,
         rows_max = FEW_MAILS
     ));
-    // Events that the rates have not counted would stay.
+    // Update the delivery statistics first, because events that they have not counted cannot be deleted.
     rates::count(&mut transaction);
     let mails = add_mails(&mut transaction, now, settled_until, FEW_MAILS);
     transaction.run(database).await?.affected(&mails)
 }
 
-/// The next mails that are past their retention.
+/// The number and total size of the next mails to prune.
 #[derive_with(row)]
 struct Due {
     mails: i64,
     bytes: i64,
 }
 
-/// The handles of the two statements that tell whether more is due.
+/// The handles of the two statements whose results show whether more is due.
 pub(super) struct Pruned {
     due: Handle<Due>,
     provider_events: Handle<()>,
 }
 
 impl Pruned {
-    /// How many mails the next transaction may take; `None` if nothing is due.
+    /// How many mails the next transaction may prune, judging by their average size; `None` if nothing is due.
     pub(super) fn next(&self, results: &Results) -> Result<Option<i64>, DatabaseError> {
         let Due { mails, bytes } = results.one(&self.due)?;
         let has_more = mails > 0 || results.affected(&self.provider_events)? >= PROVIDER_EVENTS_MAX.unsigned_abs();
@@ -86,10 +91,12 @@ impl Pruned {
     }
 }
 
-/// Adds the statements that prune the next mails settled at or before `settled_until`. Their order matters:
-/// `mark_pruned` and `mark_letters_gone` take the mails out of the selection that the statements before them share.
+/// Adds the statements that prune the next mails settled at or before `settled_until`.
 ///
-/// Repeatable: a second run prunes the next rows.
+/// Their order matters: `mark_pruned` and `mark_contents_gone` remove the mails from the selection that the statements
+/// before them share.
+///
+/// Safe to retry: a second run prunes the next rows.
 pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis, mails_max: i64) -> Pruned {
     transaction.add(query!(
         "relay/move_feed",

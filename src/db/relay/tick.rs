@@ -1,4 +1,5 @@
-//! The transaction at the end of each tick: it records the tick, and does a portion of all housekeeping.
+//! The last transaction of a *tick*, one run of the relay, which queues due mails every minute. It records that the
+//! tick ran, for `/health`, and does a bounded amount of each housekeeping task in the same round trip.
 
 use super::kept_back::{self, Sender};
 use super::{delete, prune};
@@ -15,26 +16,26 @@ use crate::mail::daily::DailyLimit;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// What a tick records.
+/// The tick's results, and the settings that the housekeeping needs.
 #[derive(Clone, Copy, Debug)]
 pub struct TickRecord<'a> {
-    /// Rows handed to the queue.
+    /// The number of mails that were queued.
     pub published: usize,
-    /// Rows that were moved otherwise.
+    /// The number of mails whose state the tick changed without queueing them.
     pub moved: usize,
-    /// What the queue refused with; a code of ours.
+    /// The error code, if the queue rejected a message.
     pub broker_error: Option<&'static str>,
-    /// Rows that were settled at or before this time lose their letters, attempts and events.
+    /// Mails that finished at or before this time lose their content, attempts and events.
     pub prune_settled_until: Millis,
     /// Whether old mails are deleted.
     pub deletes: bool,
-    /// What this version may send.
+    /// The configuration that decides which held mails can be released.
     pub sender: Sender<'a>,
-    /// The scopes of the providers that can have a pause of their own.
+    /// The pause scopes (`provider:NAME`) that are currently valid. Pauses of other providers are deleted.
     pub pause_scopes: &'a [String],
     /// The families with `pause_on_bounces`.
     pub guarded_families: &'a [&'a str],
-    /// What alarms need to know.
+    /// The inputs of the alarm check.
     pub alarm_settings: AlarmSettings,
     /// The apps that have `per_day`.
     pub daily_limits: &'a [DailyLimit],
@@ -42,38 +43,40 @@ pub struct TickRecord<'a> {
     pub has_webhook: bool,
 }
 
-/// What a tick has still to remove.
+/// The removal of old data that is left for further transactions.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Cleanup {
     /// How many mails the next transaction may prune; `None` if nothing is past its retention.
     pub prunes: Option<i64>,
-    /// Whether a pass of the deletion is due.
+    /// Whether this tick should run the deletion of old mails (`DELETE_AFTER_DAYS`).
     pub deletes: bool,
 }
 
-/// What a tick's end found.
+/// The follow-up work that the transaction found for its caller.
 #[derive(Clone, Debug)]
 pub struct TickSeen {
-    /// Rows that need no admission and are still due, counted up to 1000.
+    /// Mails that are still due, counted up to 1000. Bulk mails that wait for their turn are excluded.
     pub remaining: i64,
     /// What is left to remove.
     pub cleanup: Cleanup,
-    /// Whether a day is due for reconciliation.
+    /// Whether the daily consistency check (reconciliation) is due.
     pub day_is_over: bool,
     /// Alarms that are new, and those that `ALARM_URL` has not accepted yet.
     pub alarms: Vec<Raised>,
     /// Alarms that are over.
     pub over: Vec<Alarm>,
-    /// Lines of the operators' log that are not linked yet.
+    /// Lines of the operator log that have yet to be added to its hash chain.
     pub unlinked: Vec<Linked>,
-    /// A backup that was begun and is no longer read. Each write still pays for it.
+    /// The id of a backup that was started and then abandoned. Its change tracking still slows every write.
     pub abandoned_backup: Option<String>,
 }
 
-/// Overwrites the relay's health row. It also links waiting receipts, counts the rates, prunes old mails and idle buckets,
-/// wakes mails that nothing holds back any more, takes a sample and checks the alarms.
+/// Updates the relay's health row, and does the housekeeping.
 ///
-/// Repeatable: it writes the same row, and prunes the next ones.
+/// It matches provider events to mails, updates delivery statistics, prunes old mails and idle rate limits, releases
+/// mails that are no longer held back, updates the dashboard's chart and checks the alarms.
+///
+/// Safe to retry: a second run writes the same health row, and prunes the next mails.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick writes it again.
@@ -131,8 +134,9 @@ pub async fn record_tick(
     })
 }
 
-/// How long a bucket of the pace is idle before it is deleted, in ms. It is longer than any clock is behind, so that no
-/// slot is given twice.
+/// How long a rate limit's row (*bucket*) must be idle before it is deleted, in ms. It exceeds any clock skew, so a
+/// Worker with a slow clock cannot reuse a time slot.
 const FULL_FOR_MS: i64 = 3_600_000;
-/// Buckets that one tick removes at most: a tick's mails have fewer domains.
+/// How many buckets one tick deletes at most. Recipient domains have a bucket each, and a tick's mails have fewer
+/// domains.
 const BUCKETS_MAX: i64 = 1_000;

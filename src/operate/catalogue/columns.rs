@@ -1,4 +1,5 @@
-//! The order in which the command and the dashboard show, and the labels that they give, an entry's members.
+//! The column order and labels with which the command and the dashboard display the members (fields) of a JSON
+//! response.
 
 /// The members that identify an entry come first.
 const NAMES: [&str; 9] = [
@@ -12,7 +13,7 @@ const NAMES: [&str; 9] = [
     "batch",
     "seq",
 ];
-/// The members that say what happened come next.
+/// The members that describe what happened come next.
 const STORY: [&str; 19] = [
     "at",
     "action",
@@ -34,7 +35,7 @@ const STORY: [&str; 19] = [
     "bounced",
     "complained",
 ];
-/// The hash chain, which only programs compare, comes last.
+/// The operator log's hash comes last, because only programs read it.
 const LAST: &str = "chain";
 
 /// Whether a member identifies an entry.
@@ -50,7 +51,7 @@ pub fn place(name: &str) -> (usize, &str) {
     (place, name)
 }
 
-/// The members whose names do not say in plain words what they hold.
+/// Explicit labels for members whose names are not self-explanatory.
 const LABELS: [(&str, &str); 26] = [
     ("acceptMeanMs", "Mean wait"),
     ("acceptP50Ms", "Half within"),
@@ -80,7 +81,8 @@ const LABELS: [(&str, &str); 26] = [
     ("was", "Before"),
 ];
 
-/// What a member is called for people: its own label, or else the words of its name. The value shows the unit.
+/// A member's label: the one in `LABELS`, or else its name split into words. A unit suffix is dropped, because the
+/// value shows the unit: `pendingAgeMs` becomes `Pending age`.
 pub fn label(name: &str) -> String {
     if let Some((_, label)) = LABELS.iter().find(|(known, _)| *known == name) {
         return (*label).to_owned();

@@ -1,13 +1,15 @@
-//! The list itself. An entry says of an operation:
+//! The list of all operations that operators can run. The HTTP routes, the command, the dashboard, `/mcp` and OpenAPI
+//! are generated from it. Each entry has, in this order:
 //!
-//! - whether it `shows` something (GET) or `changes` something (POST, and one transaction writes it all, unless the
-//!   entry ends with `in_steps`);
+//! - `shows` for a read (GET), or `changes` for a write (POST, in one transaction);
 //! - the lowest role that may run it;
-//! - its name, its path with at most one placeholder, its handler, and its variant of [`OperationResponse`] with what that answers;
-//! - what it does, in one sentence;
-//! - its arguments, those in the path first.
+//! - its name, and its path with at most one placeholder;
+//! - its handler, and after `=>` its variant of [`OperationResponse`] with the response type;
+//! - a one-sentence description;
+//! - its arguments, path parameters first.
 //!
-//! `parts.rs` has everything that an entry is made of.
+//! `parts.rs` defines the shared arguments, and the modifiers that can follow an entry, such as `reveals` (it shows
+//! personal data) and `in_steps` (it writes in several transactions).
 
 use super::parts::{
     ADDRESS, AFTER, APP, DAY, DEAD_CLASS, FAMILY, HASH, IDS, INTENT, LIMIT, NOTE, QUEUE, RECIPIENT, RECORDED_FROM,

@@ -1,7 +1,9 @@
-//! What operators can do: each operation once, in `list.rs`.
+//! The catalogue of *operations*: everything that an operator can do, such as listing mails or pausing sending. This
+//! module defines how an operation is described, and `list.rs` has the entries.
 //!
-//! The HTTP routes, the subcommands of `sealpost`, the tools of `/mcp`, the dashboard's pages and the OpenAPI document all follow
-//! from the list. They share the same handlers, so every interface can do the same, and each check exists once.
+//! The HTTP routes, the subcommands of `sealpost`, the tools of `/mcp`, the dashboard's pages and the OpenAPI document
+//! are all derived from that list. They share the same handlers, so every interface has the same features and each
+//! check exists once.
 
 mod columns;
 mod list;
@@ -22,7 +24,7 @@ pub(crate) use list::{OperationResponse, handle};
 /// An argument of every changing operation: run it and roll it back.
 pub const DRY_RUN: &str = "dryRun";
 
-/// Another such argument: the operation's id, under which it runs once however often it is sent.
+/// An argument of every changing operation: an idempotency key, under which it runs once however often it is sent.
 pub const ORDER_ID: &str = "orderId";
 
 /// One thing that an operator can do.
@@ -40,16 +42,16 @@ pub struct Operation {
     pub method: Method,
     /// The path of its endpoint, with the names of arguments in braces.
     pub path: &'static str,
-    /// What it takes.
+    /// Its arguments.
     pub arguments: &'static [Argument],
     /// Whether it writes in one transaction, so that its id can keep it from running twice. An operation of several transactions
     /// is safe to repeat until it is done.
     pub is_one_write: bool,
-    /// Whether a producer may run it too; see `src/operate/run.rs`.
+    /// Whether an app may run it too; see `src/operate/run.rs`.
     pub for_producers: bool,
 }
 
-/// The response of one operation that changes nothing, by whose type a caller can ask for it.
+/// Links the response type of a read-only operation to that operation, so that the dashboard can request it by type.
 pub(crate) trait Shown: Sized {
     const OPERATION: &str;
 
@@ -71,16 +73,16 @@ pub enum Effect {
 /// The methods of these endpoints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Method {
-    /// Arguments stand in the query.
+    /// Arguments are in the query string.
     Get,
-    /// Arguments stand in a JSON body, which request logs do not record.
+    /// Arguments are in a JSON body, which request logs do not record.
     Post,
-    /// As for `Post`. Only Resend's API uses it.
+    /// Like `Post`. Only the Resend-compatible API uses it.
     Patch,
 }
 
 impl Method {
-    /// As it stands in a request.
+    /// The method's name in HTTP.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Get => "GET",
@@ -110,13 +112,13 @@ pub enum ArgumentType {
     Text,
     /// A moment, as RFC 3339 writes it.
     Time,
-    /// A whole number from the first to the second.
+    /// An integer in the inclusive range (minimum, maximum).
     Number(i64, i64),
     /// Yes or no.
     Flag,
     /// One of these words.
     Word(&'static [&'static str]),
-    /// Up to so many texts.
+    /// A list of strings, with its maximum length.
     Texts(usize),
 }
 
@@ -147,13 +149,13 @@ pub struct Call {
 /// Why no request can be built from some arguments. The endpoint does all other checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ArgumentError {
-    /// The path needs it.
+    /// A path parameter has no value.
     #[error("{0} is missing")]
     Missing(&'static str),
     /// The path or the query cannot hold a list or an object.
     #[error("{0} is no text, number or truth value")]
     NotPlain(&'static str),
-    /// The operation has no such argument. Its name comes from outside and is not repeated.
+    /// The operation has no such argument. The name is untrusted input, so the message does not echo it.
     #[error("there is an argument that this operation does not take")]
     Unknown,
 }
@@ -169,7 +171,8 @@ impl Operation {
         let matching = OPERATIONS
             .iter()
             .filter_map(|operation| Some((operation.path, value_in(operation.path, path)?)));
-        // A fixed segment wins over a placeholder, whatever the methods are.
+        // A fixed segment wins over a placeholder, whatever the methods are: `/v1/parking/discard` never matches
+        // `/v1/parking/{hash}`.
         let (found, value) = matching.max_by_key(|(template, _)| template.find('{').unwrap_or(usize::MAX))?;
         let operation = OPERATIONS
             .iter()
@@ -250,7 +253,7 @@ impl Argument {
         format!("{{{}}}", self.name)
     }
 
-    /// Whether it stands in the path.
+    /// Whether this argument is a placeholder in `path`.
     pub fn is_in(&self, path: &str) -> bool {
         path.contains(&self.place())
     }
@@ -287,7 +290,7 @@ pub(crate) fn value_in<'a>(template: &str, path: &'a str) -> Option<&'a str> {
     (!value.contains('/')).then_some(value)
 }
 
-/// A value as it stands in a path or a query.
+/// Formats a scalar for a path or a query string; `None` for any other JSON value.
 fn plain(value: &Value) -> Option<String> {
     match value {
         Value::String(text) => Some(text.clone()),
@@ -301,6 +304,7 @@ fn plain(value: &Value) -> Option<String> {
 fn segment(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for byte in text.bytes() {
+        // Dots are escaped in very short segments, which could be `.` or `..`.
         if byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'~') || (byte == b'.' && text.len() > 2) {
             escaped.push(char::from(byte));
         } else {

@@ -1,12 +1,13 @@
-//! What the list is made of: the arguments that several operations take, the kinds of operations, and the macro around
-//! the list.
+//! The building blocks of `list.rs`, which declares every operation that operators can run: the macro that expands the
+//! list, constructors for operations and arguments, and the arguments that several operations share.
 
 use super::{Argument, ArgumentType, Effect, Method, Need, Operation};
 use crate::config::Role;
 use crate::mail::status::STATES;
 
-/// Generates the table of operations, the type of their responses and the dispatch to their handlers from one list. Handlers are
-/// generic over the world, so the table cannot hold them.
+/// Generates three things from one list: the table `OPERATIONS`, the enum of response types, and the dispatch function.
+///
+/// The table cannot hold the handlers itself, because they are generic over `World`, the trait for all IO.
 macro_rules! operations {
     ($(
         $kind:ident($role:ident, $name:literal, $path:literal, $handler:path => $variant:ident($response:ty), $about:literal, [$($argument:expr),* $(,)?])
@@ -17,7 +18,7 @@ macro_rules! operations {
             $($kind(Role::$role, $name, $path, $about, &[$($argument),*])$(.$more())*),*
         ];
 
-        /// What an operation answers.
+        /// The response of any operation.
         #[derive(serde::Serialize)]
         #[serde(untagged)]
         pub(crate) enum OperationResponse { $($variant($response),)* }
@@ -42,7 +43,7 @@ macro_rules! operations {
     };
 }
 
-/// Ties the response of an operation that changes nothing to that operation.
+/// Implements `Shown` for the response type of a read-only operation.
 macro_rules! shown {
     (changes, $($rest:tt)*) => {};
     (shows, $name:literal, $variant:ident, $response:ty) => {
@@ -98,7 +99,7 @@ pub(super) const fn changes(
 }
 
 impl Operation {
-    /// It writes in several transactions.
+    /// Marks an operation that writes in several transactions.
     pub(super) const fn in_steps(self) -> Self {
         Self {
             is_one_write: false,
@@ -106,7 +107,7 @@ impl Operation {
         }
     }
 
-    /// Its arguments stand in a body, which request logs do not record.
+    /// Moves the arguments into a POST body, which request logs do not record.
     pub(super) const fn by_post(self) -> Self {
         Self {
             method: Method::Post,
@@ -114,7 +115,7 @@ impl Operation {
         }
     }
 
-    /// What it shows may hold personal data.
+    /// Marks an operation whose response may hold personal data.
     pub(super) const fn reveals(self) -> Self {
         Self {
             effect: Effect::Reveals,
@@ -122,7 +123,7 @@ impl Operation {
         }
     }
 
-    /// Producers may ask for it, too.
+    /// Allows apps to run the operation too.
     pub(super) const fn for_producers(self) -> Self {
         Self {
             for_producers: true,

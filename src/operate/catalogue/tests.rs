@@ -1,3 +1,5 @@
+//! Tests of the catalogue of operators' operations: its consistency, routing, and how arguments become HTTP requests.
+
 use super::*;
 
 fn call(name: &str, arguments: Value) -> Result<Call, ArgumentError> {

@@ -1,4 +1,5 @@
-//! What each cause means for a person, and what to do next.
+//! The texts that `GET /v1/causes` and the dashboard show operators for each reason why mails are held up: a title,
+//! advice, and the suggested actions.
 
 use super::Class;
 use crate::db::monitoring::causes::Kept;
@@ -11,15 +12,16 @@ use crate::provider;
 /// The scope of a pause of everything.
 pub(super) const EVERYTHING: &str = "*";
 
-/// The advice where the family's provider has none for the cause, as after a change of `PROVIDER`.
+/// The fallback advice if the provider has none for this cause, for example after a change of `PROVIDER`.
 const FIX_THE_SET_UP: &str = "Fix that at the provider, and then lift the pause.";
 
-/// What a cause means for a person.
+/// The description of one cause for an operator.
 pub(super) struct Explanation {
     pub(super) class: Class,
     pub(super) title: &'static str,
     /// What it means, and what to do next.
     pub(super) text: &'static str,
+    /// The actions that are offered.
     pub(super) may: &'static [May],
 }
 
@@ -32,9 +34,10 @@ pub(super) const fn means(class: Class, title: &'static str, text: &'static str,
     }
 }
 
+/// Chooses the explanation for a group of held-up mails, by its category and then its cause.
 pub(super) fn explanation(kept: &Kept, providers: &Providers) -> Explanation {
     let cause = kept.cause.as_str();
-    // With two providers, the last response may be the other one's.
+    // With several providers, a recent response does not prove recovery, because it may be from another provider.
     let last_response_tells = !providers.are_several();
     let family = kept.family.as_deref().or(kept.scope.as_deref()).unwrap_or_default();
     let paused_alone = family.strip_prefix(PAUSE_PREFIX);
@@ -55,7 +58,8 @@ pub(super) fn explanation(kept: &Kept, providers: &Providers) -> Explanation {
             "It gives errors, or no response. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
             &[May::TryNow],
         ),
-        // A fault that needs a person keeps its advice: the pause runs out before each health check.
+        // If the fault needs an operator (`remedy`), keep showing that advice. Such a pause expires before every health
+        // check, so its expiry means nothing.
         "paused" if paused_alone.is_some() && kept.has_run_out && remedy.is_none() => means(
             Class::Provider,
             "A paused provider has yet to show that it works",
@@ -111,7 +115,7 @@ pub(super) fn explanation(kept: &Kept, providers: &Providers) -> Explanation {
     }
 }
 
-/// What a pause means, by its reason. `remedy` is what the provider says of that reason.
+/// Explains a pause by its reason. `remedy` is the provider-specific advice for that reason.
 fn paused(kept: &Kept, remedy: Option<&'static str>) -> Explanation {
     let remedy = remedy.unwrap_or(FIX_THE_SET_UP);
     let mut class = Class::Paused;
@@ -173,8 +177,10 @@ fn paused(kept: &Kept, remedy: Option<&'static str>) -> Explanation {
     means(class, title, text, &[May::LiftPause])
 }
 
-/// Whether the cause is a provider's refusal of all our requests. A family's current provider would be paused for it instead,
-/// unless it is about a mail's own sender.
+/// Whether the cause is an account-wide refusal, such as an invalid key or an exhausted quota.
+///
+/// The current provider would have been paused for it, unless it concerns only one mail's sender. On a mail that is
+/// merely late, it therefore comes from a former provider.
 fn is_refusal(cause: &str) -> bool {
     cause.ends_with("_quota") || ACCOUNT_CODES.contains(&cause)
 }
@@ -184,7 +190,7 @@ fn is_a_response(code: &str) -> bool {
     ProviderCode::ALL.iter().any(|known| known.as_str() == code)
 }
 
-/// Explains late mails that have met no outage of the provider.
+/// Explains mails that are late for a reason other than a provider outage.
 fn late(cause: &str) -> Explanation {
     match cause {
         "published" => means(
@@ -270,7 +276,7 @@ fn late(cause: &str) -> Explanation {
     }
 }
 
-/// Explains a dead letter of the class `pipeline`.
+/// Explains dead letters (mails that were given up) whose fault is on our side, which is the class `pipeline`.
 fn unsendable(cause: &str) -> Explanation {
     const TITLE: &str = "Mails cannot be sent as they are";
     let (text, may): (_, &[May]) = match cause {

@@ -1,4 +1,5 @@
-//! `GET /v1/causes`: what keeps mails from going out, grouped by cause, with what it means and what to do next.
+//! `GET /v1/causes`: shows operators why mails are not going out. Mails are grouped by cause, such as a pause or a
+//! failing provider, and each group comes with an explanation and the suggested actions.
 
 mod explanation;
 pub(crate) mod refused;
@@ -20,7 +21,7 @@ use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::sorting::StableSort;
 use crate::ports::{Clock as _, World};
 
-/// Where a cause lies. The response is sorted in this order, with the classes that hold back the most mails first.
+/// The kind of problem. The response is sorted in this order, with the classes that hold back the most mails first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "CauseClass"))]
 #[serde(rename_all = "snake_case")]
@@ -33,19 +34,19 @@ pub(crate) enum Class {
     Queue,
     /// The operators have to fix it.
     Ours,
-    /// Nobody knows whether they went out.
+    /// The mails may or may not have been sent.
     Unknown,
     /// Mails or other requests of an app were refused, so they were never recorded.
     Refused,
     /// The app's endpoint does not accept the events about them.
     App,
-    /// What made them fail is over; they wait for their next try.
+    /// The failure is over, and the mails wait for their next attempt.
     Recovering,
-    /// They wait on purpose.
+    /// The mails wait on purpose.
     OnPurpose,
 }
 
-/// The classes of dead letters.
+/// The categories of dead letters, which are mails that were given up until an operator acts.
 const DEAD: [&str; 2] = ["pipeline", "recipient"];
 
 /// Lists the causes, and adds a last entry if alarms cannot be posted.
@@ -76,6 +77,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Items<H
     Ok(Items { items })
 }
 
+/// An entry with only the common fields set.
 fn without_mails(explanation: &Explanation, cause: String, since: i64) -> Holdup {
     Holdup {
         cause,
@@ -99,6 +101,7 @@ fn without_mails(explanation: &Explanation, cause: String, since: i64) -> Holdup
     }
 }
 
+/// The entry for a group of stored mails.
 fn shown(explanation: &Explanation, kept: &Kept, public_url: Option<&str>) -> Holdup {
     let scope = kept
         .scope
@@ -117,6 +120,8 @@ fn shown(explanation: &Explanation, kept: &Kept, public_url: Option<&str>) -> Ho
     }
 }
 
+/// The entry for an app's refused requests. Codes that start with `PASSED_ON` belong to requests that Sealpost only
+/// proxies to Resend, such as for contacts, so they count no mails.
 fn of_refusals(refused: Refused) -> Holdup {
     let is_about_mails = !refused.code.starts_with(PASSED_ON);
     let (title, text) = match refused.code.as_str() {
@@ -155,7 +160,7 @@ responses! {
         mails: i64,
         since: Time,
         family: Option<String>,
-        /// The id of one of them.
+        /// The id of one of the mails.
         example: Option<String>,
         dead_class: Option<String>,
         title: &'static str,
@@ -164,19 +169,19 @@ responses! {
         paused_for: Option<String>,
         pause_reason: Option<String>,
         until: Option<Time>,
-        /// Of a pause: the dashboard's page with the provider's response; only its path without `PUBLIC_URL`.
+        /// For a pause: the dashboard's page with the provider's response; only its path without `PUBLIC_URL`.
         #[serde(skip_serializing_if = "Option::is_none")]
         link: Option<String>,
-        /// Of refusals: the app that got them.
+        /// For refusals: the app that got them.
         #[serde(skip_serializing_if = "Option::is_none")]
         app: Option<String>,
-        /// Of refused mails: what was wrong with them, for a person.
+        /// For refused mails: a readable description of the error.
         #[serde(skip_serializing_if = "Option::is_none")]
         explanation: Option<String>,
-        /// Of refusals that are about no mails: how many requests.
+        /// For refused requests without mails: their number.
         #[serde(skip_serializing_if = "Option::is_none")]
         requests: Option<i64>,
-        /// Of refusals: the latest. They are listed for three days after it.
+        /// For refusals: the time of the latest. They are listed for three days after it.
         #[serde(skip_serializing_if = "Option::is_none")]
         last_at: Option<Time>,
     }

@@ -1,11 +1,12 @@
-//! Says what was wrong with a refused mail, of which only the code is stored.
+//! Turns the error code of a refused mail request into an explanation for operators. Only the code is stored, not the
+//! request or its error message.
 
 use crate::db::monitoring::refusals::RefusedFor;
 use crate::http::responses::{Time, responses};
 use crate::mail::codes::{Codes as _, FieldCode, RefusalCode};
 use crate::operate::story::time;
 
-/// How the codes of wrong fields begin, and what they mean. The first row that fits applies.
+/// Explanations of field errors, as (space-separated code prefixes, text). The first matching row applies.
 #[rustfmt::skip]
 const FIELDS: &[(&str, &str)] = &[
     ("address_at_missing", "An address has no @. The app may have put a name in its place."),
@@ -40,11 +41,11 @@ const FIELDS: &[(&str, &str)] = &[
     ("time delay duration business window", "The time at which the mail was to go out cannot be read, or is outside the allowed period."),
 ];
 
-/// For the codes about the form of the JSON, and those of another version.
+/// The fallback for errors in the JSON structure, and for codes that another version stored.
 const OTHER: &str =
     "The request does not have the form that Sealpost expects. The error that the app got names the field.";
 
-/// A sentence or two for a person, without Markdown.
+/// Returns a plain-text explanation: from `FIELDS` for a field error, or else from the code's documentation.
 pub(super) fn explanation(code: &str) -> String {
     let of_request = RefusalCode::ROWS
         .iter()
@@ -54,6 +55,7 @@ pub(super) fn explanation(code: &str) -> String {
         .iter()
         .find(|(starts, _)| is_field && starts.split(' ').any(|start| code.starts_with(start)));
     let text = of_field.map(|(_, text)| *text).or(of_request.map(|(text, _)| *text));
+    // The documentation is Markdown. Keep the text of each link, and drop its target and all backticks.
     let mut parts = text.unwrap_or(OTHER).trim().split("](");
     let first = parts.next();
     let after_links = parts.map(|part| part.split_once(')').map_or(part, |(_, rest)| rest));

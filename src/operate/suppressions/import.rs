@@ -1,4 +1,5 @@
-//! Imports a list of suppressions, and takes an import back.
+//! `POST /v1/suppressions/import`: blocks mail to a list of addresses, such as a former provider's bounce list. With
+//! `undo`, it reverts an earlier import.
 
 use serde::Deserialize;
 
@@ -28,7 +29,8 @@ struct Arguments {
     note: Option<String>,
 }
 
-/// Each reason stops what it would stop if Sealpost had seen the bounce, the complaint or the unsubscription itself.
+/// Imports the addresses, or undoes an import. Each reason blocks the same mails as if Sealpost had received the
+/// bounce, complaint or unsubscription itself.
 pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<ImportedSuppressions, Failure> {
     let Context { world, config, .. } = context;
     let arguments: Arguments = context.request.json_body()?;
@@ -72,6 +74,7 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         hashes: &valid,
         families: &families,
         reason: arguments.reason.as_str(),
+        // A complaint does not block mail that the person requests, such as a password reset.
         spares_requested: matches!(arguments.reason, Reason::Complained) && families == [ALL_FAMILIES],
     };
     let counts = suppressions::import(world.database(), list, id, &by).await?;
@@ -86,6 +89,8 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
     })
 }
 
+/// The families (kinds of mail) to block: the named one, or else all. An unsubscription blocks by default only the
+/// families that have an unsubscribe link.
 fn families<'a>(config: &Config, arguments: &'a Arguments) -> Result<Vec<&'a str>, Failure> {
     let families: Vec<&str> = match (arguments.reason, arguments.family.as_deref()) {
         (Reason::Unsubscribed, None) => {
@@ -104,7 +109,7 @@ fn families<'a>(config: &Config, arguments: &'a Arguments) -> Result<Vec<&'a str
 }
 
 responses! {
-    /// What became of a list. `lifted` and `invalid` are positions in `addresses`, from 0.
+    /// The result of an import. `lifted` and `invalid` are positions in `addresses`, from 0.
     #[derive(Default)]
     struct ImportedSuppressions {
         families: Vec<String>,
@@ -113,7 +118,7 @@ responses! {
         unchanged: i64,
         lifted: Vec<i64>,
         invalid: Vec<i64>,
-        /// After `undo`: for how many the import was taken back.
+        /// After `undo`: for how many recipients the import was reverted.
         #[serde(skip_serializing_if = "Option::is_none")]
         undone: Option<i64>,
     }

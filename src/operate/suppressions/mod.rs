@@ -1,5 +1,7 @@
-//! Suppressions: who must not be written to, since when and why. An address is personal data: it comes in a body, never
-//! in a path or a query, and only its hash goes back.
+//! The operators' endpoints for suppressions, which block mail to a recipient for one family (kind of mail) or for all.
+//!
+//! An address is personal data. It is accepted only in a request body, never in a URL, and responses contain only its
+//! hash.
 
 mod import;
 
@@ -37,6 +39,7 @@ pub(crate) async fn list<W: World>(
         Some("true") => suppressions::Listed::All,
         Some(_) => return Err(query_invalid().into()),
     };
+    // The cursor is `HASH.FAMILY.CREATED_AT`. A cursor without the time continues in hash order.
     let parts = Vec::from_iter(page.after.iter().flat_map(|cursor| cursor.splitn(3, '.')));
     let (at, recipient_hash, family) = match parts[..] {
         [] => (Some(i64::MAX), "", ""),
@@ -207,6 +210,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppressio
     }
 }
 
+/// Responds with one recipient's suppressions and their history, latest mails, and refused requests.
 pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Recipient, Failure> {
     let Context { world, config, .. } = context;
     let arguments: RecipientArguments = context.request.json_body()?;
@@ -277,7 +281,7 @@ responses! {
         refused: Vec<RefusedMail>,
     }
 
-    /// A recipient who must not be written to.
+    /// A recipient to whom mail is blocked.
     struct Suppression {
         recipient_hash: String,
         family: String,
