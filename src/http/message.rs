@@ -1,4 +1,4 @@
-//! Requests and answers as plain values.
+//! HTTP requests and responses as plain values, so that endpoints can be written and tested without Cloudflare's types.
 
 use std::borrow::Cow;
 
@@ -13,7 +13,7 @@ use crate::mail::message::attachment::{Attachment, FileContent, Upload};
 use crate::mail::problem::{FieldError, Problem};
 use crate::pipeline::after_intake::all_wait;
 
-/// The longest body of an operation.
+/// The size limit of a body that `Request::json_body` parses.
 const JSON_BODY_BYTES_MAX: usize = 64 * 1024;
 
 /// The security headers of every plain page.
@@ -27,7 +27,7 @@ const PAGE_HEADERS: [(&str, &str); 4] = [
     ("x-robots-tag", "noindex"),
 ];
 
-/// What an endpoint has to know of a request.
+/// The parts of an HTTP request that endpoints read.
 #[derive(Clone, Debug, Default)]
 pub struct Request<'a> {
     /// The method, in upper case.
@@ -38,8 +38,8 @@ pub struct Request<'a> {
     pub query: Option<&'a str>,
     /// The `Authorization` header.
     pub authorization: Option<&'a str>,
-    /// Set only by the entrypoint `SealpostBinding`: the app that the caller's binding names, or the empty text. Nothing that a
-    /// request says may end up here.
+    /// Set only by the entrypoint `SealpostBinding`: the app that the caller's binding names, or an empty string. This
+    /// authenticates the caller, so it must never be filled from the request itself.
     pub bound_app: Option<&'a str>,
     /// The `Content-Type` header.
     pub content_type: Option<&'a str>,
@@ -51,7 +51,7 @@ pub struct Request<'a> {
     pub cookie: Option<&'a str>,
     /// Every header, by its name in lower case, for those that only one endpoint reads.
     pub headers: &'a [(&'a str, &'a str)],
-    /// The body without its files; `None` where it is longer than its endpoint takes.
+    /// The body without its files; `None` if it exceeds the endpoint's size limit.
     pub body: Option<&'a [u8]>,
     /// The files that were taken out of the body while it arrived.
     pub uploads: &'a [Upload],
@@ -115,9 +115,10 @@ pub struct Response {
     pub content_type: &'static str,
     /// The JSON body. Where `content` is set, it holds what a page reports and is not sent.
     pub body: Value,
-    /// Of a refusal: what `body` was made of. Code that needs to know more than the status reads this.
+    /// For an error response, the document from which `body` was serialised, so that other code need not parse the
+    /// JSON.
     pub(crate) problem: Option<Box<ProblemDocument>>,
-    /// The body, where it is not that JSON.
+    /// If set, this is sent instead of `body`.
     pub content: Option<Box<RawBody>>,
     /// Rows to publish after the response.
     pub to_publish: Vec<Reservation>,
@@ -140,7 +141,7 @@ impl Response {
         Self::of_value(status, serde_json::to_value(body).unwrap_or(Value::Null))
     }
 
-    /// The part of [`Self::json`] that is not compiled anew for each type of answer.
+    /// The non-generic part of [`Self::json`], split off so that it is compiled only once.
     fn of_value(status: u16, body: Value) -> Self {
         Self {
             status,
@@ -160,7 +161,7 @@ impl Response {
         Self::json(status, Value::Null).with_page(page)
     }
 
-    /// The same response, sent as such a page.
+    /// Replaces the body with an HTML page, and adds the security headers.
     pub(crate) fn with_page(mut self, page: impl Into<String>) -> Self {
         let headers = PAGE_HEADERS.iter().map(|&(name, value)| (name, value.to_owned()));
         self.headers.extend(headers);
@@ -256,7 +257,8 @@ impl Response {
         self
     }
 
-    /// Whether the webhook starts after this response: the request may have written events, and no consumer will start it.
+    /// Whether to start delivering events to the app after this response. A successful POST may have written events,
+    /// but if it only queued mails, the queue consumer starts the delivery instead.
     pub fn starts_webhook(&self, method: &str) -> bool {
         method == "POST" && self.status < 400 && !all_wait(&self.to_publish)
     }

@@ -1,4 +1,5 @@
-//! What the JSON answers are made of. Each response is a type, from which `docs/openapi.json` has its schema.
+//! Building blocks of the API's JSON responses. Each response is a Rust type, from which its schema in
+//! `docs/openapi.json` is generated.
 
 use std::borrow::Cow;
 
@@ -9,7 +10,7 @@ use crate::mail::problem::FieldError;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 
-/// Declares the structs of answers, with their members in camel case. Their comments go into the OpenAPI document.
+/// Declares response structs whose members are serialised in camel case. Their comments go into the OpenAPI document.
 macro_rules! responses {
     ($(
         $(#[$meta:meta])*
@@ -36,7 +37,7 @@ fn rfc3339<S: Serializer>(at: &Millis, serializer: S) -> Result<S::Ok, S::Error>
     serializer.collect_str(at)
 }
 
-// In an `Option` that is left out where it is `None`: a member that only some answers have, and that may be null in those.
+// `Option<OrNull<T>>` distinguishes a member that is absent (`None`) from one that is present and null.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(inline))]
 pub(crate) struct OrNull<T>(pub(crate) Option<T>);

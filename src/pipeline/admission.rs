@@ -1,5 +1,9 @@
-//! Admission control for bulk mails. A queue has no priorities, so bulk mails wait in the database, and the relay
-//! publishes no more of them than the pace can send within two ticks.
+//! Admission control: decides which bulk mails the relay puts into the queue now.
+//!
+//! The queue has no priorities, so a password reset would wait behind a whole newsletter. Bulk mails therefore wait in
+//! the database, and each tick (the relay's run, once a minute) admits only as many as the rate limits allow in two
+//! ticks. Each rate limit (of a provider, a family or a recipient domain) is a *bucket*, which a mail occupies for some
+//! time. A mail's *slot* is the time at which all of its buckets are free.
 
 use std::collections::BTreeMap;
 
@@ -14,20 +18,21 @@ use crate::mail::sorting::{Gather, StableSort};
 use crate::mail::time::rate_limit::{Buckets, Takes};
 use crate::mail::time::{Millis, whole_ms};
 
-/// The most bulk mails that are admitted and not settled, whatever the pace: a mail in the queue can no longer be held
-/// back by a pause or overtaken. A tick that reaches this limit waits for room.
+/// The most bulk mails in flight, whatever the rate limit.
+///
+/// A queued mail cannot be held back or overtaken. A tick that reaches this limit waits for earlier mails to finish.
 const ADMITTED_MAX: i64 = 10_000;
 /// Mails are admitted for this many ticks. With one, the queue would run empty before each tick; with more, an urgent
 /// mail would wait behind them.
 const ADMITTED_TICKS: u32 = 2;
-/// A burst lasts at most `pace_wait` divided by this, because urgent mails take some of its slots too.
+/// A burst lasts at most `rate_limit_wait` divided by this, because urgent mails use some of its slots too.
 const BURSTS_PER_RATE_LIMIT_WAIT: i64 = 2;
 /// Mails in one batch call. A batched mail costs a hundredth of a call, so times here are in hundredths of a
 /// millisecond.
 const BATCH_MAILS: i64 = 100;
 
-/// The longest burst of batched mails, in ms. Longer bursts would keep urgent mails waiting, and shorter ones would
-/// split the batches of a slowly paced domain.
+/// The longest burst of batched mails, in ms. Longer bursts would delay urgent mails, and shorter ones would split the
+/// batches of a domain with a low rate limit.
 const BATCH_BURST_MS_MAX: i64 = 5_000;
 
 /// The bulk mails that are admitted now.
@@ -38,9 +43,10 @@ pub(super) struct Admission {
     pub(super) waits_for_slot: bool,
 }
 
-/// Chooses at most `mails_max` bulk mails to publish now. Mails that are admitted and not settled come first in every
-/// bucket: the provider's, the family's and the domain's. A mail stays in the database if its slot is too far ahead, or
-/// if no provider would take it.
+/// Chooses at most `mails_max` bulk mails to publish now.
+///
+/// Mails that are already in flight come first in every bucket. A mail stays in the database if its slot is too far
+/// ahead, or if its family is paused or held.
 ///
 /// The messages are delayed so that they arrive in bursts, each as large as one claim can send and in time for its
 /// first slot. That way the mails of a slow family or domain are spread among the others and delay none, an urgent mail
@@ -54,7 +60,8 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         is_dequeued: false,
     };
     let ask = |family: &str| {
-        // At most one mail would probe a paused provider, so the question is about those that come after it.
+        // Route a stand-in mail of this family. The high `claim_count` keeps it from being chosen to probe a paused
+        // provider: only one mail would do that, and we need the route of all the others.
         let mail = Mail {
             family: family.to_owned(),
             bulk: true,
@@ -71,6 +78,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     let routed = |family: &str| routes.get(family).copied().unwrap_or_else(|| ask(family));
     let provider_of = |family: &str| routed(family).unwrap_or(config.providers.of_family(family));
     let interval_ms = |family: &str| config.timing_of(provider_of(family)).call_interval_ms();
+    // The cost of one mail, in hundredths of a provider call.
     let calls = |family: &str, goes_alone: bool| {
         let is_batched = !goes_alone
             && config.policy.family(family).is_some_and(|family| family.batch)
@@ -83,6 +91,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     let family_cost = |family: &str| config.policy.interval_ms(family).saturating_mul(BATCH_MAILS);
     let domain_cost = timing.domain_interval_ms().saturating_mul(BATCH_MAILS);
 
+    // For how long each bucket is occupied, by mails in flight or by slots that consumers have reserved.
     let mut buckets = Buckets::default();
     let mut taken = BTreeMap::<String, i64>::new();
     for mails in &page.admitted {
@@ -149,6 +158,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
             _ => burst_ms(timing).min(BATCH_BURST_MS_MAX),
         };
         let burst = burst.max(1);
+        // The message arrives one second before the start of the burst that contains its slot.
         let comes_at = at
             .div_euclid(burst)
             .saturating_mul(burst)
@@ -169,8 +179,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     }
 }
 
-/// How many bulk mails a page of the relay reads: as many as the pace can send within two ticks, and at most
-/// `mails_max`.
+/// How many bulk mails the relay reads at a time: as many as the rate limit allows in two ticks, up to `mails_max`.
 pub(super) fn bulk_page_size(config: &Config, mails_max: usize) -> usize {
     let timing = &config.timing_of(config.providers.usual);
     let calls = admission_horizon_ms(timing).checked_div(timing.call_interval_ms());
@@ -184,13 +193,14 @@ pub(super) fn bulk_page_size(config: &Config, mails_max: usize) -> usize {
     mails.saturating_as::<usize>().min(mails_max)
 }
 
-/// The time within which the pace must be able to send all admitted mails.
+/// The time within which the rate limits must allow all admitted mails to be sent.
 fn admission_horizon_ms(timing: &Timing) -> i64 {
     whole_ms(timing.tick.saturating_mul(ADMITTED_TICKS))
 }
 
-/// The length of a burst: the time that the pace needs for the mails of one claim. If the provider has no pace it is
-/// the longest allowed, since families and domains may have one.
+/// The length of a burst: the time needed to send one consumer's mails at the provider's rate limit.
+///
+/// If the provider has no rate limit, the maximum applies, since families and domains may still have one.
 fn burst_ms(timing: &Timing) -> i64 {
     let longest = whole_ms(timing.rate_limit_wait)
         .checked_div(BURSTS_PER_RATE_LIMIT_WAIT)

@@ -1,7 +1,8 @@
-//! What the invocation that recorded mails does after its response: it runs the publisher and the consumer side by side.
+//! The background work after the API has recorded mails and responded: it queues the mails, and at the same time sends
+//! some of them directly, without waiting for the queue (an *inline send*).
 //!
-//! All mails are published. The messages of those that are sent at once usually find them settled, and after a crash they take
-//! over, as they do after the crash of any consumer.
+//! Mails that are sent inline are queued too. Usually the consumer finds them sent and drops the message. If the inline
+//! send crashes, the message makes sure that the mail is retried.
 
 use futures_util::future::join;
 
@@ -11,9 +12,10 @@ use crate::config::Config;
 use crate::db::publish::{InlineSend, Reservation};
 use crate::ports::{Broker, World};
 
-/// Publishes the mails, and meanwhile sends those that go at once.
+/// Publishes all the mails, and concurrently sends those that are marked for an inline send.
 pub async fn publish_and_send<W: World>(world: &W, broker: &impl Broker, config: &Config, mails: &[Reservation]) {
     let publication = publish_new(world, broker, config, mails);
+    // The Durable Object has taken over the inline send: see `send_offered`.
     if world.database_object().is_some_and(|object| object.has_taken()) {
         return publication.await;
     }
@@ -21,7 +23,8 @@ pub async fn publish_and_send<W: World>(world: &W, broker: &impl Broker, config:
     publish_again(world, broker, &retried).await;
 }
 
-/// Runs in the database's object, for a mail that it was offered. If the mail was a duplicate, the claim finds no row.
+/// Sends a new mail inline from within the Durable Object that recorded it. If the mail was a duplicate, no row has
+/// this id and nothing is sent.
 pub async fn send_offered<W: World>(world: &W, broker: &impl Broker, config: &Config, id: String, is_urgent: bool) {
     let mail = Reservation {
         id,
@@ -38,7 +41,8 @@ pub async fn send_offered<W: World>(world: &W, broker: &impl Broker, config: &Co
     publish_again(world, broker, &send_at_once(world, config, &[mail]).await).await;
 }
 
-/// Whether there are mails, and none has haste. Then the consumer of their messages starts the webhook.
+/// Whether there are mails and all of them are left to the queue, whose consumer then starts delivering events to the
+/// app.
 pub fn all_wait(mails: &[Reservation]) -> bool {
     !mails.is_empty() && mails.iter().all(|mail| mail.inline_send == InlineSend::None)
 }

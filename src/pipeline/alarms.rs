@@ -1,4 +1,4 @@
-//! Tells people of alarms: in the log, and at `ALARM_URL` where that is set.
+//! Notifies operators of alarms: in the log, and by a POST to `ALARM_URL` (such as a chat webhook) if that is set.
 //!
 //! An alarm is stored as not posted when it is raised, and as posted only after `ALARM_URL` has accepted it. After a
 //! crash, a refusal or a timeout, the next tick posts it: it may arrive twice, and is never lost while it lasts.
@@ -15,7 +15,7 @@ use crate::ports::subrequests::{ALARMS, Subrequests};
 use crate::ports::{AlarmSink as _, Clock as _, Field, Level, Log as _, World};
 use crate::provider::lowest_tolerance;
 
-/// The longest message, in characters: Discord refuses more, and other chats take more.
+/// The longest message, in characters. This is Discord's limit; other chats allow more.
 const MESSAGE_CHARS_MAX: usize = 2_000;
 
 /// Logs the alarms that are new.
@@ -25,7 +25,7 @@ pub(crate) fn log<W: World>(world: &W, alarms: &[Raised]) {
             ("alarm", Field::Code(alarm.code.as_str())),
             ("figure", Field::Number(alarm.figure)),
         ];
-        // The breaker has logged its pause when it began.
+        // The circuit breaker has already logged its own pause as an alarm.
         let level = if alarm.code == Alarm::SendingPaused && alarm.paused_families.is_none() {
             Level::Warn
         } else {
@@ -35,7 +35,8 @@ pub(crate) fn log<W: World>(world: &W, alarms: &[Raised]) {
     }
 }
 
-/// Posts the alarms to `ALARM_URL`, and records whether it took them. If no subrequests are left for that, the next tick does it.
+/// Posts the alarms to `ALARM_URL`, and records whether that succeeded. If the invocation has no subrequests left, the
+/// relay's next run posts them.
 pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests, alarms: &[Raised]) {
     let Some(url) = config
         .alarm_url
@@ -57,8 +58,10 @@ pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut
     }
 }
 
-/// What is posted. Programs read `alarms`, Slack and Mattermost `text`, Discord `content`; each ignores the rest. Google Chat
-/// and Teams are known by the path of their webhooks, since their hosts vary.
+/// Builds one JSON body that suits all receivers.
+///
+/// Programs read `alarms`, Slack and Mattermost `text`, and Discord `content`. Google Chat and Teams need their own
+/// formats, and are recognised by the URL's path, since their hosts vary.
 fn body(url: &str, config: &Config, alarms: &[Raised]) -> Value {
     let (environment, public_url) = (&config.sender.environment, config.public_url.as_deref());
     let tolerance = lowest_tolerance(config.providers.in_use());
@@ -101,10 +104,10 @@ fn body(url: &str, config: &Config, alarms: &[Raised]) -> Value {
     body
 }
 
-/// The alarms for a person, one a line. Every alarm is named, and explained while there is room.
+/// Builds the chat message, with one line for each alarm. Every alarm is named, and advice is added as long as it fits.
 ///
-/// It has only our own words and links, numbers, and the names of families, apps and the environment (letters, digits, `_` and `-`),
-/// so it can mention nobody.
+/// The message cannot contain an @-mention: it consists of our own texts and links, numbers, and the names of families,
+/// apps and the environment (letters, digits, `_` and `-`).
 fn message(environment: &str, public_url: Option<&str>, tolerance: Option<Tolerance>, alarms: &[Raised]) -> String {
     let name = |alarm: &Raised| {
         if matches!(alarm.code, Alarm::RowsLate | Alarm::LetterboxLate) {

@@ -1,9 +1,9 @@
-//! The consumer of the dead-letter queue, which gets the messages whose retries are used up. The mail's row decides
-//! what happens, not the queue.
+//! The consumer of Cloudflare's dead-letter queue, which receives messages whose retries are used up. That does not
+//! fail the mail: if it is still unsent, it is scheduled for another attempt.
 //!
 //! Its IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. *Park* unreadable messages, and those that name no mail.
+//! 0. *Quarantine* unreadable messages, and those whose mail does not exist.
 //! 1. *Return* (one transaction): waiting mails go back to `retry`, with a time at which the relay publishes them.
 //!    After a crash the messages come again, which only delays the mails a little.
 //! 2. *Acknowledge or retry* each message; the caller does that.

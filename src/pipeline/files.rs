@@ -1,11 +1,12 @@
-//! Writes and deletes the large files of mails in the file store. The consumer reads them (`consume/files.rs`).
+//! Writes and deletes large attachments in the file store (R2). The consumer reads them in `consume/files.rs`.
 //!
-//! A file is written before the transaction that names it. So a crash in between, or a transaction that fails, leaves an object that
-//! no row names, and so does a mail's retention. The relay sweeps those:
+//! A file is written before the transaction that refers to it. So a crash or a failed transaction leaves an
+//! unreferenced object, as does the deletion of a mail's content after its retention. Each run of the relay (a tick)
+//! sweeps such objects:
 //!
-//! 1. *List* a page of the store. Only where it has more than one page, read how far the last tick came, and list from there.
-//! 2. *Ask* which of the old objects no row names, and keep the position (one transaction).
-//! 3. *Delete* them. After a crash before this they are found in the next pass.
+//! 1. *List* a page of the store. If there are several pages, continue where the previous tick stopped.
+//! 2. *Query* which of the old objects are unreferenced, and save the position (one transaction).
+//! 3. *Delete* those objects. After a crash before this step, the next pass finds them again.
 
 use core::time::Duration;
 
@@ -23,7 +24,7 @@ use crate::ports::{Clock as _, Log as _, World};
 
 /// Requests to the store that run at once: the platform's limit for an invocation.
 pub(crate) const CONNECTIONS_MAX: usize = 6;
-/// How long an object that no row names is left alone, since its intake may still be running.
+/// How long an unreferenced object is kept, since the request that wrote it may not have recorded its mail yet.
 const GRACE: Duration = Duration::from_secs(3_600);
 /// An intake that has taken longer to write its files gives up, well before the sweep could take the first of them.
 const WRITING_TIME_MAX: Duration = Duration::from_secs(600);
@@ -66,7 +67,8 @@ pub(crate) async fn write<W: World>(world: &W, intents: &[NewIntent]) -> Result<
     Err(Problem::new(RefusalCode::FilesUnavailable))
 }
 
-/// Deletes the files of intents whose keys were known, so that they need not wait for the sweep. Their ids will never have a row.
+/// Deletes the files of intents that turned out to be duplicates. No row will ever refer to them, so they need not wait
+/// for the sweep.
 pub(crate) async fn delete_duplicates<W: World>(world: &W, intents: &[NewIntent], recorded: &[RecordedIntent]) {
     let known = recorded.iter().filter(|row| row.by_key);
     let duplicates = known.filter_map(|row| intents.get(row.position).filter(|intent| intent.id != row.id));
@@ -74,12 +76,12 @@ pub(crate) async fn delete_duplicates<W: World>(world: &W, intents: &[NewIntent]
     delete(world, &keys).await;
 }
 
-/// Deletes those of the objects that no row names. Returns whether that is done.
+/// Deletes the given objects unless a row still refers to them. Returns false on an error.
 pub(crate) async fn delete_unnamed<W: World>(world: &W, keys: &[String]) -> bool {
     keys.is_empty() || ask_and_delete(world, keys, None).await
 }
 
-/// Deletes the next objects that no row names.
+/// Deletes the unreferenced objects in the next page of the store.
 pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests) {
     let Some(store) = world.file_store().filter(|_| subrequests.has(FILE_SWEEP)) else {
         return;
@@ -114,6 +116,7 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mu
     }
 }
 
+/// Deletes the unreferenced objects among `keys`. If `sweep_after` is given, it is saved as the sweep's position.
 async fn ask_and_delete<W: World>(world: &W, keys: &[String], sweep_after: Option<&str>) -> bool {
     match unnamed(world.database(), keys, sweep_after).await {
         Ok(keys) => delete(world, &keys).await,

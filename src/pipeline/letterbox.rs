@@ -1,16 +1,16 @@
-//! The letterbox: a transactional outbox table. An app that shares the database inserts raw intents in its own
-//! transaction, and Sealpost adopts them, that is, records them as mails. Here a letter is one row of that table.
+//! The letterbox is a transactional outbox table. An app that shares the database inserts intents (requests for mails)
+//! in its own transaction. This module *adopts* those rows: it validates them and records them as mails.
 //!
 //! The IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. The app's own transaction has written the letters. After a crash the relay finds them at its next tick.
-//! 1. *Read* the next letters (one read), and ask for those that today's settings refuse whether they are known (one more). It
-//!    leaves nothing.
-//! 2. *Record* (one transaction): the intake's statements, which also mark each letter as adopted or refused. After a
-//!    crash the relay publishes when the reservations run out.
+//! 0. The app's transaction has written the rows. After a crash the relay finds them in its next run.
+//! 1. *Read* the next rows. If the current settings refuse some, a second read checks whether they duplicate recorded
+//!    mails. Nothing is written.
+//! 2. *Record* the mails, and mark each row as adopted or refused (one transaction). After a crash the relay publishes
+//!    the mails a little later.
 //! 3. *Publish*, as after an intake (see [`crate::pipeline::publish`]).
 //!
-//! Two Workers may adopt the same letter at once. Both derive the same idempotency key, and a key has one mail.
+//! Two Workers may adopt the same row at once. Both derive the same idempotency key, so only one mail is recorded.
 
 use az::SaturatingAs;
 use serde_json::Value;
@@ -29,41 +29,42 @@ use crate::pipeline::intake::{Families, build_response, is_exact_copy, new_inten
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// Letters that one transaction adopts at most: as many as an intake records, for the same reasons.
+/// The most rows that one transaction adopts: as many as one API request may record.
 pub const LETTERBOX_ROWS_MAX: usize = 100;
 
-/// The least `created_at` that is believed, in Unix ms (2001). One in seconds, or 0, would let every mail expire.
+/// The lowest plausible `created_at`, in Unix ms (the year 2001). A value in seconds, or 0, would make the mail expire
+/// at once, so it is ignored.
 const CREATED_AT_MIN_MS: i64 = 1_000_000_000_000;
 
-/// Which letters to adopt.
+/// Selects the rows to adopt.
 #[derive(Clone, Copy, Debug)]
 pub enum RowSelection<'a> {
-    /// The oldest that wait.
+    /// The oldest waiting rows.
     Waiting,
     /// Those with these ids, even if they were refused before.
     Named(&'a [&'a str]),
 }
 
-/// The result of adopting letters.
+/// The result of adopting one page of rows.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Adopted {
-    /// The number of letters that were read; 0 if none waits.
+    /// The number of rows that were read; 0 if none is waiting.
     pub letterbox_rows: usize,
-    /// The ids of the letters that were adopted or refused. A letter that contradicts an earlier one of the same page
-    /// waits for the next page.
+    /// The ids of the rows that were adopted or refused. A row that conflicts with an earlier one of the same page is
+    /// left for the next page.
     pub closed: Vec<String>,
-    /// The ids of those that became an intent.
+    /// The ids of the rows that were adopted.
     pub adopted: Vec<String>,
-    /// Letters that were refused.
+    /// The number of rows that were refused.
     pub refused: usize,
     /// To be published now.
     pub to_publish: Vec<Reservation>,
 }
 
-/// Adopts the next letters.
+/// Validates the selected rows and records their mails.
 ///
 /// # Errors
-/// [`DatabaseError`]; then the letters wait on, or after `Ambiguous` may have been adopted.
+/// [`DatabaseError`]. The rows keep waiting, except that after `Ambiguous` they may have been adopted.
 pub async fn adopt_letterbox_rows<W: World>(
     world: &W,
     config: &Config,
@@ -77,7 +78,8 @@ pub async fn adopt_letterbox_rows<W: World>(
         return Ok(Adopted::default());
     }
     let now = world.clock().now();
-    // A row of the letterbox has at most 4 MB, and an outage of the store must not hold up the letters behind it.
+    // Attachments stay in the database: a row has at most 4 MB, and an outage of the file store must not block later
+    // rows.
     let families = Families::of(world, config).without_file_store();
     let (mut intents, mut readable, mut refused) = (Vec::new(), Vec::new(), Vec::new());
     let mut asked_at = Vec::new();
@@ -113,8 +115,8 @@ pub async fn adopt_letterbox_rows<W: World>(
             .position(|other| other.idempotency_key == intent.idempotency_key);
         let position = match known {
             Some(position) => {
-                // With another fingerprint or secret it waits for the next page, which can compare it with the recorded
-                // mail.
+                // A row with the same key but other content or another secret is left for the next page, which can
+                // compare it with the recorded mail.
                 let same = unique.get(position).is_some_and(|other| is_exact_copy(other, &intent));
                 if !same {
                     continue;
@@ -134,7 +136,7 @@ pub async fn adopt_letterbox_rows<W: World>(
     let Some((recorded, adopted)) =
         adopt(world.database(), &letterbox_rows, &unique, &understood, &refused, now).await?
     else {
-        // Somebody changed one of the letters meanwhile. The next adoption reads it again.
+        // One of the rows has changed since it was read. The next adoption reads it again.
         return Ok(Adopted::default());
     };
     let first_of: Vec<usize> = (0..unique.len()).collect();
@@ -159,8 +161,7 @@ pub async fn adopt_letterbox_rows<W: World>(
     })
 }
 
-/// Parses a letter into an intent, or returns the code of its first fault. A letter without a key gets its own id as
-/// the key.
+/// Parses a row into an intent, or returns the code of its first error. A row without a key uses its own id as the key.
 fn parse_row(
     letterbox_row: &LetterboxRow,
     families: &dyn crate::mail::intent::FamilyLookup,

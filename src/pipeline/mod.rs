@@ -1,11 +1,10 @@
-//! The pipeline of a mail: `intake` records it, `publish` puts it into the queue, `consume` sends it, and `receipts`
-//! records the provider's events. `app_events` tells the app. `relay` runs each minute and picks up whatever was left.
+//! The stages that a mail passes: `intake` records it, `publish` puts its id into the queue, `consume` sends it, and
+//! `provider_events` records its delivery or bounce. `app_events` notifies the app. `relay` runs each minute and queues
+//! scheduled mails, retries, and mails that a crash left behind.
 //!
-//! `docs/glossary.md` explains the released words that the names here use.
-//!
-//! Outside the letter, recipients are known only by hashes (`intake/rows.rs`): the first in the mail's row, and all of them
-//! in `outbox_recipients` if there are several. These hashes decide about suppressions (`mail::facts`), the pace of
-//! domains (`consume/slots.rs`), the recipient of an event (`receipts`), and what `forget` erases.
+//! Outside a mail's content, recipients are stored only as hashes (`intake/rows.rs`): the first in the mail's row, and
+//! all of them in `outbox_recipients` if there are several. The hashes are used to check suppressions (`mail::facts`),
+//! to rate-limit domains (`consume/slots.rs`), to find an event's recipient, and to erase a person's data (`forget`).
 
 pub(crate) mod admission;
 pub mod after_intake;

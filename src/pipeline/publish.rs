@@ -1,4 +1,4 @@
-//! The publisher: the only way into the queue.
+//! Publishes mails, that is, puts their ids into the queue. No other module writes to the queue.
 //!
 //! Every mail is reserved before it is published, by the insert that records it or by a page of the relay. The
 //! reservation is `publish_count` and a time until which the relay leaves the mail alone. Only bulk mails have none:
@@ -9,7 +9,7 @@
 //! 2. *Mark* the mails `enqueued`, unless somebody has changed them since the reservation. After a crash before this,
 //!    the reservation runs out and the relay publishes again. The claim ignores the second message.
 //!
-//! The queue may refuse for hours. The mails keep their states, no try is counted, and the relay backs off.
+//! The queue may be down for hours. The mails then keep their states, no attempt is counted, and the relay backs off.
 
 use core::time::Duration;
 
@@ -23,9 +23,9 @@ use crate::mail::envelope::Envelope;
 use crate::mail::time::Millis;
 use crate::ports::{Broker, BrokerError, Clock as _, Log as _, QueueMessage, World};
 
-/// Tries of one chunk after an intake; the relay makes one, since it comes again.
+/// How often an API request attempts to publish a chunk. The relay attempts it once, since it runs again soon.
 const INTAKE_TRIES: u32 = 3;
-/// The pause before the second try; it doubles.
+/// The wait before the second attempt; it doubles after that.
 const INTAKE_PAUSE: Duration = Duration::from_millis(200);
 
 #[derive(Clone, Copy)]
@@ -37,7 +37,7 @@ enum Publisher {
 /// The result of publishing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Published {
-    /// Messages that the queue took.
+    /// The number of messages that the queue accepted.
     pub taken: usize,
     /// Why the queue refused the rest, if it did.
     pub refused: Option<BrokerError>,
@@ -50,8 +50,8 @@ pub(super) async fn publish_new<W: World>(world: &W, broker: &impl Broker, confi
     publish(world, broker, &config.timing, mails, Publisher::Intake).await;
 }
 
-/// Gives published mails one more message, each with its delay in seconds. If that fails, the first message or the relay brings
-/// them a little later.
+/// Queues another message for each `(mail id, delay in seconds)`. A failure is only logged, since the mail's first
+/// message or the relay retries it a little later.
 pub(super) async fn publish_again<W: World>(world: &W, broker: &impl Broker, mails: &[(String, u32)]) {
     let again = mails.iter().take(BATCH_MAX).map(|(id, delay)| message(id, *delay));
     #[allow(clippy::disallowed_methods, reason = "this is the one file that publishes")]
@@ -79,7 +79,8 @@ async fn publish<W: World>(
     reservations: &[Reservation],
     publisher: Publisher,
 ) -> Published {
-    // The relay counts each of its subrequests, and a group that fails costs its leader one more.
+    // `may_share` lets concurrent invocations mark their mails in one transaction. The relay opts out, because it
+    // budgets every subrequest and a failed shared transaction costs an extra one.
     let (tries, may_share) = match publisher {
         Publisher::Intake => (INTAKE_TRIES, true),
         Publisher::Relay => (1, false),
@@ -124,7 +125,7 @@ async fn send<W: World>(world: &W, broker: &impl Broker, chunk: &[Reservation], 
     }
 }
 
-/// A hundred envelopes of about 90 bytes stay far below the queue's 256 kB.
+/// Builds a mail's queue message. It has about 90 bytes, so a hundred stay far below the queue's limit of 256 kB.
 fn message(id: &str, delay_seconds: u32) -> QueueMessage {
     let body = Envelope::to_row(id).to_body();
     QueueMessage { body, delay_seconds }

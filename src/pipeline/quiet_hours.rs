@@ -13,6 +13,7 @@ pub(crate) fn is_zone(zones: &impl Zones, name: &str) -> bool {
 /// The quiet hours of one mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct QuietHours {
+    /// The local start and end of the quiet hours.
     quiet: (u16, u16),
     zone: String,
 }
@@ -32,7 +33,7 @@ impl QuietHours {
         [between.0, between.1].map(|at| zones.offset(&self.zone, at))
     }
 
-    /// The first instant at `at` or later at which the mail may be called; `None` where there is no such zone.
+    /// The earliest time from `at` on at which the mail may be sent; `None` if the time zone is unknown.
     pub(crate) fn earliest_call_at(&self, zones: &impl Zones, at: Millis) -> Option<Millis> {
         if !is_zone_name(&self.zone) {
             return None;

@@ -1,12 +1,14 @@
-//! Replays: an operator submits a backlog again, and mails that are already recorded are not repeated.
+//! Replays: an operator submits a backlog of intents (requests for mails), and only those not recorded yet become
+//! mails. A *backfill* instead records the keys of mails that another system has sent, so that Sealpost never repeats
+//! them.
 //!
-//! A replay is an ordinary producer. Its name goes into logs, the new rows and their first events, but never into a key. IO
-//! steps, and what a crash right after each leaves behind:
+//! A replay's name goes into logs, the new rows and their first events, but never into a key, so duplicates are
+//! recognised as for any other request. The IO steps, and what a crash right after each leaves behind:
 //!
-//! 1. *Record* (one transaction): the intake's own, plus the request's line in the list of replays. An intent that conflicts with
-//!    a recorded one is reported and does not hold back the others. After a crash the same request finds its rows and counts them
-//!    all as known; the relay publishes. A dry run only counts instead, and leaves nothing.
-//! 2. *Answer*; then *publish*, as after an intake (see [`crate::pipeline::publish`]). Backfilled mails are not published.
+//! 1. *Record* the mails and the replay's counts (one transaction). An intent that conflicts with a recorded one is
+//!    reported and does not block the others. After a crash the relay publishes the mails, and a repeated request
+//!    counts them all as known. A dry run only counts, and writes nothing.
+//! 2. *Respond*, then *publish* (see [`crate::pipeline::publish`]). Backfilled mails are not published.
 
 use std::sync::Arc;
 
@@ -30,13 +32,13 @@ use crate::pipeline::intake::{
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// Positions that a dry run names of each kind: enough to look at, few enough to read.
+/// The most examples that a dry run lists for each outcome.
 pub const SAMPLES_MAX: usize = 10;
 
 /// The fingerprint version of backfilled mails. Their content is unknown, so no later intent conflicts with them.
 const NO_FINGERPRINT_VERSION: u32 = 0;
 
-/// The schema requires a letter's length, even where no letter is stored.
+/// A placeholder: the schema requires a content length even if no content is stored.
 const NO_CONTENT_BYTES: usize = 1;
 
 /// A backfilled row is never sent, so it gets the lowest priority.
@@ -55,7 +57,7 @@ pub enum Outcome {
     New,
     /// Recorded before, or earlier in the same request.
     Known,
-    /// Recorded before with another meaning, or earlier in the same request; nothing was written for it.
+    /// Its key is already used with other content, by a recorded mail or earlier in the request; nothing was written.
     Changed,
 }
 
@@ -69,19 +71,19 @@ pub enum Outcome {
 pub struct Item {
     /// Its result.
     pub outcome: Outcome,
-    /// The row, new or known.
+    /// The id of the new or existing mail.
     pub id: String,
     /// Its place in the order of publication.
     pub seq: i64,
     /// Its state.
     pub status: Status,
-    /// As for an intake.
+    /// Why the mail is in that state, as for `/v1/intents`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cause: Option<String>,
-    /// For a known intent, whether its key or only its send's name matched, as for an intake.
+    /// For a known intent, whether its key or only its `id` matched.
     #[serde(rename = "duplicateOf", skip_serializing_if = "Option::is_none")]
     pub duplicate_of: Option<&'static str>,
-    /// As for an intake.
+    /// As in the response of `/v1/intents`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secret: Option<&'static str>,
 }
@@ -108,7 +110,7 @@ impl Done {
 pub struct Sample {
     /// Its position in the request.
     pub position: usize,
-    /// The row that is there already.
+    /// The id of the existing mail.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
     /// Its state.
@@ -133,9 +135,9 @@ pub struct OutcomeGroup {
 pub struct Forecast {
     /// Would be recorded.
     pub new: OutcomeGroup,
-    /// Are recorded already, or stand in the request before.
+    /// Are recorded already, or occur earlier in the request.
     pub known: OutcomeGroup,
-    /// Are recorded already with another meaning, or stand so in the request before.
+    /// Have a key that is already used with other content, by a recorded mail or earlier in the request.
     pub changed: OutcomeGroup,
     /// Would be recorded outside their window.
     pub outside_window: OutsideWindow,
@@ -154,7 +156,7 @@ pub struct OutsideWindow {
     pub not_yet_open: OutcomeGroup,
 }
 
-/// What a request is answered with.
+/// The result of a replay request, which may be a dry run.
 #[derive(Clone, Debug)]
 pub enum Responded {
     /// A dry run: nothing was written.
@@ -163,7 +165,7 @@ pub enum Responded {
     Done(Done),
 }
 
-/// Answers one request of a replay, with its name and its mode.
+/// Handles one request of a replay. Returns the replay's name, its mode and the result.
 pub async fn replay<W: World>(
     world: &W,
     config: &Config,
@@ -220,7 +222,7 @@ async fn record<W: World>(
     Ok(done)
 }
 
-/// Builds the rows of a backfill: settled, with their keys, and without a letter.
+/// Builds the rows of a backfill. They are in the final state `external`, and have keys but no content.
 fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewIntent> {
     let owners = Arc::new(Owners::of_caller(config));
     facts
@@ -289,7 +291,8 @@ struct Work {
     new: Vec<NewIntent>,
     /// For each intent, the position of the first identical one.
     first_of: Vec<usize>,
-    /// The intents without identical repetitions. Two versions of one fact both stay, so that each is compared with what is stored.
+    /// The intents without exact repetitions. Two different intents with one key both stay, so that each is compared
+    /// with the stored mail.
     unique: Vec<NewIntent>,
     now: Millis,
 }
@@ -312,7 +315,7 @@ impl Work {
         self.unique.iter().position(|other| other.id == first.id)
     }
 
-    /// `None` where the database did not answer for every intent.
+    /// Builds the result from the recorded rows; `None` if the database did not return a row for every intent.
     fn done(&self, config: &Config, recorded: &[RecordedIntent]) -> Option<Done> {
         let Accepted {
             provider_events,
@@ -347,7 +350,8 @@ impl Work {
 
     fn forecast(&self, mode: ReplayMode, foreseen: &[Foreseen]) -> Forecast {
         let mut forecast = Forecast::default();
-        // An expired mail does not hold the name of a send.
+        // The `send_id`s seen so far, since intents with the same one collapse into one mail. The flag marks expired
+        // mails, which do not absorb live ones.
         let mut named: Vec<(&str, bool)> = Vec::new();
         for (position, intent) in self.new.iter().enumerate() {
             let place = self.place(position);

@@ -1,5 +1,6 @@
-//! Parking: input that cannot be understood is stored for an operator before it is acknowledged. If it cannot be
-//! stored, it is retried.
+//! Quarantines queue messages and provider events that cannot be parsed: they are stored for an operator to inspect,
+//! and only then acknowledged. If storing fails, they are retried. A valid queue message is an *envelope* with a mail's
+//! id.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +18,7 @@ const BODY_BYTES_MAX: usize = 16 * 1024;
 /// The bytes of an event that are stored: ten times the length of one with many tags and headers. An event comes only
 /// once, so what is cut off is lost.
 const EVENT_BODY_BYTES_MAX: usize = 64 * 1024;
-/// The `source` of parked events.
+/// The stored `source` of quarantined provider events.
 const PROVIDER_EVENTS: &str = "receipts";
 /// Bytes of an event's id that are kept; the provider's have about 40.
 const EVENT_ID_BYTES_MAX: usize = 256;
@@ -25,7 +26,7 @@ const EVENT_ID_BYTES_MAX: usize = 256;
 const WRITTEN_BYTES_MAX: usize = 6;
 /// Bytes of an entry beside its body: hash, codes, names and punctuation, rounded up.
 const ENTRY_BYTES: usize = 512;
-/// Bytes of one statement's argument. The database would refuse a whole batch of the longest bodies for ever.
+/// The size limit of one statement's argument. Without it, a batch of long bodies would be refused on every retry.
 const STATEMENT_BYTES_MAX: usize = crate::db::LIST_BYTES_MAX;
 
 /// The messages of one batch of a queue, and what becomes of each. A message is retried unless something else is decided.
@@ -53,7 +54,7 @@ impl<'a> Batch<'a> {
         }
     }
 
-    /// Parks the messages that are no valid envelopes. Returns the indexes of the others, by their mail's id.
+    /// Quarantines the messages that are not valid envelopes. Returns the indexes of the others, grouped by mail id.
     pub(super) async fn read(&mut self, world: &impl World) -> BTreeMap<String, Vec<usize>> {
         let mut by_id: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         let mut unreadable = Vec::new();
@@ -67,12 +68,13 @@ impl<'a> Batch<'a> {
         by_id
     }
 
-    /// Parks the envelopes that name a mail that does not exist.
+    /// Quarantines the messages whose mail does not exist.
     pub(super) async fn quarantine_orphans(&mut self, world: &impl World, indexes: &[usize]) {
         let entries: Vec<_> = indexes.iter().map(|index| (*index, "envelope_without_row")).collect();
         self.quarantine(world, &entries).await;
     }
 
+    /// Stores and acknowledges messages. Each entry is a message's index and the reason for its quarantine.
     async fn quarantine(&mut self, world: &impl World, entries: &[(usize, &'static str)]) {
         for chunk in chunks(self.messages, entries) {
             match quarantine_chunk(world, self.source, self.messages, &chunk).await {
@@ -132,8 +134,10 @@ async fn quarantine_chunk<W: World>(
         .map(drop)
 }
 
-/// Parks a signed event that cannot be read or has no effect that we know. `event_id` is the provider's: the same event
-/// again is the same entry. Bytes that are no UTF-8 are kept as replacement characters.
+/// Quarantines a correctly signed provider event that cannot be parsed or has an unknown type.
+///
+/// `event_id` is the provider's id. A repeated event yields the same entry. Invalid UTF-8 is stored as replacement
+/// characters.
 ///
 /// # Errors
 /// [`DatabaseError`]; then the provider has to send it again.
@@ -209,7 +213,7 @@ mod tests {
             entry("queue", "event_unreadable", "{}"),
             entry("receipts", "event_unknown", "{}"),
             entry("receipts", "event_unreadable", "{} "),
-            // What is cut off counts too.
+            // The hash also covers the part that is truncated.
             entry("receipts", "event_unreadable", &"x".repeat(EVENT_BODY_BYTES_MAX + 1)),
             entry("receipts", "event_unreadable", &"x".repeat(EVENT_BODY_BYTES_MAX + 2)),
         ] {

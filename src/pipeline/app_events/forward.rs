@@ -1,7 +1,9 @@
-//! Forwards the provider's events that are about no mail of Sealpost: broadcasts, mail by SMTP or from before the move, contacts.
+//! Forwards to the app the provider events that concern no mail of Sealpost: those about broadcasts, contacts, and
+//! mails that were sent directly through the provider.
 //!
-//! Such an event is personal data that neither `forget` nor retention could find, so it is never stored. It is posted while the
-//! provider waits, and the provider repeats it until the app has accepted it. After a death the app may get it twice, under one id.
+//! Such an event is never stored, because it holds personal data that our deletion could not find. It is posted while
+//! the provider's request is open, and the provider retries until the app accepts it. After a crash the app may receive
+//! it twice, with the same id.
 
 use core::time::Duration;
 
@@ -17,7 +19,7 @@ use crate::ports::{Field, Level, Log as _, World};
 use crate::provider::Provider;
 use crate::provider::webhook::UnlabelledMail;
 
-/// How long after its first call a mail that may have been accepted is still repeated, at most.
+/// For how long after its first call a mail with an unclear result may still be retried.
 const REPEATED_FOR: Duration = Duration::from_secs(24 * 3_600);
 
 /// Forwards an event that belongs to no recorded mail, if an endpoint wants it. Returns false if the provider has to send it again.
@@ -38,7 +40,8 @@ pub async fn forward<W: World>(
         return Ok(true);
     };
     if let Some(mail) = &event.mail {
-        // It may be about a mail of ours whose id is still on its way. The app would then hear of it twice, and of its secrets.
+        // The event may concern one of our mails whose message id is not recorded yet. Forwarding it would notify the
+        // app twice and could expose the mail's secrets, so the provider has to retry later.
         let hash = recipient_hash(&config.recipient_secret, &mail.to);
         let ours = ambiguous_mails(world.database(), provider, &hash, &mail.message_id, |own| {
             MailView::of(own, config)?.sent_subject()
@@ -58,6 +61,7 @@ pub async fn forward<W: World>(
     Ok(posted.is_ok())
 }
 
+/// Whether the event's mail could be our own: the subjects match, and it was created while we may have been sending.
 fn may_be(mail: &UnlabelledMail, own: &AmbiguousMail, skew: Duration) -> bool {
     let times = mail.created_at.zip(own.first_call_at.map(Millis::new));
     let is_in_time = times.is_none_or(|(at, first)| first <= at.plus(skew) && at.since(first) <= REPEATED_FOR);

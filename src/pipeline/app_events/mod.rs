@@ -1,4 +1,7 @@
-//! Tells the app what became of its mails. An event's body is made from the mail's letter each time it is given out.
+//! Builds the events that notify an app about its mails (sent, bounced and so on), for the webhook and the event feed.
+//!
+//! An event's body is not stored. It is rebuilt each time from the mail's content, with one-time codes and links
+//! masked.
 
 pub mod forward;
 pub mod webhook;
@@ -14,7 +17,7 @@ use crate::mail::message::secrets::{HIDDEN_CODE, HIDDEN_LINK};
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::time::Millis;
 
-/// Stands for every secret in the subject of an event.
+/// Replaces each one-time code or link in an event's subject.
 const HIDDEN_IN_SUBJECT: &str = "***";
 
 /// The event for a row; `None` if a newer version has written a type that this one does not know.
@@ -41,10 +44,12 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
     })
 }
 
+/// Builds the members that come from the mail's content. If the event concerns one recipient, `to` lists only that one.
 fn of_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData {
     let mut to = view.recipients();
     let named = row.recipient_hash.as_ref().and_then(|hash| {
-        // Somebody whom the mail server refused is no recipient any more.
+        // A recipient whom the mail server refused is missing from `to`, so for a bounce all original addresses are
+        // searched.
         let refused = view.named().filter(|_| row.word == EventKind::Bounced.as_str());
         let mut all = to.iter().map(|(role, address)| (*role, address)).chain(refused);
         all.find(|(_, address)| recipient_hash(&config.recipient_secret, address) == *hash)
@@ -72,10 +77,12 @@ fn of_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData
     }
 }
 
+/// Builds the part that is specific to the event type. The provider's details are used only while the content exists.
 fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>, created_at: &str) -> Option<Detail> {
     let details = view.and(row.details.as_deref());
     let details: Details = serde_json::from_str(details.unwrap_or("{}")).unwrap_or_default();
-    // The provider's own words, and its texts that may quote the mail.
+    // `word` returns a value of the provider unchanged. `text` is for values that may quote the mail, and masks
+    // secrets.
     let word = |name: &str, default: &str| details.get(name).map_or(default, String::as_str).to_owned();
     let hidden = |name: &str| Some(view?.hide_in_report(details.get(name)?));
     let text = |name: &str, default: &str| hidden(name).unwrap_or_else(|| default.to_owned());
@@ -95,7 +102,7 @@ fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>,
             user_agent: word("userAgent", ""),
         },
         AppEventType::Clicked => Detail::Click {
-            // The rest of a link with a secret may tell too much of it.
+            // A link that contains a secret is hidden entirely, since the remainder could reveal too much.
             link: match text("link", "") {
                 link if link == word("link", "") && !view.is_some_and(MailView::is_withheld) => link,
                 _ => HIDDEN_LINK.to_owned(),

@@ -9,12 +9,12 @@ use crate::db::consume::mail_states::MailState;
 use crate::mail::status;
 use crate::mail::time::Millis;
 
-/// What the queue is told about one message.
+/// The consumer's decision about one queue message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AckOrRetry {
     /// The database has recorded everything, so the queue may drop the message.
     Acknowledge,
-    /// The queue must hand the message over again.
+    /// The queue must redeliver the message.
     Retry {
         /// After this many seconds.
         delay_seconds: u32,
@@ -28,8 +28,9 @@ const RETRY_DELAY_SECONDS_MIN: u32 = 1;
 /// The delay after the first failed delivery, in seconds.
 const RETRY_DELAY_SECONDS_BASE: u32 = 5;
 
-/// The retry for a message whose work failed on our side (database, parking, configuration). The delay doubles with
-/// each attempt, so that a hundred retries cover days. `attempts` is 1 the first time.
+/// The retry for a message whose work failed on our side (database, quarantine, configuration).
+///
+/// The delay doubles with each attempt, so that a hundred retries cover days. `attempts` is 1 the first time.
 pub fn redelivery_delay(attempts: u32) -> AckOrRetry {
     let doublings = attempts.saturating_sub(1).min(16);
     AckOrRetry::Retry {
@@ -51,14 +52,13 @@ pub(super) fn queue_holds_message(wait: Duration, timing: &Timing) -> bool {
     wait < timing.tick
 }
 
-/// The decision for the message of a mail that this invocation has no claim on, or no longer has.
+/// Decides about the message of a mail on which this invocation holds no claim (lease).
 pub(super) fn for_unclaimed_mail(mail: &MailState, now: Millis, timing: &Timing) -> AckOrRetry {
     if mail.status.phase() != status::Phase::Open {
         return AckOrRetry::Acknowledge;
     }
     if let Some(end) = mail.claim_expires_at.map(Millis::new) {
-        // Another Worker has the mail, or it is a poison message whose claim has run out. Retry just after the claim's
-        // end.
+        // Another Worker holds the claim, or crashed while holding it. Retry just after the claim expires.
         let wait = end.plus(timing.skew).since(now);
         return retry_after(wait.saturating_add(Duration::from_secs(1)));
     }

@@ -1,4 +1,5 @@
-//! Runs the consumer right after the response to a request, for mails that must not wait for the queue.
+//! The inline send: runs the consumer in the invocation that recorded the mails, right after its HTTP response, to
+//! avoid the queue's latency.
 
 use core::time::Duration;
 
@@ -10,11 +11,14 @@ use crate::pipeline::inline_send::CLAIM_TIME_MAX;
 use crate::ports::subrequests::INTAKE;
 use crate::ports::{Clock as _, World};
 
-/// A mail that is not urgent is claimed only if the pace has a slot this soon.
+/// A mail that is not urgent is sent inline only if the rate limit allows a call within this time.
 const ROOM_WITHIN: Duration = Duration::from_millis(250);
 
-/// Sends those of these new mails that go at once. Returns the mails that it has claimed and that need another try soon, each with
-/// its delay in seconds. They need a new message: the first may have found them claimed, and waits for the claim's end.
+/// Sends the mails that are marked for an inline send. Returns the id and delay in seconds of each that needs a retry
+/// soon.
+///
+/// The caller must queue those again: their first message may have arrived while we held the claim (the lease on the
+/// mail), and is then delayed until the claim would have expired.
 pub(in crate::pipeline) async fn send_at_once<W: World>(
     world: &W,
     config: &Config,

@@ -11,9 +11,10 @@ use crate::provider::{self, BATCH_BYTES_MAX, Batching, MAILS_MAX};
 /// Merges the new requests that may be batched, into batches as large as the provider and the database allow. A request
 /// that is left over goes out by itself. The order stays, the most urgent first: a batch takes the place of its first mail.
 ///
-/// A batch is repeated only while none of its recipients has quiet hours. So mails are batched only if their UTC
-/// offsets agree for as long as a repetition may be needed. The world has about forty offsets. For the same reason a
-/// mail that expires within that time shares a call only with mails that expire with it, unless it is bulk.
+/// A batch can only be retried as a whole, so one mail's restrictions block all the others. Mails with quiet hours are
+/// therefore batched only if their UTC offsets agree for as long as a retry may be needed (there are about forty
+/// offsets). Likewise, a mail that expires within that time is batched only with mails of the same expiry, unless it is
+/// bulk.
 pub(super) fn merge_into_batches(
     requests: Vec<ProviderRequest>,
     world: &impl World,
@@ -28,7 +29,7 @@ pub(super) fn merge_into_batches(
         if goes_alone || !config.providers.takes_batches_of(family.name) {
             return None;
         }
-        // Without `batch`, only mails that came in together share a call.
+        // Unless the family sets `batch`, only mails that the app submitted together share a call.
         let came_with = mail.batch_of.clone().filter(|_| !family.batch);
         let window = config.providers.window(request.provider);
         let (hours, between) = (claimed.hours.as_ref(), (now, now.plus(window.usable())));

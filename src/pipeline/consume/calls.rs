@@ -1,4 +1,8 @@
-//! Step 3: the provider calls of one round, made concurrently and at their slots of the pace.
+//! Step 3 of the consumer: calls the provider for a group of requests (a *round*) whose attempts are already recorded.
+//!
+//! Calls run concurrently, and each starts at its *slot*, the time that the rate limits allow. Urgent and ordinary
+//! mails have separate shares of the rate limit, called *lanes*. If a call cannot be made after all, its mails are
+//! *released*: the consumer gives up its lease without counting an attempt.
 
 use core::cell::{Cell, RefCell};
 use core::pin::pin;
@@ -26,10 +30,12 @@ use crate::mail::time::{Millis, whole_ms};
 use crate::ports::{Clock as _, Field, Level, Log as _, MailRequest, Mailer as _, World};
 use crate::provider;
 
-/// The consumer waits out a rate limit that is at most this long. After a longer one it releases the remaining mails.
+/// The longest cooldown (a wait that the provider requests) that the consumer sleeps through. After a longer one it
+/// releases the remaining mails.
 const COOLDOWN_WAIT_MAX: Duration = Duration::from_secs(2);
 
-/// The state that the calls of one round share. A response that says "stop" prevents the calls that have not begun.
+/// The state that the calls of one round share, so that a response that triggers a pause or cooldown stops the later
+/// calls.
 struct CallRound<'a, 'claim, W> {
     world: &'a W,
     config: &'a Config,
@@ -102,7 +108,7 @@ impl<W: World> CallRound<'_, '_, W> {
         Some(turn.max(next.unwrap_or(turn)).since(now)).filter(|wait| !wait.is_zero())
     }
 
-    /// Whether the response to another call keeps this one back.
+    /// Returns the pause or cooldown, caused by an earlier response, that blocks this request.
     fn stop(&self, request: &ProviderRequest, now: Millis) -> Option<NotCalled> {
         let breaker = self.breaker.borrow();
         let cooldown = breaker.cooldowns.get(request.provider).filter(|until| now < **until);
@@ -116,7 +122,7 @@ impl<W: World> CallRound<'_, '_, W> {
             world, config, claim, ..
         } = *self;
         let timing = &config.timing_of(request.provider);
-        // For a first call, the provider's window starts now.
+        // For a first call, the lifetime of the idempotency key starts now.
         let history = request.history(world);
         let is_late = history.now.plus(timing.provider_timeout).plus(timing.skew) > claim.ends;
         let stop = self.stop(request, history.now);

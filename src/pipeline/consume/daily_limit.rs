@@ -1,4 +1,9 @@
-//! Shares out what is left of each app's `per_day` among the mails of a claim, the most urgent first. It does no IO.
+//! Enforces each app's daily limit (`per_day`) on the mails that a consumer has claimed, the most urgent first. It does
+//! no IO.
+//!
+//! The limit counts recipients. A mail's *place* is how much of the day's quota its app had used before it, and the
+//! mail may go out if that is below the limit. A mail that already has a place keeps it, so a retry is not counted
+//! twice.
 
 use std::collections::BTreeMap;
 
@@ -10,10 +15,11 @@ use crate::mail::daily::{NEVER, Place};
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 
-/// What a claim may send of the apps that have a limit.
+/// The daily quota that is available to the mails of one claim.
 pub(super) struct DailyQuota {
+    /// The app's limit and usage, for each claimed mail that is subject to a limit.
     allowances: Vec<Allowance>,
-    /// What its requests have taken so far, by app.
+    /// The number of recipients that this claim has added so far, by app.
     taken: BTreeMap<usize, i64>,
 }
 
@@ -25,8 +31,11 @@ impl DailyQuota {
         }
     }
 
-    /// Gives the mails of a request their places. If one is beyond its limit, it returns why each of them waits. A mail that may have
-    /// gone out needs no place: it had one, and holding it back would make it `unknown`.
+    /// Assigns places to a request's mails. Returns `None` if all may go out, and otherwise the reason why each has to
+    /// wait.
+    ///
+    /// A request that the provider may have accepted is exempt: it was counted before, and delaying its retry would
+    /// make its mails `unknown`.
     pub(super) fn place(&self, request: &mut ProviderRequest, now: Millis) -> Option<Vec<NotCalled>> {
         if self.allowances.is_empty() || request.is_in_doubt() {
             return None;
@@ -47,7 +56,8 @@ impl DailyQuota {
                 used_before >= own.ceiling
             });
             reasons.push(match over {
-                // Another claim may hold a whole mailing, of which it is about to put most back.
+                // The limit is reached only because `used` includes mails that other consumers hold, and may be about
+                // to release. An urgent mail therefore checks again shortly.
                 Some(own) if is_urgent && own.counted < own.ceiling.min(own.used) => {
                     NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))
                 }
@@ -61,7 +71,7 @@ impl DailyQuota {
             .then_some(reasons)
     }
 
-    /// Takes the places of a request that is ready to go out.
+    /// Charges the quota for a request that is ready to go out.
     pub(super) fn take(&mut self, request: &ProviderRequest) {
         for claimed in &request.mails {
             let is_new = self.of(&claimed.mail.id).is_some_and(|own| own.place.is_none());
@@ -76,7 +86,7 @@ impl DailyQuota {
     }
 }
 
-/// Adds to what an app has taken, and returns what it had taken before.
+/// Adds to an app's count, and returns the previous count.
 fn add(taken: &mut BTreeMap<usize, i64>, app: usize, recipients: i64) -> i64 {
     let sum = taken.entry(app).or_default();
     core::mem::replace(sum, sum.saturating_add(recipients))

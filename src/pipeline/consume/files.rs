@@ -1,7 +1,9 @@
-//! Reads the stored files of a claim's requests, and checks each against the hash in its frozen body.
+//! Loads the attachments that the consumer's requests need from the file store, and verifies each against its recorded
+//! hash.
 //!
-//! This happens before any attempt is opened, so neither a failure nor a crash here makes a mail ambiguous. A claim takes 4 MiB of
-//! files or those of a single mail. Other mails must not wait for them, so a mail whose files cannot be had soon is put back.
+//! This happens before any attempt is recorded, so a failure or crash here never leaves it unclear whether a mail was
+//! sent. One claim (the mails that a consumer has leased) has at most 4 MiB of files, or those of a single mail. A mail
+//! whose files cannot be loaded quickly is rescheduled, so that it does not delay the others.
 
 use core::pin::pin;
 use core::time::Duration;
@@ -26,15 +28,17 @@ use crate::ports::{Clock as _, World};
 
 /// The first wait of a mail whose files cannot be read. It doubles.
 const UNAVAILABLE_WAIT: Duration = Duration::from_secs(2);
-/// The wait of a mail whose files find no room in the memory. Its place in the line lasts longer.
+/// The retry delay if the files do not fit into the memory budget. The consumer keeps its turn for memory longer than
+/// this.
 const BUSY_WAIT: Duration = Duration::from_secs(1);
-/// How long the files may take while the claim has other requests. It doubles each time that their mail is put back.
+/// The time limit for reading while requests without files are waiting. It doubles each time the mail is rescheduled.
 const READ_TIME: Duration = Duration::from_secs(1);
-/// The most that it doubles to: as long as one request to the store may take, so that a slow store keeps no mail back for ever.
+/// The cap on that doubling. It equals the store's own timeout, so that a slow store cannot block a mail for ever.
 const READ_TIME_MAX: Duration = Duration::from_secs(30);
 
-/// Gives each request its files. A request without all of them is taken out, and its mails wait or end, in `changes`. The caller
-/// holds the returned share of the memory for as long as it keeps the requests.
+/// Loads each request's files. If that fails, the request is removed and its mails' new states are added to `changes`.
+///
+/// Returns the memory reservation, which the caller must hold for as long as it keeps the requests.
 pub(super) async fn load_files<W: World>(
     world: &W,
     config: &Config,
@@ -52,6 +56,7 @@ pub(super) async fn load_files<W: World>(
     let share = world
         .memory()
         .map(|memory| memory.share_for_consumer(bytes, clock.now()));
+    // `None` means that memory is not limited, and `Some(None)` that too little is free.
     let (is_busy, share) = (matches!(share, Some(None)), share.flatten());
     let mut store = world.file_store();
     for mut request in core::mem::take(requests) {
@@ -73,7 +78,7 @@ pub(super) async fn load_files<W: World>(
         let reason = if cause == Cause::WorkerBusy {
             NotCalled::Waits(Wait::WorkerBusy, now.plus(BUSY_WAIT))
         } else if cause == Cause::FilesUnavailable {
-            // A store that has failed is not asked again: each request could take its whole time limit out of the lease.
+            // Skip the store for the remaining requests: each could run into the timeout and use up the lease.
             store = None;
             let wait = backoff(UNAVAILABLE_WAIT, history.idle_claims.saturating_add(1), random);
             NotCalled::Waits(Wait::FilesUnavailable, now.plus(wait))

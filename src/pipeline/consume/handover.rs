@@ -1,5 +1,9 @@
-//! The last step of a dialogue with a mail server. Its attempt is opened as ruled out, and counts only from the transaction before
-//! that step, so a crash leaves no mail in doubt that the server cannot have. Calls that wait together share the transaction.
+//! Records the point of no return in an SMTP conversation (a *dialogue*).
+//!
+//! SMTP has no idempotency key, so a mail that may have been accepted cannot be retried. But a server cannot accept a
+//! mail before the last step, the end of its data. An SMTP attempt is therefore first stored as "certainly not sent".
+//! Just before the last step, a transaction (the *handover*) marks it as "possibly sent". A crash before the handover
+//! leaves the mail safe to retry. Dialogues that reach this point together share one transaction.
 
 use core::cell::{Cell, RefCell};
 use core::time::Duration;
@@ -17,17 +21,19 @@ use crate::mail::time::Millis;
 use crate::ports::handover::{Handover, Waited};
 use crate::ports::{Clock as _, Log as _, World};
 
-/// With less than the timeout divided by this left for the last reply, the mail would more likely be unknown than sent.
+/// The last step needs at least the provider timeout divided by this. With less time for the server's reply, the mail
+/// would more likely end as `unknown` than as `sent`.
 const LAST_REPLY_SHARE: u32 = 5;
 
-/// What the dialogues of one round share.
+/// The state through which concurrent dialogues share handover transactions.
 #[derive(Default)]
 pub(super) struct Handovers {
     /// The attempts that wait for the next transaction.
     waiting: RefCell<Vec<String>>,
-    /// The results since the last one.
+    /// The results of the dialogues that have ended since the last transaction. The next one stores them too.
     pub(super) finished: RefCell<Vec<Change>>,
-    /// The attempts that it lets count, once it has run. The first call that waits for it holds the lock, and runs it.
+    /// The result of the next transaction: the ids of the attempts that may proceed. The first dialogue to get the lock
+    /// runs the transaction, and the others read its result.
     next: RefCell<Rc<Mutex<Option<Vec<String>>>>>,
     /// Locked while a transaction runs.
     running: Mutex<()>,
@@ -40,7 +46,7 @@ pub(super) struct Dialogue<'a, W> {
     pub(super) claim: &'a Claim,
     pub(super) shared: &'a Handovers,
     pub(super) claimed: &'a ClaimedMail,
-    /// Whether we have ended it before its last step, so that its response says nothing.
+    /// Whether we aborted the dialogue before its last step. Its result must then be ignored.
     pub(super) is_called_off: Cell<bool>,
 }
 

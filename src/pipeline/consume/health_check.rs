@@ -1,7 +1,8 @@
-//! Probes the paused providers with a request that names no recipient, so that nobody's mail has to while the fallback works.
+//! Tests whether a paused provider has recovered, with a request that has no recipient. This avoids risking a real mail
+//! as the test (the *probe*) while the fallback provider is sending.
 //!
-//! A tick takes the probes (one transaction), makes the calls, and writes what they show (one transaction). After a crash in
-//! between, the probes are overdue before the next tick.
+//! Each run of the relay reserves the probes (one transaction), makes the calls, and stores the results (one
+//! transaction). After a crash in between, the reservations expire before the next run.
 
 use core::time::Duration;
 
@@ -23,9 +24,10 @@ use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, HEALTH_CHECK_PREFIX, Log as _, MailRequest, Mailer as _, World};
 use crate::provider;
 
-/// The checks in a row that end a pause. A provider that fails every other call passes one.
+/// How many consecutive checks must pass to end a pause. One is too few, since a provider may fail only every other
+/// call.
 const PASSES: u32 = 3;
-/// The time between them, which the lowest rate limit allows.
+/// The interval between those checks, long enough for the lowest rate limit.
 const PASS_DISTANCE: Duration = Duration::from_millis(1_100);
 
 /// Checks each provider whose own pause has run out. It does nothing without a fallback.
@@ -49,17 +51,19 @@ async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseE
     let mut findings = Findings::default();
     for (HealthCheck { scope, is_proof }, signal) in checks.into_iter().zip(signals) {
         if let Some(Signal::Fails(failure)) = signal {
-            // An outage is checked at every tick. Wrong passwords at that rate could lock the account.
+            // An outage is rechecked at every run. Other faults back off, since repeating a wrong password could lock
+            // the account.
             let max = if ends_by_itself(failure.reason) {
                 failure.first
             } else {
                 failure.max
             };
-            // A check that has shown the fault will also show its end, so for a long time no mail has to.
+            // Checks can detect this fault, so they will also detect its end. No time is set for a real mail to probe.
             findings
                 .pauses
                 .push(Failure { max, ..failure }.pause(vec![scope], None, None));
         } else {
+            // `is_proof` is false if a check might miss the fault that caused the pause. Passing then ends nothing.
             findings
                 .ended
                 .extend((is_proof && passes(signal)).then(|| scope.clone()));
@@ -78,6 +82,7 @@ const fn passes(signal: Option<Signal>) -> bool {
     )
 }
 
+/// Checks the provider up to `PASSES` times, stopping at the first failure, and returns the last result.
 async fn last_signal<W: World>(world: &W, config: &Config, check: &HealthCheck) -> Option<Signal> {
     let mut signal = call(world, config, &check.scope).await;
     for _ in 1..PASSES {

@@ -2,27 +2,29 @@
 //!
 //! Its IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. *Park* unreadable messages, if there are any. After a crash they come again and are parked under the same hash.
-//! 1. *Claim* (one transaction, `run.rs`): lease the mails that are due, and read all that decides about them. After a
-//!    crash the mails stay in `processing`. Their messages, or the relay at the lease's end, bring them back as poison
-//!    messages.
-//! 2. *Open* (one transaction, `send.rs`): write the changes of mails that do not go out now, freeze new requests, take
-//!    slots of the pace, and open attempts. After a crash it is as after 1, and the open attempts are ambiguous: the
-//!    frozen bytes are repeated under their key until the provider's window closes, and then the mail is `unknown`.
-//! 3. *Call* the provider, concurrently (`calls.rs`). After a crash it is the same, and the provider answers the
-//!    repetition with the first message id. An attempt at a mail server is ambiguous only from its last step on (`handover.rs`).
-//! 4. *Settle* (one transaction, `settle.rs`): write each mail's new state. After a crash the messages come again, and
-//!    the claim finds settled mails and acknowledges them.
-//! 5. *Acknowledge or retry* each message; the caller does that. If it is lost, it is as after 4.
+//! 0. *Quarantine* unreadable messages. After a crash they are redelivered and stored under the same hash.
+//! 1. *Claim* (one transaction, `run.rs`): lease the mails that are due, and read everything needed to decide about
+//!    them. After a crash the mails stay in `processing` until the lease expires, and then return as poison messages
+//!    (see below).
+//! 2. *Open* (one transaction, `send.rs`): update the mails that do not go out now, *freeze* new requests (store their
+//!    exact bytes), reserve rate-limit slots, and record the attempts as open. After a crash the provider may or may
+//!    not have been called. The frozen bytes are then retried with the same idempotency key until that expires, after
+//!    which the mail is `unknown`.
+//! 3. *Call* the provider, concurrently (`calls.rs`). A crash is handled as after step 2, and the provider responds to
+//!    the retry with the original message id. An SMTP attempt is ambiguous only from its last step on (`handover.rs`).
+//! 4. *Settle* (one transaction, `settle.rs`): write each mail's new state. After a crash the messages are redelivered,
+//!    and the claim finds the mails settled and acknowledges them.
+//! 5. *Acknowledge or retry* each message; the caller does that. A lost acknowledgement is handled as after step 4.
 //!
-//! Between 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`, `daily_limit.rs`), chooses their providers (`mail/route/`), renders them,
-//! merges them into batch requests, reads their stored files (`files.rs`) and plans their slots.
-//! `decide/` says what a response means for its mail and for the circuit breaker (`breaker/`).
+//! Between steps 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`, `daily_limit.rs`), chooses
+//! their providers (`mail/route/`), renders them, merges them into batches, reads their attachments (`files.rs`) and
+//! plans their slots. `decide/` interprets each response for its mail and for the circuit breaker (`breaker/`).
 //!
-//! If little of the provider's window is left, steps 2 and 3 run in several rounds (`rounds.rs`). The transaction that
-//! opens a round also writes the results of the one before.
+//! If requests could not be safely retried after a crash, steps 2 and 3 run in several small rounds (`rounds.rs`). The
+//! transaction that opens a round also writes the results of the previous one.
 //!
-//! Mails with haste (`pipeline/inline_send.rs`) go through steps 1 to 4 in the invocation that recorded them (`at_once.rs`).
+//! An inline send (`pipeline/inline_send.rs`) runs steps 1 to 4 in the invocation that recorded the mails
+//! (`at_once.rs`).
 //!
 //! A *poison message* is that of a mail whose last claim ended without a settle, so the mail may be what crashed the
 //! Worker. Each goes through steps 1 to 4 in isolation, after all other mails.

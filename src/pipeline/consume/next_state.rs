@@ -1,4 +1,9 @@
-//! Makes the changes that the database writes: from the provider's response, or from the reason why no call was made. It does no IO.
+//! Computes the `Change` (new state, cause and retry time) that the consumer stores for each mail it has claimed. It
+//! does no IO.
+//!
+//! `after_response` handles mails for which the provider was called, and `not_called` all others. A *frozen* request is
+//! one whose exact bytes are stored for retries. A request is *in doubt* if the provider may have accepted an earlier
+//! call.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -23,7 +28,7 @@ use crate::ports::CallResult;
 use crate::provider::Provider;
 use crate::provider::summary::MailSummary;
 
-/// The longest wait for room in the pace, so that a raised pace takes effect within this time.
+/// The longest wait for a rate-limit slot, so that a raised limit takes effect within this time.
 const RATE_LIMITED_WAIT_MAX: Duration = Duration::from_secs(900);
 /// The longest wait of a mail that is blocked by its family's mode or by a change of account. A person has to act, and
 /// the relay wakes the mail once they have (`db::relay::kept_back`).
@@ -32,21 +37,21 @@ const BLOCKED_WAIT_MAX: Duration = Duration::from_secs(3_600);
 /// Why no call is made for a claimed mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum NotCalled {
-    /// It ends in this state, or in one that a person has to decide about.
+    /// The mail stops in this state, which is final or needs an operator's decision.
     Ends(Status, Cause),
-    /// It waits for this cause until this time.
+    /// The mail waits for this cause until this time.
     Waits(Wait, Millis),
-    /// The same, because the response to another call of this claim has begun a pause.
+    /// Like `Waits`, but for a pause that another call of this claim has just triggered.
     Stopped(Wait, Millis),
-    /// Its frozen request no longer fits and is given up. The next claim freezes a new one.
+    /// The frozen request is out of date and is discarded. The next claim renders a new one.
     RequestOutdated,
-    /// The same for a request that may have been accepted, in a family with `at_least_once`.
+    /// The request is in doubt, but the family's `at_least_once` allows discarding it and sending a second copy.
     SecondCopy,
-    /// Its batch request cannot go out because of another mail. It goes on without that one.
+    /// Another mail blocks the batch request. This mail is retried without the other.
     BatchStopped,
-    /// The pace has no room for it before this time.
+    /// The rate limit has no free slot before this time.
     RateLimited(Millis),
-    /// The response to another call was a rate limit until this time.
+    /// In response to another call, the provider requested a cooldown until this time.
     CoolingDown(Millis),
     /// The claim could end before the response comes.
     LeaseTooShort,
@@ -57,8 +62,9 @@ pub(super) enum NotCalled {
 /// When a request that has to wait is claimed again, unless something wakes it before.
 pub(super) fn due_after(waiting: &Waiting<'_>, request: &ProviderRequest, now: Millis) -> Millis {
     let until = waiting.until.unwrap_or(now.plus(BLOCKED_WAIT_MAX));
-    // A quota is probed every few minutes for up to a month. A backlog that came back each time would use up the free plan's day,
-    // so it sleeps ever longer, and `wake.sql` brings the probes.
+    // An exhausted provider quota is retested every few minutes for up to a month. Requeueing the whole backlog each
+    // time would use up the daily limits of Cloudflare's free plan. So the backlog also sleeps for as long as the pause
+    // has lasted, and `wake.sql` wakes mails for the tests.
     let is_backlog = waiting.wait == Wait::Paused && !request.is_urgent();
     let quota = waiting
         .pause
@@ -73,7 +79,7 @@ pub(super) fn release(request: &ProviderRequest, reason: NotCalled, history: &Hi
     request.mails.iter().map(change).collect()
 }
 
-/// The next state of a mail for which no call is made. It does not count as a try.
+/// The next state of a mail for which no call is made. This does not count towards the retry limit.
 pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &History, timing: &Timing) -> Change {
     let with_error = |cause: Cause, wait| Decision::new(Next::Waits(wait), Outcome::NotSent, cause.as_str());
     let waits = |cause, wait| Decision {
@@ -112,7 +118,7 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
     }
 }
 
-/// The next states of a request's mails after its call, and what the response says about the provider.
+/// Returns the next states of a request's mails after its call, and the signal for the circuit breaker.
 pub(super) fn after_response(
     (request, history): (&ProviderRequest, History),
     (provider, raw): (&dyn Provider, &CallResult),
@@ -152,11 +158,13 @@ pub(super) fn after_response(
         changes.push(with_refused(change, claimed, &refused, &config.recipient_secret));
         signals.push(signal);
     }
+    // `Accepted` wins if any mail was accepted. Otherwise the first mail's signal is used.
     let signal = signals.into_iter().min_by_key(|signal| *signal != Signal::Accepted);
     (changes, signal.unwrap_or(Signal::Nothing))
 }
 
-/// Gathers what the decision about a mail needs. `sent` is read from its request, to which `REDIRECT_TO` can add an address.
+/// Gathers the inputs of `decide` for one mail. `sent` is parsed from the actual request, since `REDIRECT_TO` can add
+/// an address.
 fn case(
     claimed: &ClaimedMail,
     history: History,
@@ -213,8 +221,10 @@ fn case(
     }
 }
 
-/// A mail that waits is due earlier if it expires or its key does, since a pause may last for weeks. If the queue keeps its message,
-/// the relay only steps in one grace period later.
+/// Turns a decision into the change to store.
+///
+/// A pause may last for weeks, so a wait is cut short when the mail or its idempotency key expires. If the queue will
+/// redeliver the message, the relay is only a backstop and is scheduled one grace period later.
 fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing: &Timing) -> Change {
     let stays_in_doubt = history.is_in_doubt && decision.gives_up.is_none();
     let key_expires_at = stays_in_doubt.then(|| history.key_first_seen_at.plus(timing.window.usable()));

@@ -1,4 +1,5 @@
-//! Records the recipients whom a provider has refused one by one, as a mail server does.
+//! Records the individual recipients that a provider has refused. An SMTP server, for example, can refuse one address
+//! and accept the mail for the others.
 
 use super::request::ClaimedMail;
 use crate::db::consume::change::{Bounce, Change, Reply};
@@ -7,15 +8,17 @@ use crate::mail::proof::keys::{Secret, recipient_hash};
 use crate::mail::status::Status;
 use crate::provider::response::RefusedRecipient;
 
-/// Adds them to the change of their mail: those who do not exist are suppressed, and a mail that was or may have been accepted went
-/// without them all, which the app hears as a bounce for each.
+/// Adds the refused recipients to a mail's state change.
+///
+/// Addresses that do not exist are suppressed. If the mail was or may have been accepted, all refused recipients are
+/// marked as left out, and the app receives a bounce event for each.
 pub(super) fn with_refused(
     mut change: Change,
     claimed: &ClaimedMail,
     refused: &[RefusedRecipient],
     secret: &Secret,
 ) -> Change {
-    // The next try names them again. Suppressed, one in `to` could keep the mail from the others.
+    // A retry addresses all recipients again. Suppressing a `to` address now could block the mail for the others.
     if refused.is_empty() || change.status == Status::Retry {
         return change;
     }

@@ -1,4 +1,5 @@
-//! Renders a stored letter into the body of a provider request.
+//! Chooses the provider for a mail that the consumer is about to send, and renders its stored content into that
+//! provider's request body.
 
 use super::breaker::Breaker;
 use super::next_state::{NotCalled, due_after};
@@ -17,10 +18,11 @@ use crate::provider::outline::Outline;
 use crate::provider::{self, build_request};
 use crate::render::{Draft, RenderError};
 
-/// Gives a request its provider, and its body if it has none yet.
+/// Sets the request's provider, and renders its body unless an earlier attempt has stored one.
 ///
 /// # Errors
-/// It waits for a pause, cannot be rendered, or `ALLOWED_RECIPIENTS` keeps it from everybody in its `to`.
+/// The reason for making no call: sending is paused, the stored body is for another provider, rendering failed, or no
+/// `to` recipient may receive the mail.
 pub(super) fn route_and_render(
     request: &mut ProviderRequest,
     breaker: &Breaker<'_>,
@@ -33,6 +35,7 @@ pub(super) fn route_and_render(
         let chosen = breaker.route(&claimed.mail, now).choose(may_move);
         chosen.map_err(|waiting| NotCalled::Waits(waiting.wait, due_after(&waiting, request, now)))
     };
+    // A request that its provider may have accepted must not move to another one, which could send it a second time.
     let chosen = choose(request, !request.is_in_doubt())?;
     let content = match core::mem::replace(&mut request.body, RequestBody::Unusable(Cause::ContentMissing)) {
         RequestBody::Unrendered(content) => content,
@@ -57,7 +60,8 @@ pub(super) fn route_and_render(
         (request.body, request.provider) = (RequestBody::Ready(frozen), provider);
         Ok(())
     };
-    // An unrendered request has its family's provider, so another one is the fallback.
+    // An unrendered request starts with its family's provider, so a different choice is the fallback. Keep a copy of
+    // the content, to return to the family's provider if the fallback does not support this mail.
     let spare = (chosen != request.provider).then(|| content.clone());
     let written = match (write(request, content, chosen), spare) {
         (Err(Cause::NotCarried | Cause::ContentTooLarge), Some(content)) => {
@@ -74,10 +78,10 @@ pub(super) fn route_and_render(
     )
 }
 
-/// Renders the letter of a mail that has no request yet. Returns the body, and the positions of the recipients that it leaves out.
+/// Renders a mail's content. Returns the request body, and the positions of the recipients that it leaves out.
 ///
 /// # Errors
-/// The cause that says what is wrong with the letter, its attachments or its template, or that nobody may get it.
+/// The cause, if the content, attachments or template are unusable, or if no recipient may receive the mail.
 fn render(
     claimed: &ClaimedMail,
     stored: StoredContent,
@@ -92,7 +96,7 @@ fn render(
     let selected = content.recipients.select(suppressed, config.allowed.as_ref());
     let (recipients, left_out) = selected.ok_or_else(|| match content.recipients.select(suppressed, None) {
         Some(_) => Cause::RecipientNotAllowed,
-        // Some in `to` were over their limit, and the others are suppressed.
+        // Each `to` recipient is either suppressed or over `max_per_recipient`.
         None => Cause::RecipientSuppressed,
     })?;
     let attachments = attachments(stored.attachments, &content)?;
@@ -115,7 +119,7 @@ fn render(
         headers.retain(|name, value| allowed.admits_header(name, value));
     }
     content.recipients = recipients;
-    // The intake has asked only the family's own provider about the headers.
+    // When the mail was recorded, its headers were validated only for the family's own provider, not for the fallback.
     let head = Outline {
         head: &content.head,
         has_unsubscribe_link: unsubscribe.is_some(),
@@ -155,8 +159,8 @@ const fn cause_of(error: RenderError) -> Cause {
     }
 }
 
-/// Reads all of the letter's attachments: a mail never goes out with one missing. The stored text is taken by value and
-/// freed here, because it may have megabytes that the request is about to need.
+/// Parses the attachments, and fails if one is missing. The stored text is passed by value so that its memory, possibly
+/// megabytes, is freed before the request is built.
 fn attachments(text: Option<String>, content: &MailContent) -> Result<Vec<Attachment>, Cause> {
     let stored = text.map_or(Ok(Vec::new()), |text| Attachment::list_from_json(&text));
     let attachments = stored.map_err(|_| Cause::AttachmentsUnreadable)?;
@@ -177,7 +181,7 @@ fn unsubscribe_link(claimed: &ClaimedMail, content: &MailContent, config: &Confi
     let public_url = config.public_url.as_deref().ok_or(Cause::PublicUrlMissing)?;
     let (secret, mail) = (&config.recipient_secret, &claimed.mail);
     let token = unsubscribe::token(secret, &mail.id);
-    // The page is shown without the letter, which is gone by then.
+    // The link carries the language, because the content may be deleted by the time the recipient opens the page.
     let mut query = Vec::from_iter(content.locale.iter().map(|locale| format!("lang={locale}")));
     let subject = unsubscribe::subject(secret, &mail.id, &mail.family, &mail.recipient_hash);
     query.push(format!("{}={subject}", unsubscribe::SUBJECT_PARAMETER));

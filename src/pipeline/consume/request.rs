@@ -1,4 +1,7 @@
-//! A request to the provider: one call, which carries 1 to 100 mails.
+//! The consumer's unit of work: a provider request, which sends 1 to 100 claimed (leased) mails in one call.
+//!
+//! Before its first call a request is *frozen*: its exact bytes are stored, so that every retry sends the same body
+//! with the same idempotency key. The mails of a frozen request therefore stay together.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +26,7 @@ use crate::pipeline::quiet_hours::QuietHours;
 use crate::ports::{Clock as _, World, random_number};
 use crate::provider::{self, Provider};
 
-/// The retry limit of a mail whose family this version does not know: that of the first version's families.
+/// The retry limit of a mail whose family is not configured. It matches the families of the first release.
 const RETRY_LIMIT_DEFAULT: u32 = 12;
 
 /// One call to the provider with the mails that it carries; never empty.
@@ -41,18 +44,18 @@ pub(super) struct ProviderRequest {
     /// The number of mails in a batch request; `None` for a single mail. It may exceed `mails.len()`, since mails of a
     /// batch that was frozen earlier may have ended.
     pub(super) batch_size: Option<usize>,
-    /// What the database knows of it, if an earlier claim has frozen it.
+    /// The stored record, if an earlier claim froze the request; otherwise the default.
     pub(super) earlier: FrozenRequest,
 }
 
-/// The body of a request, by how far it has got.
+/// The body of a request, before or after rendering.
 #[derive(Debug)]
 pub(super) enum RequestBody {
-    /// There is no body yet: the letter of its one mail has to be rendered.
+    /// The content of the request's single mail, which still has to be rendered.
     Unrendered(StoredContent),
-    /// It is sent byte for byte. Step 2 stores it, unless an earlier claim has.
+    /// The exact bytes to send. They are stored before the first call.
     Ready(FrozenBody),
-    /// The body cannot be had, for this cause.
+    /// The body is missing or corrupt, for this cause.
     Unusable(Cause),
 }
 
@@ -64,12 +67,12 @@ pub(super) struct ClaimedMail {
     pub(super) family: Option<&'static Family>,
     /// Its quiet hours, if its family has some.
     pub(super) hours: Option<QuietHours>,
-    /// Whether its letter names its own sender. Otherwise the sender is its family's or `MAIL_FROM`, as it was when
+    /// Whether the content specifies a sender. Otherwise the sender is the family's or `MAIL_FROM`, as configured when
     /// the request was frozen.
     pub(super) own_sender: bool,
-    /// Whether it has attachments, if it has no frozen request yet.
+    /// Whether the mail has attachments. Only set if it has no frozen request yet.
     pub(super) has_files: bool,
-    /// The id of the attempt that step 2 will open.
+    /// The id of the attempt that will be recorded before the call.
     pub(super) attempt: String,
     /// Its position in the batch request, from 0.
     pub(super) position: usize,
@@ -78,9 +81,10 @@ pub(super) struct ClaimedMail {
     /// The positions of the recipients that its request leaves out.
     pub(super) left_out: Vec<usize>,
     pub(super) template_version: Option<&'static str>,
-    /// Whether its request may have an unsubscribe link that names only the mail.
+    /// Whether the request may have an older release's unsubscribe link, which has only the mail's id and needs a
+    /// database row to find the recipient.
     pub(super) link_needs_row: bool,
-    /// Its place in its app's `per_day`, if it needs one.
+    /// The mail's position in its app's daily quota (`per_day`), if that applies.
     pub(super) place: Option<Place>,
 }
 
@@ -157,7 +161,7 @@ impl ProviderRequest {
         self.ready().map_or(&[], FrozenBody::files)
     }
 
-    /// Whether its family is urgent. All its mails have the same.
+    /// Whether the request's family is urgent. All mails of a request belong to one family.
     pub(super) fn is_urgent(&self) -> bool {
         self.mails
             .first()
@@ -169,24 +173,25 @@ impl ProviderRequest {
         self.mails.iter().any(|claimed| claimed.mail.request_sha256.is_some())
     }
 
-    /// Whether the provider may have accepted an earlier call. What holds for one mail of a request holds for all.
+    /// Whether the provider may have accepted an earlier call. If that is true of one mail, it is true of the whole
+    /// request.
     pub(super) fn is_in_doubt(&self) -> bool {
         self.earlier.may_be_accepted || self.mails.iter().any(|claimed| claimed.mail.may_have_been_accepted())
     }
 
-    /// When the provider may first have seen the idempotency key. Its window for repetitions counts from then.
+    /// When the provider may first have seen the idempotency key. The key's lifetime counts from then.
     pub(super) fn key_first_seen_at(&self) -> Option<Millis> {
         let of_mails = self.mails.iter().filter_map(|claimed| claimed.mail.window_anchor_at);
         of_mails.chain(self.earlier.first_call_at).min().map(Millis::new)
     }
 
-    /// Whether the provider would still know its idempotency key at this time, if it is first called `now`.
+    /// Whether the idempotency key is still valid at `at`, so that a retry is safe. An unused key counts from `now`.
     pub(super) fn can_be_repeated(&self, config: &Config, now: Millis, at: Millis) -> bool {
         let window = config.providers.window(self.provider);
         window.repetition(self.key_first_seen_at().unwrap_or(now), at) != Repetition::Closed
     }
 
-    /// What its mails share.
+    /// Combines the retry histories of the request's mails, so that all of them get the same wait.
     pub(super) fn history(&self, world: &impl World) -> History {
         let (now, random) = (world.clock().now(), random_number(world.random()));
         let deadlines = self.mails.iter().filter_map(|claimed| claimed.mail.not_after);
@@ -204,11 +209,12 @@ impl ProviderRequest {
         }
     }
 
+    /// Whether the provider is reached by a conversation of several steps (SMTP) instead of one HTTP call.
     pub(super) fn has_dialogue(&self) -> bool {
         provider::named(self.provider).is_some_and(Provider::has_dialogue)
     }
 
-    /// The scopes of the pauses that its call probes.
+    /// The scopes of the pauses for which this call tests whether sending works again.
     pub(super) fn probes(&self, breaker: &Breaker<'_>) -> Vec<String> {
         let pauses = self
             .mails
@@ -217,13 +223,13 @@ impl ProviderRequest {
         pauses.into_iter().flatten().map(|pause| pause.scope.clone()).collect()
     }
 
-    /// Whether a response to its claim has paused one of its scopes.
+    /// Returns the pause that blocks this request, if an earlier call of the same claim has triggered one.
     pub(super) fn stopped_by(&self, breaker: &Breaker<'_>) -> Option<NotCalled> {
         let (wait, until) = breaker.stops(&self.mails.first()?.mail, self.provider)?;
         Some(NotCalled::Stopped(wait, until))
     }
 
-    /// What step 2 asks the database to freeze and open; `None` if the request has no body.
+    /// The arguments for the transaction that freezes the request and records its attempts; `None` if it has no body.
     pub(super) fn opening<'a>(&'a self, at: Millis, lane: Lane, takes: &'a [Take]) -> Option<Opening<'a>> {
         let frozen = self.ready()?;
         Some(Opening {
@@ -254,12 +260,12 @@ impl ProviderRequest {
 }
 
 impl ClaimedMail {
-    /// How many people its request names.
+    /// The number of recipients, without those that are left out.
     pub(super) fn recipients(&self) -> i64 {
         az::saturating_cast(self.mail.recipients.len().saturating_sub(self.left_out.len()).max(1))
     }
 
-    /// Whether its family allows no try after this one.
+    /// Whether this is the last attempt that the family's retry limit allows.
     pub(super) fn is_last_try(&self) -> bool {
         self.mail.attempt_count.saturating_add(1)
             >= self.family.map_or(RETRY_LIMIT_DEFAULT, |family| family.retry_limit)

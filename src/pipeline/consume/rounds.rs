@@ -1,22 +1,29 @@
-//! Splits the requests of a claim into rounds. A round is one transaction that opens attempts, followed by their calls.
+//! Splits a consumer's provider requests into *rounds*. A round is one transaction that records attempts as open,
+//! followed by their calls.
+//!
+//! Usually one round is enough. But after a crash, an open attempt can only be retried while the provider honours its
+//! idempotency key; otherwise the mail becomes `unknown`. Requests without that protection go in small rounds, so that
+//! a crash affects few mails. Each call and each round costs one of the invocation's limited subrequests.
 
 use super::request::ProviderRequest;
 use super::run::Run;
 use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
 
-/// The most bytes of the requests of one claim, beyond the first. Templates can render far more than the claim has read, and a call
-/// to the Durable Object takes 32 MiB, in which a byte may be escaped twice.
+/// The limit on the total size of one claim's request bodies. The first request is always allowed.
+///
+/// Templates can render far more than was read. A call to the Durable Object is limited to 32 MiB, and a byte in it may
+/// be escaped twice.
 const BODIES_BYTES_MAX: usize = 6 * 1024 * 1024;
 
-/// The rounds in their order, and the requests for which the invocation has no subrequests or no room left.
+/// The rounds in order, and the requests that exceed the invocation's subrequests or `BODIES_BYTES_MAX`.
 #[derive(Debug, Default)]
 pub(super) struct RoundPlan {
     pub(super) rounds: Vec<Vec<ProviderRequest>>,
     pub(super) left_over: Vec<ProviderRequest>,
 }
 
-/// Plans the rounds of `first`, and behind them those of `last`, for whose first round a subrequest and a call are kept.
+/// Plans the rounds for `first`, followed by separate rounds for `last`.
 pub(super) fn plan_in_turn<W>(
     first: Vec<ProviderRequest>,
     last: Vec<ProviderRequest>,
@@ -24,6 +31,7 @@ pub(super) fn plan_in_turn<W>(
     now: Millis,
     run: &Run<'_, W>,
 ) -> RoundPlan {
+    // Subrequests reserved for `last`: one transaction and one call.
     const KEPT: usize = 2;
     if first.is_empty() || last.is_empty() || calls_max <= KEPT {
         return plan(first.into_iter().chain(last).collect(), calls_max, now, run);
@@ -36,10 +44,11 @@ pub(super) fn plan_in_turn<W>(
     all
 }
 
-/// Puts all requests into one round, except those that could not be repeated after a crash, because the provider's
-/// window closes within the lease. A crash would make all their open attempts `unknown`, so they go in small rounds of
-/// as many as are called concurrently. Each further round costs a subrequest, which is taken from `calls_max`. A dialogue
-/// needs none, because its attempt counts only from its last step on.
+/// Puts all requests that are safe to retry into one round, and the risky ones into small rounds.
+///
+/// A request is risky if its idempotency key would not outlast the lease. A small round has as many requests as are
+/// called concurrently, and its transaction is deducted from `calls_max`. SMTP requests (`has_dialogue`) count as safe,
+/// because `handover.rs` protects them.
 fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run<'_, W>) -> RoundPlan {
     let (config, timing) = (run.config, &run.config.timing);
     let lease_end = now.plus(run.claim_time);
@@ -52,7 +61,7 @@ fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run
     });
     let is_safe = |one: &ProviderRequest| one.has_dialogue() || one.can_be_repeated(config, now, lease_end);
     let (mut repeatable, risky): (Vec<_>, Vec<_>) = ready.into_iter().partition(is_safe);
-    // The claim could only estimate the number of batch calls: letters may render longer, and quiet hours may split a
+    // The claim could only estimate the number of calls: rendered mails may be larger, and quiet hours may split a
     // batch.
     let too_many = repeatable.split_off(repeatable.len().min(calls_max));
     let mut requests_left = calls_max.saturating_sub(repeatable.len());
@@ -65,7 +74,7 @@ fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run
         let own_request = usize::from(!plan.rounds.is_empty());
         let size = timing.connections().min(requests_left.saturating_sub(own_request));
         let mut round: Vec<ProviderRequest> = risky.by_ref().take(size).collect();
-        // Where a turn ends within a round, the urgent requests of the next turn still go first.
+        // A round can mix urgent and other requests. The urgent ones go first.
         round.order_by_key(|request| !request.is_urgent());
         if round.is_empty() {
             break;
@@ -77,8 +86,8 @@ fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run
     plan
 }
 
-/// A round's worth of urgent requests, then one of the others, and so on. The last rounds may never be reached, and in a flood of
-/// urgent mails they would always be those of the others.
+/// Alternates `size` urgent requests with `size` others. The last rounds may never run, so with all urgent requests
+/// first, a flood of them would starve other mail.
 fn in_turns(requests: Vec<ProviderRequest>, size: usize) -> impl Iterator<Item = ProviderRequest> {
     let (urgent, others): (Vec<_>, Vec<_>) = requests.into_iter().partition(ProviderRequest::is_urgent);
     let mut all: Vec<_> = urgent

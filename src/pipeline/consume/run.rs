@@ -1,4 +1,8 @@
-//! Step 1: claims the mails of a queue batch and has them sent, first all ordinary ones and then each poison message.
+//! Step 1 of the consumer: *claims* (leases) the mails of a queue batch, and passes them on to be sent.
+//!
+//! A mail whose previous claim expired without a stored result may have crashed the Worker. Such *poison messages* are
+//! claimed and sent one at a time, after all ordinary mails. The work is planned to fit Cloudflare's limit on the
+//! subrequests of one invocation.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,20 +20,22 @@ use crate::ports::subrequests::{CONSUMER, POISON_MESSAGE, REPEATED, REQUEST, Sub
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 use crate::provider::{self, Provider};
 
-/// The most bytes of letters, attachments and frozen requests that one claim reads: the response must fit into a Worker's
-/// memory several times. A larger mail is claimed alone. Its files in the store may have as much again, or be one mail's.
+/// The most bytes of content, attachments and stored requests that one claim reads.
+///
+/// The response must fit into a Worker's memory several times. A larger mail is claimed alone. The same limit applies
+/// separately to attachments in the file store.
 const CLAIM_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The most poison messages that one invocation runs. Each costs three round trips and a call.
 const POISON_MESSAGES_MAX: usize = 4;
-/// The most by which slots are planned ahead to allow for the round trip that opens the attempts.
+/// The cap on `Claim::took`, by which calls are scheduled later to allow for the transaction that precedes them.
 const ROUND_TRIP_LEAD_MAX: Duration = Duration::from_millis(500);
 
-/// What the consumer has found out about the queue messages of one mail.
+/// How the queue messages of one mail are to be handled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum MessageOutcome {
     /// The mail's state is known, and its messages get this decision.
     Decided(AckOrRetry),
-    /// The database has no such mail, so the messages are parked.
+    /// The database has no such mail, so the messages are quarantined.
     MailMissing,
 }
 
@@ -38,7 +44,7 @@ pub(super) enum MessageOutcome {
 pub(super) enum ClaimKind {
     /// All but poison messages.
     Ordinary,
-    /// The same, if the pace has a slot by then and few other mails are claimed.
+    /// Like `Ordinary`, but only if the rate limit allows a call by this time and few other mails are claimed.
     IfSlotFreeBy(Millis),
     /// Only a poison message.
     Isolated,
@@ -50,7 +56,7 @@ pub(super) struct Claim {
     pub(super) token: String,
     /// When its calls must have ended.
     pub(super) ends: Millis,
-    /// When it is over. Until then a mail server's last reply may still come.
+    /// When the lease expires. This is later than `ends` if time is reserved for an SMTP server's final reply.
     pub(super) expires_at: Millis,
     /// How long the claim's round trip took: the estimate for the next one.
     pub(super) took: Duration,
@@ -62,12 +68,12 @@ pub(super) struct Run<'a, W> {
     pub(super) config: &'a Config,
     /// How long its claims last.
     pub(super) claim_time: Duration,
-    /// How much of that is kept for a mail server's last reply.
+    /// The part of `claim_time` that is reserved for an SMTP server's final reply.
     pub(super) last_reply_time: Duration,
     pub(super) subrequests: Subrequests,
     /// The most calls that it plans.
     pub(super) calls_max: usize,
-    /// What it has found out, by the mail's id.
+    /// The outcomes so far, by mail id.
     pub(super) outcomes: BTreeMap<String, MessageOutcome>,
 }
 
@@ -82,9 +88,10 @@ impl<'a, W: World> Run<'a, W> {
             true => (config.timing.connections(), config.timing.last_reply_time()),
             false => (0, Duration::ZERO),
         };
-        // A dialogue's own subrequest is its handover.
+        // SMTP costs one subrequest for each connection, and one for each mail's transaction in `handover.rs`, which is
+        // counted as its call.
         let calls_max = subrequests.beyond(CONSUMER.saturating_add(connections)).max(1);
-        // For parking, and one to spare.
+        // Reserve one subrequest for quarantining messages, and one to spare.
         subrequests.take(REPEATED);
         Self {
             world,
@@ -103,8 +110,8 @@ impl<'a, W: World> Run<'a, W> {
             return;
         };
         let poison_ids = self.decide_unclaimed(ids, &claimed);
-        // What the claim counted as one call may become several, one batch for each UTC offset. So the subrequests of
-        // one poison message are reserved.
+        // Reserve the subrequests for one poison message. Ordinary mails could otherwise use them all, since a batch
+        // that the claim counted as one call may be split by time zone.
         let reserved = if poison_ids.is_empty() { 0 } else { POISON_MESSAGE };
         let calls = self
             .send(claimed, &claim, self.calls_max.saturating_sub(reserved).max(1))
@@ -112,7 +119,7 @@ impl<'a, W: World> Run<'a, W> {
         // If no call was made, the subrequests are enough for one poison message, even on the smallest plan.
         let planned = (self.calls_max.saturating_sub(calls) / POISON_MESSAGE).max(usize::from(calls == 0));
         for id in poison_ids.iter().take(planned.min(POISON_MESSAGES_MAX)) {
-            // Further rounds and settles may have taken what was planned for it.
+            // Extra transactions may have used up the subrequests that were planned for this message.
             if self.subrequests.has(POISON_MESSAGE)
                 && let Some((claimed, claim)) = self.claim(&[id], ClaimKind::Isolated).await
             {
@@ -122,7 +129,7 @@ impl<'a, W: World> Run<'a, W> {
         }
     }
 
-    /// Step 1. `None` if the database failed.
+    /// Leases the mails among `ids` that are due, and reads their data. Returns `None` if the database failed.
     pub(super) async fn claim(&mut self, ids: &[&str], kind: ClaimKind) -> Option<(Claimed<'a>, Claim)> {
         let timing = &self.config.timing;
         let now = self.world.clock().now();

@@ -1,4 +1,9 @@
-//! Steps 2 to 4 for the mails of one claim: decide, render, open attempts, call the provider, settle.
+//! Steps 2 to 4 of the consumer, for the mails that it has claimed (leased): decide which go out, render them, record
+//! their attempts, call the provider, and *settle* them by storing the results.
+//!
+//! A *round* is one transaction that records attempts, followed by their calls. A *slot* is the time at which the rate
+//! limits allow a call. A *probe* is a call that tests whether a pause can end. A mail that gets no call is *released*:
+//! its claim ends without counting an attempt.
 
 use core::time::Duration;
 
@@ -30,7 +35,8 @@ use crate::ports::subrequests::REQUEST;
 use crate::ports::{Clock as _, Log as _, World};
 
 impl<W: World> Run<'_, W> {
-    /// Sends the claimed mails in at most `calls_max` calls, and writes what became of each. Returns how many calls it may have made.
+    /// Sends the claimed mails in at most `calls_max` calls, and stores each result. Returns an upper bound on the
+    /// calls made.
     pub(super) async fn send(&mut self, mut claimed: Claimed<'_>, claim: &Claim, calls_max: usize) -> usize {
         let (world, config) = (self.world, self.config);
         let now = world.clock().now();
@@ -60,7 +66,7 @@ impl<W: World> Run<'_, W> {
             return 0;
         }
         let calls = ready.len().min(calls_max);
-        // Calls to a paused provider may hang until their timeout, so no other mail waits behind them.
+        // Probes of a paused provider go last, because they may hang until their timeout and would delay other mails.
         let (last, first): (Vec<_>, Vec<_>) = ready
             .into_iter()
             .partition(|request| request.probes(&breaker).contains(&pause_scope(request.provider)));
@@ -90,7 +96,7 @@ struct Dispatch<'a, 'run, W> {
     conditions: &'a Conditions<'a>,
     breaker: Breaker<'a>,
     rate_limit: RateLimits,
-    /// What is decided and not written yet. The next round's transaction writes it with the breaker's findings, or else the settle does.
+    /// The changes that are not stored yet. The next round's transaction writes them, or else the final settle does.
     changes: Vec<Change>,
 }
 
@@ -133,15 +139,17 @@ impl<W: World> Dispatch<'_, '_, W> {
         Ok(())
     }
 
-    /// The last slot that a round may take. Its call must end within the claim, of which earlier rounds have used a part: an attempt
-    /// that is open when the claim ends counts as ambiguous, even if it only waits for its slot.
+    /// The latest time at which a call may start and still end within the claim.
+    ///
+    /// An attempt that is open when the claim expires counts as possibly sent, even if it was only waiting for its
+    /// slot.
     fn latest_slot(&self, now: Millis) -> Millis {
         let timing = &self.run.config.timing;
         let last_call = self.claim.ends.minus(timing.provider_timeout).minus(timing.skew);
         now.plus(timing.rate_limit_wait).min(last_call)
     }
 
-    /// Gives each request a slot of the pace, and releases those whose slot is too far ahead.
+    /// Assigns each request a slot, and releases those whose slot is too far ahead.
     fn plan_slots<'r>(&mut self, round: &'r [ProviderRequest], now: Millis) -> Vec<PlannedCall<'r>> {
         let config = self.run.config;
         // The first call can only start after the next round trip. If the slots began now, every call would be late, and the
@@ -160,7 +168,8 @@ impl<W: World> Dispatch<'_, '_, W> {
         planned
     }
 
-    /// Step 2, in one transaction: writes the changes so far, freezes new requests, takes the slots and opens the attempts.
+    /// Step 2, in one transaction: stores the pending changes and new request bodies, reserves the slots and opens the
+    /// attempts.
     async fn open_attempts(
         &self,
         planned: &[PlannedCall<'_>],
@@ -201,7 +210,8 @@ impl<W: World> Dispatch<'_, '_, W> {
         for &PlannedCall { request, lane, .. } in planned {
             match granted_slot(opened, request) {
                 Some(at) => calls.push((request, at, lane)),
-                // Since the claim, another Worker has taken the slot or the probe, or has begun a pause. The next claim sees which.
+                // Since our claim, another Worker has taken the slot or the probe, or has started a pause. Retry
+                // shortly, when a new claim can read the actual reason.
                 None => self.release(request, NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))),
             }
         }
@@ -213,7 +223,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         self.changes.extend(changes);
     }
 
-    /// Releases requests whose provider has told us to stop, or for which the invocation has no subrequests left.
+    /// Releases requests that a new pause blocks, or for which the invocation has no subrequests left.
     fn release_uncalled(&mut self, requests: impl IntoIterator<Item = ProviderRequest>) {
         for request in requests {
             self.release(

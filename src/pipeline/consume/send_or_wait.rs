@@ -1,4 +1,9 @@
-//! Decides for each request of a claim whether it goes out now, waits or ends: before it is rendered, and again before its call.
+//! Decides whether a provider request goes out now, waits or ends. The consumer checks this before rendering, and again
+//! just before the call.
+//!
+//! `next_step` decides for a single mail, and this module combines its results for all mails of a request. A request
+//! that is *in doubt* (the provider may have accepted an earlier call) can only be retried unchanged. Any other batch
+//! can be split up when one of its mails must not go out.
 
 use super::decide::{History, SHORT_WAIT};
 use super::next_state::{NotCalled, due_after, not_called, release};
@@ -20,11 +25,11 @@ use crate::provider;
 enum Withheld {
     /// All its mails have this reason.
     All(NotCalled),
-    /// Each has its own, so a batch request that was certainly not accepted is given up.
+    /// Each mail has its own reason, so a batch is split up unless it is in doubt.
     Each(Vec<NotCalled>),
 }
 
-/// The next states of a request's mails, unless it goes out now. They go out, wait and end together.
+/// Returns `None` if the request goes out now, and otherwise the next states of all its mails.
 pub(super) fn withheld(
     request: &ProviderRequest,
     conditions: &Conditions<'_>,
@@ -46,7 +51,7 @@ pub(super) fn release_each(
 ) -> Vec<Change> {
     let history = request.history(world);
     let change = |(claimed, reason): (&ClaimedMail, _)| {
-        // It no longer shares the deadlines of the others.
+        // Use the mail's own expiry instead of the earliest in the batch.
         let history = History {
             not_after: claimed.mail.not_after.map(Millis::new),
             ..history
@@ -76,6 +81,7 @@ fn why_not_called(
         NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing => None,
     });
     let stops: Vec<_> = stops.collect();
+    // The idempotency key has expired, so a retry could send the mails a second time.
     if request.is_in_doubt() && request.key_first_seen_at().is_some() && !request.can_be_repeated(config, now, now) {
         return Some(stop_request(request, &stops, Cause::ProviderWindowClosed));
     }
@@ -91,6 +97,7 @@ fn why_not_called(
     if let Some((wait, until)) = waits.max_by_key(|(_, until)| *until) {
         return Some(Withheld::All(NotCalled::Waits(wait, until)));
     }
+    // The day has changed since the app's daily limit was checked. Retry shortly, against the new day's quota.
     let mut places = request.mails.iter().filter_map(|claimed| claimed.place);
     if places.any(|place| place.day != day_of(now)) {
         return Some(Withheld::All(NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))));
@@ -105,8 +112,8 @@ fn why_not_called(
     }))
 }
 
-/// Whether a frozen request names somebody whom `ALLOWED_RECIPIENTS` keeps out. It may be older than the setting, or come from a
-/// copy of production's database.
+/// Whether a stored request has a recipient outside `ALLOWED_RECIPIENTS`. The request may be older than the setting, or
+/// come from a copy of the production database.
 fn names_somebody_not_allowed(request: &ProviderRequest, config: &Config) -> bool {
     let Some((allowed, provider)) = config.allowed.as_ref().zip(provider::named(request.provider)) else {
         return false;
@@ -115,8 +122,10 @@ fn names_somebody_not_allowed(request: &ProviderRequest, config: &Config) -> boo
     !mails.iter().all(|mail| mail.is_within(allowed))
 }
 
-/// Stops a request of which some mail must not be sent any more. If the provider may have accepted the request, all its
-/// mails become `unknown`, the others with `cause`. Otherwise they go on without that one.
+/// Stops a request. `stops` has the final state and cause of each mail that must not be sent.
+///
+/// If the request is in doubt, all its mails become `unknown`, with `cause` as the default cause. Otherwise the mails
+/// without a stop are retried in a new request.
 fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], cause: Cause) -> Withheld {
     let of_one = |stop: &Option<(Status, Cause)>| match *stop {
         _ if request.is_in_doubt() => NotCalled::Ends(Status::Unknown, stop.map_or(cause, |(_, own)| own)),

@@ -1,4 +1,5 @@
-//! Step 4: writes what became of the mails, logs it, and decides about their queue messages.
+//! Step 4 of the consumer: *settles* the claimed (leased) mails by storing their new states. It then logs the results,
+//! and decides whether each queue message is acknowledged or retried.
 
 use az::SaturatingAs;
 
@@ -22,7 +23,8 @@ use crate::provider;
 const HALVINGS_MAX: u32 = 7;
 /// The most settle transactions of one claim. The remaining mails wait for the claim to run out.
 const SETTLES_MAX: u32 = 16;
-/// The causes of dead letters whose stored data could be read.
+/// The causes of a dead letter without a call that do not indicate corrupt data. All others are logged as
+/// `RowUnreadable`.
 const READABLE_DEAD_LETTER_CAUSES: [&str; 3] = [
     Cause::PartlySentAgain.as_str(),
     Cause::ClaimsExhausted.as_str(),
@@ -40,7 +42,8 @@ impl<W: World> Run<'_, W> {
             settles = settles.saturating_add(1);
             let now = self.world.clock().now();
             self.subrequests.take(REQUEST);
-            // Other mails depend on the findings, so they go with each transaction until one has succeeded.
+            // The circuit breaker's findings (such as new pauses) affect other mails, so every transaction includes
+            // them until one succeeds.
             match settle(self.world.database(), &claim.token, now, &changes, &findings).await {
                 Ok(settled) => {
                     self.report(&settled, &changes, &core::mem::take(&mut findings), now);
@@ -56,7 +59,8 @@ impl<W: World> Run<'_, W> {
                 }
             }
         }
-        // Alarms come after the mails are written. The next tick posts one that an earlier round has raised.
+        // Alarms are posted only after the mails are stored. The relay posts any that an earlier transaction of this
+        // claim raised.
         alarms::post(self.world, self.config, &mut self.subrequests, &raised).await;
     }
 

@@ -1,5 +1,9 @@
-//! Plans when each call may be made. The pace is a rate limit with one bucket for the provider, one for each family and
-//! one for each recipient domain; a slot is a time at which all buckets of a call have room.
+//! Schedules a consumer's provider calls within the rate limits.
+//!
+//! Each limit is a *bucket*: one for the provider, one for each family and one for each recipient domain. A call
+//! occupies each of its buckets for some time, such as 100 ms at ten calls a second. Its *slot* is a time at which all
+//! of them are free. The provider's limit is split into two *lanes*, so that urgent mails need not wait behind ordinary
+//! ones.
 
 use std::collections::BTreeMap;
 
@@ -9,8 +13,8 @@ use crate::db::consume::open::Take;
 use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::{Buckets, Lane, Takes};
 
-/// An urgent call takes an ordinary slot only if that is this near, in ms. So a flood of urgent mails cannot fill the ordinary lane
-/// as far ahead as other mails may wait.
+/// An urgent call borrows an ordinary slot only if that is at most this many ms away. Otherwise a flood of urgent mails
+/// could book every slot for which ordinary mails can wait.
 const BORROWED_SLOT_MS_MAX: i64 = 1_000;
 
 /// A request with its slot.
@@ -18,11 +22,11 @@ pub(super) struct PlannedCall<'a> {
     pub(super) request: &'a ProviderRequest,
     pub(super) at: Millis,
     pub(super) lane: Lane,
-    /// What the call takes from each bucket.
+    /// How long the call occupies each bucket.
     pub(super) takes: Vec<Take>,
 }
 
-/// The time from which each bucket has room (Unix ms). A bucket that is not listed always has room.
+/// The time from which each bucket is free (Unix ms). A bucket that is not listed is free now.
 #[derive(Debug)]
 pub(super) struct RateLimits(pub(super) BTreeMap<String, i64>);
 
@@ -66,13 +70,17 @@ impl RateLimits {
         self.0.get(bucket).map_or(now.get(), |at| now.get().max(*at))
     }
 
-    /// The lane of each request. An urgent one takes its own lane, unless an ordinary slot is near and comes sooner. A family with
-    /// a pace of its own keeps to one lane, because the database may move the calls of each lane by a different time.
+    /// Chooses each request's lane. An urgent request uses the urgent lane, unless an ordinary slot is near and comes
+    /// sooner.
+    ///
+    /// A family with its own rate limit stays in one lane: the database may postpone each lane by a different amount,
+    /// which would break the spacing of that family's calls.
     fn lanes(&self, requests: &[ProviderRequest], config: &Config, now: Millis) -> Vec<Lane> {
         let mut free_at = BTreeMap::new();
         let lane_of = |request: &ProviderRequest| {
             let timing = config.timing_of(request.provider);
-            // Without any pace, a lane of their own still keeps them from moving back with the others' domains.
+            // Even without a provider limit, a separate lane keeps urgent calls from being postponed along with calls
+            // that wait for a domain.
             let has_two_lanes = timing.urgent_per_second > 0 || timing.calls_per_second == 0;
             if !has_two_lanes || !request.is_urgent() {
                 return Lane::Ordinary;
@@ -95,7 +103,8 @@ impl RateLimits {
     }
 }
 
-/// For how many ms a request fills each of its buckets. Urgent mails do not wait for their domain, which a backlog fills for minutes.
+/// For how many ms a request occupies each bucket. Urgent mails skip the domain's bucket, which a backlog can occupy
+/// for minutes.
 fn bucket_costs(request: &ProviderRequest, lane: Lane, config: &Config) -> BTreeMap<String, i64> {
     let mut takes = BTreeMap::from([(
         lane.bucket(request.provider),

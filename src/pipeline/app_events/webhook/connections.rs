@@ -1,7 +1,8 @@
-//! Decides which endpoint gets the next connection of a run, and which loses one.
+//! Shares the few concurrent connections of a webhook run among the app's endpoints, so that a slow endpoint cannot
+//! delay the events of a fast one.
 //!
-//! Endpoints take turns. While a faster kind of endpoint has work, a slower kind gets only a few connections, and posts that hang
-//! on more are cut off.
+//! Endpoints take turns, and are classed by their response time (`Speed`). While a faster class has work, each slower
+//! class is limited to a third of the connections. Hanging posts beyond that share are aborted.
 
 use core::time::Duration;
 use std::collections::VecDeque;
@@ -10,16 +11,16 @@ use std::rc::Rc;
 use crate::db::app_events::deliveries::Delivery;
 use crate::mail::time::Millis;
 
-/// A quick endpoint answers within this time. One that has not answered yet hangs after it.
+/// An endpoint that responds within this time is quick. One whose first response takes longer counts as hanging.
 pub(super) const QUICK_TIME_MAX: Duration = Duration::from_secs(1);
 
-/// The connections that the endpoints of one speed get together while a faster one has work, and that the faster one may claim: a
-/// third of those that the run has.
+/// A third of the connections: the limit for a slower class, and the share that a faster endpoint may free by aborting
+/// hanging posts.
 fn few_of(connections: usize) -> usize {
     (connections / 3).max(1)
 }
 
-/// What a run has seen of an endpoint, the fastest first.
+/// An endpoint's responsiveness during this run, ordered from fastest to slowest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Speed {
     Quick,
@@ -28,7 +29,7 @@ pub(super) enum Speed {
     Hanging,
 }
 
-/// An endpoint within one run.
+/// The pending deliveries and response times of one endpoint during a run.
 #[derive(Default)]
 pub(super) struct Line {
     /// Deliveries that are leased and not posted yet.
@@ -37,6 +38,7 @@ pub(super) struct Line {
     pub(super) has_more: bool,
     /// Posts that wait for their response.
     pub(super) open: usize,
+    /// The number of posts started so far.
     posts: usize,
     /// How long its last response took.
     took: Option<Duration>,
@@ -56,7 +58,7 @@ impl Line {
         Some(delivery)
     }
 
-    /// A post has ended, with a response after `took` or without one.
+    /// Records the end of a post. `took` is its response time, or `None` if it timed out or was aborted.
     pub(super) fn end(&mut self, took: Option<Duration>, now: Millis) {
         self.open = self.open.saturating_sub(1);
         self.took = took;
@@ -64,7 +66,8 @@ impl Line {
         self.silent_since = (self.open > 0).then_some(now);
     }
 
-    /// When it will count as hanging unless it answers: after twice the time of its last response.
+    /// When the endpoint will count as hanging unless it responds: after twice its last response time, and at least a
+    /// second.
     pub(super) fn hangs_at(&self) -> Option<Millis> {
         let usual = self.took.unwrap_or_default().saturating_mul(2);
         Some(self.silent_since?.plus(usual.max(QUICK_TIME_MAX)))
@@ -95,6 +98,7 @@ impl Line {
     }
 }
 
+/// Counts the open posts of all endpoints of this speed.
 fn open_of(lines: &[Line], speed: Speed, now: Millis) -> usize {
     let of_speed = lines.iter().filter(|line| line.speed(now) == speed);
     of_speed.map(|line| line.open).sum()
@@ -106,7 +110,7 @@ pub(super) fn fastest(lines: &[Line], now: Millis) -> Option<Speed> {
     working.map(|line| line.speed(now)).min()
 }
 
-/// The endpoint whose turn it is to post, if one may.
+/// The index of the endpoint that posts next. Among those within their limit, the one with the fewest open posts wins.
 pub(super) fn next_to_post(lines: &[Line], connections: usize, now: Millis) -> Option<usize> {
     let fastest = fastest(lines, now)?;
     let is_shared = lines.iter().filter(|line| line.has_work()).count() > 1;
@@ -122,7 +126,7 @@ pub(super) fn next_to_post(lines: &[Line], connections: usize, now: Millis) -> O
     turns.min().map(|(.., at)| at)
 }
 
-/// Whether a hanging post has to give up its connection, when none is free.
+/// Whether a hanging post must be aborted to make way for a responsive endpoint. Called when no connection is free.
 pub(super) fn must_cut_off(lines: &[Line], connections: usize, now: Millis) -> bool {
     let next = next_to_post(lines, connections, now).and_then(|at| lines.get(at));
     let mut waiting = next.into_iter().chain(lines.iter().filter(|line| line.needs_lease()));
@@ -130,8 +134,8 @@ pub(super) fn must_cut_off(lines: &[Line], connections: usize, now: Millis) -> b
         && waiting.any(|line| line.open < few_of(connections) && line.speed(now) != Speed::Hanging)
 }
 
-/// Whether a run that can post no more should start the next one now: the posts that are still open are those of slow endpoints,
-/// and a faster one waits.
+/// Whether a run that is out of time or subrequests should start its successor without awaiting its open posts. It
+/// should if only slow endpoints have open posts and a faster one has events waiting.
 pub(super) fn must_hand_over(lines: &[Line], now: Millis) -> bool {
     let waiting = lines.iter().filter(|line| line.waits());
     let mut open = lines.iter().filter(|line| line.open > 0);

@@ -1,13 +1,16 @@
 //! Posts events to the app's endpoints, each at least once.
 //!
-//! A run has an invocation of its own, so that no mail waits for an endpoint. One starts after everything that may have written an
-//! event, and after each tick. Each endpoint goes through these IO steps at its own speed (`webhook/run.rs`):
+//! A *delivery* is one event that still has to reach one endpoint. A *run* posts deliveries in a Worker invocation of
+//! its own, so that a slow endpoint delays no mail. A run starts after any work that may have written an event, and
+//! after each tick of the relay. Each endpoint goes through these steps independently (`run.rs`):
 //!
-//! 1. *Lease* (one transaction): make deliveries of the new events, and lease those that are due. After a crash the lease runs
-//!    out, and the run after the next tick takes them.
-//! 2. *Post* each event. After a crash the app gets it again, under the same id.
-//! 3. *Settle* (one transaction): delete the deliveries that were accepted or are not wanted, and give the others their next time.
-//! 4. *Start the next run*, if this one has used up its time or its subrequests. After a crash the next tick starts one.
+//! 1. *Lease* (one transaction): create deliveries for new events, and lease those that are due. After a crash the
+//!    lease expires, and a later run picks them up.
+//! 2. *Post* each event. After a crash the app receives it again, with the same id.
+//! 3. *Settle* (one transaction): delete the deliveries that were accepted or filtered out, and schedule retries for
+//!    the rest.
+//! 4. *Start the next run*, if this one has used up its time or its subrequests. After a crash the next tick starts
+//!    one.
 
 mod connections;
 mod run;
@@ -31,13 +34,13 @@ use crate::provider::resend::signature::sign;
 
 /// How long an endpoint may take to respond.
 const POST_TIME_MAX: Duration = Duration::from_secs(10);
-/// A new webhook begins with the events of this long ago. Its first run comes after its first events.
+/// How far back a newly configured webhook starts, because its first events are written before its first run.
 const FIRST_RUN_REACH: Duration = Duration::from_secs(300);
 
 /// A delivery with the result of its post; `None` if it was not tried.
 type Tried = (Rc<Delivery>, Option<Result<(), PostError>>);
 
-/// Step 1, for the endpoints at these positions. `None` if the database failed.
+/// Step 1: leases due deliveries for the endpoints whose indexes are in `asked`. Returns `None` if the database failed.
 async fn lease<W: World>(
     world: &W,
     config: &Config,
@@ -67,7 +70,7 @@ async fn lease<W: World>(
         .ok()
 }
 
-/// Step 2.
+/// Step 2: builds a delivery's event and posts it.
 async fn post<W: World>(
     world: &W,
     config: &Config,
@@ -78,7 +81,7 @@ async fn post<W: World>(
     post_once(world, endpoint, &event.id, &event.body()).await
 }
 
-/// Posts a body once, and signs it unless it is for a handler.
+/// Posts a body once, with a signature. An app's handler is called through a service binding, and needs none.
 pub(super) async fn post_once<W: World>(
     world: &W,
     endpoint: &AppEndpoint,
@@ -105,7 +108,8 @@ pub(super) async fn post_once<W: World>(
     }
 }
 
-/// Step 3. A delivery that was not tried is due at once. Returns whether all is written.
+/// Step 3: stores the results. A delivery that was not attempted is due again at once. Returns false if the write
+/// failed.
 async fn settle<W: World>(world: &W, token: &str, results: Vec<Tried>) -> bool {
     if results.is_empty() {
         return true;

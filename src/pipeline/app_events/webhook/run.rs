@@ -1,4 +1,8 @@
-//! One run of the webhook: it shares its time, its subrequests and its connections among the endpoints.
+//! The event loop of one webhook run, which posts pending events (*deliveries*) to the app's endpoints.
+//!
+//! The run leases deliveries from the database, posts them concurrently, and *settles* them by storing the results.
+//! Cloudflare limits an invocation's time, subrequests and connections. When time or subrequests run out, the run
+//! starts a successor in a new invocation. `connections.rs` decides which endpoint gets each connection.
 
 use core::future::poll_fn;
 use core::pin::pin;
@@ -21,19 +25,22 @@ use crate::ports::subrequests::{REPEATED, REQUEST, Subrequests, WEBHOOK_END};
 use crate::ports::webhook::PostError;
 use crate::ports::{Clock as _, World, random_number};
 
-/// No post begins later than this after the run began: the platform ends it after 30 s.
+/// For how long a run starts new posts. The platform ends the invocation after 30 s.
 const RUN_TIME_MAX: Duration = Duration::from_secs(15);
-/// The most runs that follow the first. The platform allows a request 32 invocations, and the next tick goes on.
+/// The most successors of one run. The platform allows 32 invocations for each request; the relay's next tick continues
+/// the work.
 const RUNS_MAX: usize = 16;
 /// The most connections that earlier runs keep when they start the next.
 const KEPT_CONNECTIONS_MAX: usize = CONNECTIONS_MAX / 2;
-/// How long a run has its deliveries: longer than any run lives.
+/// How long deliveries stay leased: longer than any run can last.
 const LEASE: Duration = Duration::from_secs(45);
-/// The most events of one lease: the database's response has room for as many of the largest letters.
+/// The most events in one lease, so that the database's response fits even if every mail has the largest content.
 const LEASE_EVENTS_MAX: usize = 30;
 
-/// Delivers what is due, within bounds on time and subrequests. If more is due, it calls `start_next`, which starts another run in
-/// an invocation of its own and does not wait for it. It never fails: errors go into the log, and a later run makes up for them.
+/// Posts the events that are due, within the invocation's limits.
+///
+/// If more are due, it calls `start_next`, which must start another run in a new invocation without awaiting it.
+/// `before` is the state from the previous run. Errors are logged, and a later run retries.
 pub async fn deliver_events<W: World>(
     world: &W,
     config: &Config,
@@ -57,7 +64,8 @@ pub async fn deliver_events<W: World>(
         let is_settled = settle(world, &token, results).await;
         if is_settled && !has_failed && next.runs_before <= RUNS_MAX && (has_more || !next.slow.is_empty()) {
             if !has_more {
-                // Only the slow endpoints that this run has left alone may have more.
+                // Only the slow endpoints that were skipped may have more events, so wait until their open posts have
+                // ended.
                 clock.sleep(Millis::new(next.until).since(clock.now())).await;
                 next.until = 0;
             }
@@ -73,7 +81,7 @@ pub async fn deliver_events<W: World>(
     settle(world, &token, run.results).await;
 }
 
-/// A post that waits for its response. Dropping it cuts it off.
+/// A post that awaits its response. Dropping the value aborts the post.
 struct OpenPost<'a> {
     endpoint: usize,
     delivery: Rc<Delivery>,
@@ -88,7 +96,8 @@ struct Run<'a, W> {
     token: Rc<str>,
     ends_at: Millis,
     subrequests: Subrequests,
-    /// The end of the latest lease, which tells it from the others of this run.
+    /// The expiry of the latest lease. All leases of a run share one token, so each needs a distinct expiry to identify
+    /// it.
     leased_until: Millis,
     /// One for each endpoint of the settings.
     lines: Vec<Line>,
@@ -96,9 +105,9 @@ struct Run<'a, W> {
     /// The settle or lease that is running; it gives `None` if it fails.
     database: Option<LocalBoxFuture<'a, Option<Leased>>>,
     has_failed: bool,
-    /// What is not settled yet.
+    /// The results that are not stored yet.
     results: Vec<Tried>,
-    /// Whether a quick endpoint has some of them.
+    /// Whether `results` includes one from a quick endpoint.
     has_quick_results: bool,
 }
 
@@ -125,7 +134,8 @@ impl<'a, W: World> Run<'a, W> {
         run
     }
 
-    /// Any endpoint may have deliveries that are due.
+    /// Marks every endpoint as possibly having due deliveries, except the slow ones that the previous run told us to
+    /// skip.
     fn expect_more(&mut self) {
         for (at, line) in self.lines.iter_mut().enumerate() {
             line.has_more = !self.before.slow.contains(&at);
@@ -158,7 +168,8 @@ impl<'a, W: World> Run<'a, W> {
         }
     }
 
-    /// Ends a post before its response. That is no try: the event is posted again when there is room.
+    /// Aborts the post at this index. That does not count as an attempt: the event is posted again when a connection is
+    /// free.
     fn cut_off(&mut self, at: usize, now: Millis) {
         let post = self.posts.remove(at);
         if let Some(line) = self.lines.get_mut(post.endpoint) {
@@ -220,7 +231,7 @@ impl<'a, W: World> Run<'a, W> {
         true
     }
 
-    /// Waits until a post or the database has answered, or until an endpoint counts as hanging.
+    /// Waits until a post or the database responds, or until an endpoint starts to count as hanging.
     async fn await_one(&mut self) {
         let clock = self.world.clock();
         let now = clock.now();
@@ -269,7 +280,8 @@ impl<'a, W: World> Run<'a, W> {
             let endpoint = self.config.app_endpoints.get(share.endpoint);
             if let Some((line, endpoint)) = self.lines.get_mut(share.endpoint).zip(endpoint) {
                 for delivery in share.deliveries.into_iter().map(Rc::new) {
-                    // Today's setting decides, so that it also ends the tries of a type that the endpoint refuses.
+                    // The current event filter applies, so removing a type from it also stops that type's pending
+                    // retries.
                     match AppEventType::of(&delivery.event.word, delivery.event.is_provider_event) {
                         Some(kind) if !endpoint.wants(kind.as_str()) => self.results.push((delivery, Some(Ok(())))),
                         _ => line.leased.push_back(delivery),
@@ -283,8 +295,9 @@ impl<'a, W: World> Run<'a, W> {
         }
     }
 
-    /// Leaves the next run its connections, and returns what it must know. While posts are open, it leaves their endpoints and the
-    /// hanging ones alone.
+    /// Returns the state for the next run, and aborts enough open posts to leave it half of the connections.
+    ///
+    /// Until the remaining posts have ended, the next run skips their endpoints and all hanging ones.
     fn hand_over(&mut self) -> RunState {
         let now = self.world.clock().now();
         let mut next = self.before.clone();

@@ -1,4 +1,7 @@
-//! What one run of the webhook tells the next. The runs that start each other share the connections of one request.
+//! The state that one webhook run passes to its successor.
+//!
+//! A run posts events to the app until it reaches the invocation's limits, and then starts another. The whole chain
+//! shares one request's connection limit, so a successor must account for the posts that are still open.
 
 use crate::mail::time::Millis;
 
@@ -7,16 +10,16 @@ use crate::mail::time::Millis;
 pub struct RunState {
     /// The number of runs before this one.
     pub(super) runs_before: usize,
-    /// The connections on which earlier runs still wait for answers.
+    /// The number of connections on which earlier runs still await responses.
     pub(super) connections: usize,
-    /// The slow endpoints, by their position in the settings, which the run leaves alone meanwhile.
+    /// The indexes of the slow endpoints, which the run skips while those connections are busy.
     pub(super) slow: Vec<usize>,
     /// When those connections are free at the latest (Unix ms).
     pub(super) until: i64,
 }
 
 impl RunState {
-    /// The same without the posts that have ended by now.
+    /// Returns the state at `now`. Once `until` has passed, the earlier posts have ended and restrict nothing.
     pub(super) fn at(self, now: Millis) -> Self {
         if now.get() < self.until {
             return self;
@@ -27,7 +30,7 @@ impl RunState {
         }
     }
 
-    /// As a segment of a path: its numbers, separated by hyphens.
+    /// Encodes the state as a URL path segment: its numbers, separated by hyphens.
     pub fn to_text(&self) -> String {
         let mut text = format!("{}-{}-{}", self.runs_before, self.connections, self.until);
         text.extend(self.slow.iter().map(|at| format!("-{at}")));

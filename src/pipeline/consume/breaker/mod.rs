@@ -1,7 +1,13 @@
-//! The circuit breaker, as one claim sees it. It does no IO.
+//! The circuit breaker: turns the provider responses of one consumer's claim (its leased mails) into *pauses* of
+//! sending. It does no IO. The consumer stores the `findings`, and `mail/route/` applies pauses to mails.
 //!
-//! It turns responses into pauses, and `mail/route/` says whom those hold. Three scopes guard a request: everything, its family and
-//! its provider. The statements see to it that only one claim probes a pause, unless that is partial.
+//! - A pause has a *scope*: all mail (`*`), one family, or one provider.
+//! - When its time is up, one mail is sent as a *probe*. Success ends the pause, and failure renews it. The SQL ensures
+//!   that only one claim probes a pause, unless the pause is partial.
+//! - Some refusals do not show whether the recipient or our account is at fault. A *streak* counts them since the
+//!   provider last accepted a mail.
+//! - A long enough streak starts a *partial* pause, which holds back retries but lets first attempts and urgent mails
+//!   pass.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -16,31 +22,36 @@ use crate::mail::route::{Route, grown};
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 
-/// Unexplained refusals may be the account's once new mails to this many people have met them in a row.
+/// A streak starts a pause once first attempts to this many different recipients have been refused.
 const STREAK_PEOPLE: usize = 3;
-/// The same for any mails. Retries alone need so many, because those of a few junk addresses often come together.
+/// A streak also starts a pause at this many mails, retries included. The number is high because the retries of a few
+/// invalid addresses often come together.
 const STREAK_MAILS: u32 = 20;
-/// The ticks in which a health check may show a fault of the account, before a mail has to.
+/// For how many runs of the relay health checks may try to detect an account fault, before a real mail has to probe.
 const HEALTH_CHECK_TICKS: u32 = 2;
 
-/// What a response says about its provider.
+/// The evidence that one response gives about the provider's health.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Signal {
     Nothing,
     Accepted,
-    /// It has judged the mail, so key and account work.
+    /// The provider refused this particular mail, which shows that the API key and account work.
     Works,
-    /// A refusal that is this failure if other mails get it too. Only the first of each mail `is_new`.
+    /// A refusal with no clear cause. It adds to the streak, and a long enough streak is treated as `failure`.
     Unexplained {
         failure: Failure,
+        /// Whether this is the provider's first refusal of the mail.
         is_new: bool,
-        /// Set if it leaves its mail in doubt. Then even first attempts are a risk, and a long streak is this outage.
+        /// Set if the mail may have been delivered despite the error. Then even first attempts are risky, so a long
+        /// streak starts this full pause.
         outage: Option<Failure>,
     },
+    /// A failure of the provider or account, which starts a pause.
     Fails(Failure),
-    /// An error that begins no pause, and renews one whose probe meets it.
+    /// An error that starts no pause, but renews an existing one if the call was its probe.
     StillFails(Failure),
-    /// The same, and this claim makes no call for that long.
+    /// A short rate limit. Like `StillFails`, and this claim also stops calling the provider for the failure's `first`
+    /// duration.
     SlowDown(Failure),
 }
 
@@ -48,15 +59,17 @@ pub(super) enum Signal {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Failure {
     pub(super) reason: &'static str,
-    /// The first pause. It doubles with each probe that fails, up to `max`.
+    /// The initial length of the pause. It doubles with each failed probe, up to `max`.
     pub(super) first: Duration,
     pub(super) max: Duration,
-    /// Set if a health check may not show the fault: after this time a mail has to probe.
+    /// Set if a health check (a request without a recipient) might miss the fault. After this time a real mail has to
+    /// probe.
     pub(super) hidden_for: Option<Duration>,
 }
 
 impl Failure {
-    /// A clear refusal of all mails. A mail that probes for it risks only a second's delay.
+    /// A fault of the account, for which the provider clearly refuses all mail. Real mails may probe it early, since a
+    /// refusal delays them by only a second.
     pub(super) fn of_account(reason: &'static str, first: Duration, max: Duration, timing: &Timing) -> Self {
         let hidden_for = Some(first.saturating_add(timing.tick.saturating_mul(HEALTH_CHECK_TICKS)));
         Self {
@@ -67,7 +80,7 @@ impl Failure {
         }
     }
 
-    /// The pause that it asks for.
+    /// Builds the pause for this failure. `mail` is the mail whose call failed.
     pub(super) fn pause(self, scopes: Vec<String>, mail: Option<&Mail>, mail_probes_at: Option<i64>) -> NewPause {
         let (reason, first, max) = (self.reason, self.first, self.max);
         NewPause {
@@ -88,11 +101,11 @@ pub(super) struct Breaker<'a> {
     streaks: Vec<Streak>,
     /// The scopes for which the claim has chosen a probe.
     probes: Vec<String>,
-    /// The scopes that its responses have paused, and until when.
+    /// The scopes that this claim has paused, each with the cause and the end of the wait.
     stopped: BTreeMap<String, (Wait, Millis)>,
     /// Until when each provider has asked for no further call.
     pub(super) cooldowns: BTreeMap<&'static str, Millis>,
-    /// What is not written yet.
+    /// The changes to pauses and streaks that are not stored yet.
     pub(super) findings: Findings,
 }
 
@@ -110,7 +123,7 @@ impl<'a> Breaker<'a> {
         }
     }
 
-    /// The question where a mail goes, beside the probes of this claim.
+    /// Prepares the choice of a mail's provider, taking into account the probes that this claim has already chosen.
     pub(super) fn route<'m>(&'m self, mail: &'m Mail, now: Millis) -> Route<'m, 'a> {
         Route {
             mail,
@@ -130,13 +143,15 @@ impl<'a> Breaker<'a> {
         pauses.filter(move |pause| guards.contains(&pause.scope) && !(passes && pause.is_partial()))
     }
 
-    /// Lets a mail go to this provider. If it is a probe, the others in its scopes wait.
+    /// Registers that a mail will be sent to this provider. If it is a probe, other mails under the same pauses must
+    /// wait.
     pub(super) fn admit(&mut self, mail: &Mail, provider: &str) {
         self.probes
             .extend(self.probed_by(mail, provider).map(|pause| pause.scope.clone()));
     }
 
-    /// Why and until when a response to this claim keeps a mail from this provider.
+    /// If a pause that this claim has started blocks the mail at this provider, returns the cause and the end of the
+    /// wait.
     pub(super) fn stops(&self, mail: &Mail, provider: &str) -> Option<(Wait, Millis)> {
         let passes = self.conditions.program.passes_partial_pause(mail, provider);
         let stops = guards(mail, provider).map(|scope| self.stopped.get(&scope).copied());
@@ -151,13 +166,14 @@ impl<'a> Breaker<'a> {
         self.streaks.iter().find(|streak| streak.provider == provider)
     }
 
-    /// Whether the provider has refused this mail, and has accepted another since.
+    /// Whether the provider has refused this mail and accepted another since, which suggests that the mail itself is at
+    /// fault.
     pub(super) fn has_overtaken(&self, mail: &Mail, provider: &str) -> bool {
         let refused_at = mail.refusals_by(provider).and_then(|refusals| refusals.last_at);
         refused_at.is_some_and(|at| self.streak(provider).is_none_or(|streak| at < streak.since))
     }
 
-    /// Takes in what the response to this mail says.
+    /// Updates pauses, streaks and cooldowns with the signal from one call.
     pub(super) fn observe(&mut self, signal: Signal, mail: &Mail, provider: &'static str, now: Millis) {
         let probed = self.probed_by(mail, provider);
         match signal {
@@ -169,7 +185,8 @@ impl<'a> Breaker<'a> {
                 is_new,
                 outage,
             } => {
-                // The retries of urgent mails pass the pause, so junk among them would renew it before any other mail could probe.
+                // Retries that bypass a partial pause must not renew it. Otherwise an urgent mail to an invalid address
+                // would keep renewing the pause before any other mail could probe.
                 let counts = is_new || !self.conditions.program.passes_partial_pause(mail, provider);
                 let is_overtaken = counts && self.has_overtaken(mail, provider);
                 let streak = self.lengthen_streak(provider, is_new.then_some(&mail.recipient_hash), is_overtaken, now);
@@ -185,7 +202,8 @@ impl<'a> Breaker<'a> {
                         let reason = Cause::ProviderRefuses.as_str();
                         self.pause(Failure { reason, ..failure }, mail, provider, now);
                     }
-                    // The provider has accepted other mail, so this probe is refused for its own sake.
+                    // If the provider has accepted other mail, the probe itself is at fault, and the partial pause can
+                    // end.
                     _ => self.findings.ended.extend(
                         probed
                             .filter(|pause| is_overtaken && pause.is_partial())
@@ -194,6 +212,8 @@ impl<'a> Breaker<'a> {
                 }
             }
             Signal::Fails(mut failure) => {
+                // A probe during an outage with ambiguous responses puts its mail at risk, so probes get rarer as the
+                // outage lasts.
                 let own = self.conditions.pause(&pause_scope(provider));
                 if let Some(pause) = own.filter(|pause| self.config.providers.is_unclear(pause)) {
                     failure.hidden_for = failure
@@ -205,7 +225,8 @@ impl<'a> Breaker<'a> {
             Signal::StillFails(failure) => {
                 let renewed =
                     |pause: &Pause| failure.pause(vec![pause.scope.clone()], Some(mail), pause.mail_probes_at);
-                // A pause of everything covers the family, whose own strikes would outlast a lift of that pause.
+                // While all mail is paused, the family's pause is not renewed. Its back-off would grow, and would still
+                // block the family after the global pause is lifted.
                 let is_covered = |pause: &Pause| pause.scope == mail.family && self.conditions.pause("*").is_some();
                 let probed = probed.filter(|pause| !pause.is_partial() && !is_covered(pause));
                 self.findings.pauses.extend(probed.map(renewed));
@@ -218,7 +239,8 @@ impl<'a> Breaker<'a> {
         }
     }
 
-    /// Adds a refusal to the provider's streak: of a new mail to this `person`, or of a retry, which counts only once in each streak.
+    /// Adds a refusal to the provider's streak. `person` is the recipient's hash for a first refusal, and `None` for a
+    /// retry, which counts only once in each streak.
     fn lengthen_streak(
         &mut self,
         provider: &'static str,
@@ -247,7 +269,8 @@ impl<'a> Breaker<'a> {
         self.findings.streaks.insert(provider, streak);
     }
 
-    /// An acceptance ends the streak and the pauses that the mail has probed or passed, also a partial one that this claim has begun.
+    /// Handles an accepted mail: ends the streak, the earlier pauses in the mail's scopes, and any partial pause that
+    /// this claim has started there.
     fn accepted(&mut self, mail: &Mail, provider: &'static str) {
         if self.streak(provider).is_some() {
             self.set_streak(provider, None);
@@ -264,7 +287,8 @@ impl<'a> Breaker<'a> {
         }
     }
 
-    /// Pauses what the failure is evidence against. Answers come in any order, so the strictest pause of the same scopes counts.
+    /// Pauses the scopes that the failure affects. Responses arrive in any order, so among pauses of the same scopes
+    /// the strictest wins.
     fn pause(&mut self, failure: Failure, mail: &Mail, provider: &str, now: Millis) {
         let is_partial = Code::pauses_in_part(failure.reason);
         let has_own_sender = self
@@ -283,7 +307,7 @@ impl<'a> Breaker<'a> {
         } else {
             (self.config.paused_with(provider), Wait::Paused)
         };
-        // The next claim sees where a mail goes that a partial pause has stopped.
+        // A mail that a partial pause stops is due again at once, so that the next claim can route it.
         let stop = if is_partial {
             (Wait::ProviderRefuses, now)
         } else {
@@ -304,7 +328,7 @@ impl<'a> Breaker<'a> {
     }
 }
 
-/// The scopes that guard a call.
+/// The scopes whose pauses apply to a call: all mail, the mail's family, and the provider.
 fn guards(mail: &Mail, provider: &str) -> [String; 3] {
     ["*".to_owned(), mail.family.clone(), pause_scope(provider)]
 }

@@ -1,4 +1,7 @@
-//! Which scopes a response pauses, and when refusals are the account's.
+//! Tests of the circuit breaker: which responses pause a family, a provider or all mail (`*`), and which end a pause.
+//!
+//! A *streak* is a series of unexplained refusals with no acceptance in between. It leads to a *partial* pause, which
+//! blocks retries but no first attempts. A *probe* is a mail that tests whether a pause can end.
 
 use super::*;
 use crate::config::policy::Policy;
@@ -12,7 +15,7 @@ const FAILURE: Failure = Failure {
     hidden_for: None,
 };
 
-/// Resend sends everything, with this fallback or none.
+/// A configuration with Resend as the provider. An empty `fallback` means that there is none.
 pub(crate) fn config(fallback: &str) -> Config {
     let settings = [
         ("FALLBACK_PROVIDER", fallback),
@@ -68,8 +71,14 @@ fn refused(ago: i64) -> Mail {
     Mail { refusals, ..mail("a") }
 }
 
-/// Resend answers once for each letter. `+` accepts, and `!` is an outage. `-` refuses a mail of this streak again, `<` one of an
-/// earlier streak, and `?` a batch. Any other refuses a new mail to that person.
+/// Feeds the breaker one response from Resend for each character:
+///
+/// - `+`: a mail is accepted.
+/// - `!`: an outage.
+/// - `-`: a mail that was refused during this streak is refused again.
+/// - `<`: a mail that was refused before this streak is refused again.
+/// - `?`: a batch is refused.
+/// - a letter: a new mail to the recipient of that name is refused.
 fn respond(breaker: &mut Breaker<'_>, letters: &str) {
     let failure = Failure {
         reason: "refusal_unexplained",
@@ -94,6 +103,7 @@ fn respond(breaker: &mut Breaker<'_>, letters: &str) {
     }
 }
 
+/// The scopes of the pauses that the breaker has started or renewed, separated by spaces.
 fn paused(breaker: &Breaker<'_>) -> String {
     Vec::from_iter(breaker.findings.pauses.iter().map(|pause| pause.scopes.join(","))).join(" ")
 }
@@ -126,6 +136,7 @@ fn refusals_are_the_accounts_once_several_mails_get_them_in_a_row() {
 #[test]
 fn a_partial_pause_stops_no_first_attempt_and_yields_to_a_full_one() {
     let down = Some(Wait::ProviderDown);
+    // `expected` is why a new mail and a previously refused mail wait, in that order.
     for (letters, expected, has_ended) in [
         ("abc", [None, Some(Wait::ProviderRefuses)], false),
         ("abc+", [None, None], true),
@@ -285,6 +296,8 @@ fn a_probe_without_a_result_renews_no_familys_pause_beside_that_of_everything() 
 
 #[test]
 fn mails_probe_for_an_unclear_fault_more_seldom_as_it_lasts() {
+    // The pause is 100 s old. `first` is the initial wait before a mail may probe, and `expected` the grown wait, in
+    // seconds.
     for (provider, reason, first, expected) in [
         ("resend", "service_unavailable", 200, 200),
         ("resend", "service_unavailable", 30, 100),

@@ -1,19 +1,21 @@
-//! What a decision depends on.
+//! The inputs from which `decide` determines a mail's next state after a provider call: the mail's earlier attempts,
+//! its sender and recipients, and the providers that it can use.
 
 use core::time::Duration;
 
 use crate::mail::time::Millis;
 
-/// What the mails of one request share, so that they all get the same wait.
+/// The retry history of a provider request. All mails in a batch share it, so that they get the same wait.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct History {
-    /// The tries that were counted before this one.
+    /// The number of earlier attempts that counted towards the retry limit.
     pub(crate) attempt_count: u32,
-    /// Earlier claims that counted no try and met no pause.
+    /// How often a consumer has rescheduled the mail without counting an attempt, other than for a pause. The back-off
+    /// grows with it.
     pub(crate) idle_claims: u32,
     /// Whether the provider may have accepted an earlier call with this request.
     pub(crate) is_in_doubt: bool,
-    /// Whether an earlier answer or an event suggests that it has.
+    /// Whether an earlier response or a provider event suggests that the request was accepted.
     pub(crate) shows_acceptance: bool,
     /// When the provider may first have seen the idempotency key, this attempt included.
     pub(crate) key_first_seen_at: Millis,
@@ -21,6 +23,7 @@ pub(crate) struct History {
     pub(crate) not_after: Option<Millis>,
     pub(crate) is_a_batch: bool,
     pub(crate) now: Millis,
+    /// A random number for the jitter of the back-off.
     pub(crate) random: u64,
 }
 
@@ -31,27 +34,29 @@ pub(crate) struct Case {
     pub(crate) role: Role,
     pub(crate) sender: Sender,
     pub(crate) recipients: Recipients,
+    /// Whether the call tested if a pause of sending can end.
     pub(crate) is_probe: bool,
     pub(crate) is_last_try: bool,
     /// Whether this provider has refused the mail before.
     pub(crate) was_refused: bool,
-    /// Whether it has accepted other mail since then.
+    /// Whether the provider has accepted other mail since that refusal, which suggests that this mail is at fault.
     pub(crate) was_overtaken: bool,
-    /// Whether it is not at its fallback, and has one that has not refused it for good.
+    /// Whether the mail can still switch to a fallback provider that has not refused it permanently.
     pub(crate) may_fall_back: bool,
-    /// How long the mail's other provider is still paused, if it has one that has never refused it.
+    /// The time until the mail's other provider is available: zero if it is not paused. `None` if there is no other
+    /// provider, or it has refused the mail.
     pub(crate) other_provider_in: Option<Duration>,
     /// Whether `at_least_once` still allows a second copy.
     pub(crate) may_go_twice: bool,
 }
 
-/// What the provider is to the mail.
+/// The role that the called provider has for the mail's family.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Role {
     /// Its family's provider, in a deployment without a fallback.
     #[default]
     Only,
-    /// Its family's provider, in a deployment with one.
+    /// Its family's provider, in a deployment with a fallback.
     Own,
     Fallback,
     /// One that its family used earlier. Its failures pause nothing.
@@ -61,18 +66,19 @@ pub(crate) enum Role {
 /// The sender of the request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Sender {
-    /// That of the family or `MAIL_FROM`, or one that the provider cannot tell from them.
+    /// The family's sender or `MAIL_FROM`, or an address that the provider treats as the same.
     #[default]
     Usual,
-    /// Another one, which the mail names. Its refusal may still be about the whole account.
+    /// A sender that the mail specifies, at a provider that verifies each address. A refusal may still concern the
+    /// whole account.
     Own,
-    /// The same in another domain, at a provider that judges only domains.
+    /// A sender in another domain that the mail specifies, at a provider that verifies only domains.
     Foreign,
-    /// One that was usual when the request was frozen.
+    /// The sender that was configured when the request was stored, and has been changed since.
     Former,
 }
 
-/// Whom the request names.
+/// The number and kind of the request's recipients.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Recipients {
     #[default]
@@ -84,6 +90,7 @@ pub(crate) enum Recipients {
 }
 
 impl Case {
+    /// Whether the mail could switch to its other provider right now.
     pub(super) fn can_move(&self) -> bool {
         self.other_provider_in == Some(Duration::ZERO)
     }

@@ -1,5 +1,10 @@
-//! Decides what a provider's response means for its mail and for the circuit breaker. It does no IO, and nothing changes its result
-//! afterwards. `docs/reference.md` has the same rules as a table.
+//! Turns a provider's response into a `Decision` (the mail's next state) and a `Signal` for the circuit breaker, which
+//! pauses sending. It does no IO, and its result is final. The manual's reference has the same rules as a table.
+//!
+//! The main rule concerns a request that is *in doubt*, meaning that the provider may have accepted an earlier call. It
+//! may only be retried unchanged at the same provider, or the mail could arrive twice. Any other request can be *given
+//! up*, so that the mail is rendered again, possibly for the fallback provider. A *probe* is a mail that tests whether
+//! a pause can end.
 
 mod case;
 
@@ -17,7 +22,7 @@ use crate::mail::time::backoff::{BACKOFF_CAP, backoff, spread};
 use crate::mail::time::window::Repetition;
 use crate::provider::response::{ProviderResponse, ThrottleKind};
 
-/// The wait of a mail that the next claim may take.
+/// The wait of a mail that should be retried as soon as possible.
 pub(super) const SHORT_WAIT: Duration = Duration::from_secs(1);
 /// The longest back-off of a throttled mail: rate limits last seconds, and their end should be noticed soon.
 const THROTTLED_WAIT_MAX: Duration = Duration::from_secs(120);
@@ -27,15 +32,16 @@ const RATE_PAUSE_MIN: Duration = Duration::from_secs(10);
 const OUTAGE_PAUSE: Duration = Duration::from_secs(5);
 /// The longest wait for the end of an outage.
 const OUTAGE_WAIT_MAX: Duration = Duration::from_secs(300);
-/// The longest pause that a person may end by mending something, or whose probes leave unknown mails.
+/// The longest pause for a fault that an operator can fix, or for one whose failed probes leave mails `unknown`.
 const PAUSE_MAX: Duration = Duration::from_secs(900);
-/// The first wait after a probe that met an error for which nothing would be paused.
+/// The initial extension of a pause whose probe failed with an error that would not start a pause by itself.
 const PROBE_PAUSE: Duration = Duration::from_secs(2);
-/// The longest such wait. The queue still keeps the messages of the mails that wait for it.
+/// The longest such extension. It is short enough for the waiting mails to keep their queue messages.
 const PROBE_PAUSE_MAX: Duration = Duration::from_secs(45);
-/// The largest back-off base of a probe's mail. It is the next probe only if no other mail waits, since the error may be its own.
+/// The cap on the back-off base of a mail that failed as a probe. It exceeds `PROBE_PAUSE`, so that another waiting
+/// mail probes next: this one may have caused the error.
 const PROBE_BACKOFF_BASE: Duration = Duration::from_secs(4);
-/// For how many times `PAUSE_MS` after an unclear answer no mail that has another provider risks the same.
+/// After an ambiguous response, mails that can use another provider avoid this one for this many times `PAUSE_MS`.
 const UNCLEAR_PAUSES: u32 = 30;
 
 /// A mail's next state.
@@ -47,23 +53,26 @@ pub(super) enum Next {
     Waits(Duration),
 }
 
-/// What becomes of a mail and of its attempt.
+/// A mail's next state, and the result to record for its attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Decision {
     pub(super) next: Next,
     pub(super) outcome: Outcome,
     pub(super) cause: &'static str,
     pub(super) error: Option<&'static str>,
+    /// Whether the attempt counts towards the family's retry limit.
     pub(super) counts_as_try: bool,
+    /// Set if the stored request is discarded, with the reason.
     pub(super) gives_up: Option<GivesUp>,
-    /// What routing remembers against this provider.
+    /// The refusal to store with the mail, which affects the choice of provider for its next attempt.
     pub(super) refusal: Option<Refusal>,
     /// Whether the response proves that no earlier call with this request was accepted.
     pub(super) rules_out: bool,
 }
 
 impl Decision {
-    /// A decision with this code as its cause and its error, which counts no try and keeps the request.
+    /// A decision with this code as cause and error. It keeps the stored request, and does not count towards the retry
+    /// limit.
     pub(super) const fn new(next: Next, outcome: Outcome, code: &'static str) -> Self {
         Self {
             next,
@@ -105,7 +114,7 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
     if case.is_probe {
         timing.backoff_base = timing.backoff_base.min(PROBE_BACKOFF_BASE);
     }
-    // Earlier calls had the same bytes, so they were refused too, unless the provider has shown otherwise.
+    // Earlier calls sent the same malformed bytes, so they were refused too, unless there is evidence of an acceptance.
     let rules_out = matches!(response, ProviderResponse::Malformed { .. })
         && case.history.is_in_doubt
         && !case.history.shows_acceptance;
@@ -149,7 +158,7 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
             wait,
         } if wait < RATE_PAUSE_MIN => {
             let code = Cause::ProviderRateLimited.as_str();
-            // A mail that moves after a few of these needs no back-off.
+            // A mail that will switch to its other provider after a few rate limits needs no back-off.
             let own = if case.can_move() && history.idle_claims < RATE_LIMITS_PER_REFUSAL {
                 wait.max(SHORT_WAIT)
             } else {
@@ -162,7 +171,7 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
             )
         }
         ProviderResponse::Throttled { kind, wait } => {
-            // Beside a fallback a probe delays nobody, and the limit may be raised at any time.
+            // With a fallback, frequent probes delay no mail, and they notice sooner if the limit has been raised.
             let wait = if case.role.has_fallback() {
                 wait.min(PAUSE_MAX)
             } else {
@@ -194,7 +203,8 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
     (Decision { rules_out, ..decision }, signal)
 }
 
-/// The fault may be that of one recipient or of the account, and only the responses to other mails can tell.
+/// The signal for a refusal that may be caused by the recipient or by our account. The breaker distinguishes the two by
+/// the responses to other mails.
 fn unexplained(code: Code, outage: Option<Failure>, case: &Case, timing: &Timing) -> Signal {
     let reason = if Code::pauses_in_part(code.as_str()) {
         code
@@ -210,7 +220,7 @@ fn unexplained(code: Code, outage: Option<Failure>, case: &Case, timing: &Timing
     }
 }
 
-/// The provider has shown that it will never take this request.
+/// Decides after a permanent refusal: the provider will never accept this request.
 fn refused(code: Code, case: &Case) -> Decision {
     let anew = |gives_up, cause: Cause| Decision::anew(gives_up, Outcome::Refused, cause.as_str());
     let failed = Decision::new(Next::Ends(Status::Failed), Outcome::Refused, code.as_str()).counted();
@@ -222,7 +232,8 @@ fn refused(code: Code, case: &Case) -> Decision {
             anew(GivesUp::Outdated, Cause::FallbackRefused).remembering(Refusal::ForGood)
         }
         _ if case.role == Role::Former => anew(GivesUp::Outdated, Cause::FrozenAnew),
-        // It does not say who is on its list. If that is nobody in `cc` or `bcc`, an operator has to find out.
+        // The provider does not report which recipient it suppresses. Retry without `cc` and `bcc`; if several `to`
+        // recipients remain, an operator has to find out.
         (Code::SuppressedByProvider, Recipients::WithCopies) => anew(GivesUp::Copies, Cause::CopiesLeftOut),
         (Code::SuppressedByProvider, Recipients::Several) => Decision {
             next: Next::Ends(Status::DeadLetter),
@@ -232,7 +243,8 @@ fn refused(code: Code, case: &Case) -> Decision {
     }
 }
 
-/// The provider has not taken the mail, and it or another one may. Only a refusal that `is_the_mails` own uses up a try.
+/// Decides after a refusal that may be temporary, or specific to this provider. It counts towards the retry limit only
+/// if the mail itself is at fault.
 fn kept(code: Code, is_the_mails: bool, case: &Case, timing: &Timing) -> Decision {
     let history = &case.history;
     if history.is_in_doubt {
@@ -244,28 +256,32 @@ fn kept(code: Code, is_the_mails: bool, case: &Case, timing: &Timing) -> Decisio
     let counts_as_try = is_the_mails && !code.is_of_the_set_up() && case.role != Role::Fallback;
     let wait = |base, earlier: u32| backoff(base, earlier.saturating_add(1), history.random);
     let wait = match (code.is_of_the_set_up(), counts_as_try) {
-        // Where there is another provider, that may be back long before this one is set up.
+        // A configuration error gets a long wait, but not if there is a second provider, which may become available
+        // much sooner.
         (true, _) if !case.role.has_fallback() => wait(timing.pause, history.idle_claims).min(PAUSE_MAX),
         (_, true) => wait(timing.backoff_base, history.attempt_count),
         _ => wait(timing.backoff_base, history.idle_claims).min(OUTAGE_WAIT_MAX),
     };
     let next = match case.other_provider_in {
-        // If the mail is back although the other provider is not paused, that one cannot carry it.
+        // Retry as soon as the other provider is available. The exception is a mail that came back here although the
+        // other provider is not paused: that provider does not support it.
         Some(pause) if !case.was_refused || !pause.is_zero() => Next::Waits(wait.min(pause).max(SHORT_WAIT)),
         _ if counts_as_try && case.is_last_try => Next::Ends(Status::DeadLetter),
         _ => Next::Waits(wait),
     };
     let deferral = (code == Code::DeferredByServer).then_some(Refusal::Deferral);
     Decision {
-        // Early tries while it waits for its other provider would use them all up within minutes.
+        // Retries that were brought forward for the other provider do not count, or they would exhaust the limit within
+        // minutes.
         counts_as_try: counts_as_try && !(case.was_refused && matches!(next, Next::Waits(early) if early < wait)),
-        // The next try may have another provider, and the remedy for what is not the mail's fault may be another sender.
+        // Render the mail again if its next attempt may use another provider, or if the fix may be to configure another
+        // sender.
         gives_up: (case.role.has_fallback() || !counts_as_try).then_some(GivesUp::Outdated),
         ..Decision::new(next, Outcome::Refused, code.as_str()).remembering(deferral.unwrap_or(Refusal::ForNow))
     }
 }
 
-/// The provider takes nothing now, and is paused for it.
+/// Decides about a mail whose provider accepts nothing at present and is being paused.
 fn held(outcome: Outcome, failure: &Failure, case: &Case, timing: &Timing) -> Decision {
     let waits = |wait| Decision::new(Next::Waits(wait), outcome, failure.reason);
     match case.role {
@@ -278,7 +294,7 @@ fn held(outcome: Outcome, failure: &Failure, case: &Case, timing: &Timing) -> De
     }
 }
 
-/// The provider may have taken the mail.
+/// Decides after an ambiguous result, such as a timeout. `asked` is the wait that the provider requested, if any.
 fn unclear(code: &'static str, asked: Duration, case: &Case, timing: &Timing) -> (Decision, Signal) {
     let next = case.history.repeat(asked, timing);
     let is_repeated = matches!(next, Next::Waits(_));
@@ -290,10 +306,12 @@ fn unclear(code: &'static str, asked: Duration, case: &Case, timing: &Timing) ->
     };
     let failure = outage(code, OUTAGE_PAUSE);
     let signal = if case.role.has_fallback() && !case.history.is_in_doubt {
-        // Each further mail that meets this could not move any more, or would be unknown. A repetition may fail for its own sake.
+        // Pause at once, since each further mail with this result could not switch to the other provider. A failed
+        // retry does not count, because that request itself may be the cause.
         let hidden_for = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
         Signal::Fails(Failure { hidden_for, ..failure })
     } else if timing.window.usable().is_zero() {
+        // This provider has no idempotency keys, so each further mail with this result would become `unknown`.
         Signal::Fails(Failure {
             max: PAUSE_MAX,
             ..failure
@@ -325,8 +343,10 @@ const fn outage(reason: &'static str, first: Duration) -> Failure {
 }
 
 impl History {
-    /// Repeats a request that may have been accepted for as long as the provider knows its key, whatever the retry limit. The wait
-    /// that was `asked` for is capped: a day would use up that time without a repetition.
+    /// Schedules the retry of a request in doubt while its idempotency key is valid, whatever the retry limit.
+    ///
+    /// The wait that the provider `asked` for is capped, since waiting a day would let the key expire without any
+    /// retry.
     fn repeat(&self, asked: Duration, timing: &Timing) -> Next {
         let Repetition::OpenUntil(end) = timing.window.repetition(self.key_first_seen_at, self.now) else {
             return Next::Ends(Status::Unknown);
@@ -335,8 +355,10 @@ impl History {
         Next::Waits(own.max(asked.min(BACKOFF_CAP)).min(end.since(self.now)))
     }
 
-    /// The wait after a rate limit or a full pace: what was `asked` for, or a growing back-off if that is longer, so that the mail
-    /// does not come back every second. The back-off takes at most half of the time until the mail expires.
+    /// The wait after hitting the provider's rate limit or our own.
+    ///
+    /// It is `asked`, or a growing back-off if that is longer, so that the mail does not return every second. The
+    /// back-off is at most half of the time until the mail expires.
     pub(super) fn throttled_wait(&self, asked: Duration, timing: &Timing) -> Duration {
         let own = backoff(timing.backoff_base, self.idle_claims.saturating_add(1), self.random).min(THROTTLED_WAIT_MAX);
         let own = own.min(self.not_after.map_or(own, |end| end.since(self.now) / 2));
