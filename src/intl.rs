@@ -1,4 +1,5 @@
-//! The port [`Intl`] over JavaScript's own, for the Worker and the Node.js tools alike.
+//! Implements [`Intl`] with JavaScript's `Intl`, so that templates format numbers and dates identically in the Worker
+//! and in the Node.js tools.
 
 use js_sys::{Array, Function, JSON, Map, Object, Reflect, Symbol};
 use serde_json::Value as Json;
@@ -6,14 +7,16 @@ use wasm_bindgen::{JsCast as _, JsValue};
 
 use crate::ports::intl::{Formatter, Intl};
 
-/// Formatters that are kept. Making one costs far more than using it, and it holds nothing of a mail.
+/// The size of the formatter cache. Creating a formatter costs far more than using it, and it holds no mail data.
 const KEPT_MAX: u32 = 200;
 
-/// The languages that workerd has formats for. It claims some more, and writes their dates as `2027 M01 8`. Node.js has nearly
-/// all, and is held to this list so that a preview shows what will be sent.
+/// The languages for which workerd, Cloudflare's runtime, has locale data.
+///
+/// It claims to support more, but writes their dates as `2027 M01 8`. Node.js is restricted to the same list, so that a
+/// preview matches the sent mail.
 const LANGUAGES: &str = "af ak am ar bg bn ca cs da de el en es et fa fi fil fr gu he hi hr hu id it ja kn ko lt lv ml mr ms nb nl \
     no pl pt ro ru sk sl sr sv sw ta te th tr uk ur vi zh";
-/// The languages that it has in their second script alone.
+/// The languages for which workerd has data only in a secondary script.
 const IN_ONE_SCRIPT: &str = "az-Cyrl bs-Cyrl kk-Arab kok-Latn pa-Arab sd-Deva uz-Arab uz-Cyrl";
 
 /// The runtime's `Intl`.
@@ -39,13 +42,13 @@ fn formatter_of(class: &str, locale: &str, options: &str) -> Result<JsValue, JsV
     let kept: Map = Reflect::get(&global, &name)?.dyn_into().unwrap_or_default();
     let key = JsValue::from(format!("{class} {locale} {options}"));
     if !kept.has(&key) {
-        // Both have the plural rules of every language.
+        // Both runtimes have the plural rules of every language.
         let locale = if class == "PluralRules" {
             locale.to_owned()
         } else {
             formats_of(locale)?.0
         };
-        // The runtime's own language differs between machines, so English stands in for one that it lacks.
+        // Fall back to English explicitly, since the runtime's default language differs between machines.
         let locales = Array::of2(&locale.into(), &"en".into());
         let made = construct(class, &Array::of2(&locales, &JSON::parse(options)?))?;
         if kept.size() >= KEPT_MAX {
@@ -57,14 +60,14 @@ fn formatter_of(class: &str, locale: &str, options: &str) -> Result<JsValue, JsV
     Ok(kept.get(&key))
 }
 
-/// The name of the language whose formats are taken for one that workerd lacks.
+/// If workerd lacks this locale, returns the name of the language whose formats are used instead.
 pub fn substitute(locale: &str) -> Option<&'static str> {
     formats_of(locale).ok()?.1
 }
 
-/// The locale whose formats are taken, and its name if it is a substitute.
+/// Returns the locale to format with, and the language's name if it is a substitute.
 fn formats_of(locale: &str) -> Result<(String, Option<&'static str>), JsValue> {
-    // The platform knows a language's other codes and its likely script.
+    // `maximize` resolves aliases and adds the likely script and region: `sr` becomes `sr-Cyrl-RS`.
     let parsed = construct("Locale", &Array::of1(&locale.into()))?;
     let maximize: Function = Reflect::get(&parsed, &"maximize".into())?.dyn_into()?;
     let whole = String::from(maximize.call0(&parsed)?.unchecked_into::<Object>().to_string());

@@ -2,23 +2,23 @@
 //!
 //! The modules, each of which may use those above it and none below:
 //!
-//! - [`mail`]: what a mail is, and what may become of it. Pure: no IO, no clock, no settings.
-//! - [`ports`]: what the program asks of the world: database, queue, provider, clock, time zones, randomness.
-//! - [`render`]: templates, and how they and a letter become a message.
-//! - [`provider`]: the providers: how their requests, answers and events look.
-//! - [`config`]: the settings, read and checked as a whole.
-//! - [`db`]: every SQL statement, one named function for each question.
-//! - [`pipeline`]: a mail's way, one file a step.
+//! - [`mail`]: the domain types and a mail's state changes. Pure: no IO, no clock, no settings.
+//! - [`ports`]: traits for the database, queue, provider, clock, time zones and randomness.
+//! - [`render`]: turns templates and a mail's content into a message.
+//! - [`provider`]: the formats of each provider's requests, responses and events.
+//! - [`config`]: reads and validates the settings.
+//! - [`db`]: all SQL, with one function for each transaction.
+//! - [`pipeline`]: records, queues and sends mails, and handles their events.
 //! - [`flows`]: ready-made endpoints that store a record together with its mails.
-//! - [`http`]: requests and answers as plain values, and who may ask.
-//! - [`operate`]: what operators read and change.
-//! - `dashboard`: the operations as pages.
-//! - [`api`]: the routes, `/mcp`, forms.
-//! - `intl`: the runtime's formats for numbers and times, in Wasm alone.
+//! - [`http`]: requests and responses as plain values, and authentication.
+//! - [`operate`]: the operations by which operators inspect and manage mails.
+//! - `dashboard`: those operations as web pages.
+//! - [`api`]: the router, the apps' endpoints, `/mcp` and public forms.
+//! - `intl`: locale formats for numbers and times (Wasm only).
 //!
-//! The three handlers, and all that knows Cloudflare's platform, are in `crates/worker`.
+//! The Worker's three handlers, and all code that depends on Cloudflare's platform, are in `crates/worker`.
 
-// A panic takes the whole instance with it, so no module may allow itself one.
+// A panic crashes every invocation in the Worker instance, so no module may override these lints.
 #![cfg_attr(
     not(test),
     forbid(

@@ -1,4 +1,5 @@
-//! `PRODUCER_RULES`: what each app may do. An app is known by the name of its producer token, or by that in its binding.
+//! Parses `PRODUCER_RULES`, which restricts what each app may do. An app is identified by the name of its token or
+//! service binding. Rules can also be stored in the secret that holds a token.
 
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{TokenList, is_name};
@@ -11,14 +12,14 @@ const NAME: &str = "PRODUCER_RULES";
 /// The highest `per_day`, in mails.
 const PER_DAY_MAX: u32 = 1_000_000_000;
 
-/// An app and its rules. Without rules it may do everything that a producer may, but reaches nothing at Resend.
+/// An app and its rules. Without rules it may use all app endpoints, except those that are forwarded to Resend.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct App {
     /// The name of its token, or the beginning of the token's hash.
     pub name: String,
-    /// What its tokens would be called without that name: the beginnings of their hashes.
+    /// The ids (hash prefixes) of its tokens, under which its mails were recorded before it had a name.
     pub tokens: Vec<String>,
-    /// `mails=own`: it reaches only the mails that it recorded, and its keys are its own.
+    /// `mails=own`: it can access only the mails that it submitted, and has its own namespace for idempotency keys.
     pub has_own_mails: bool,
     /// `families=`: the only families that it may use.
     families: Option<Vec<String>>,
@@ -30,7 +31,7 @@ pub struct App {
     pub resend_areas: Vec<&'static str>,
     /// Its rules as they were written.
     pub rules: String,
-    /// Whether they stand in `PRODUCER_RULES`, and not in the secret of one of its tokens.
+    /// Whether the rules come from `PRODUCER_RULES`, as opposed to a token's secret.
     pub is_in_settings: bool,
 }
 
@@ -45,7 +46,7 @@ impl App {
         self.families.as_deref()
     }
 
-    /// Its restrictions that are gone or wider under the rules of `other`.
+    /// Returns the restrictions of this app that `other` removes or loosens.
     pub(super) fn dropped_by(&self, other: &Self) -> Vec<String> {
         let list = |rule: &str, own: Option<&[String]>, others: Option<&[String]>| {
             let own = own?;
@@ -74,7 +75,7 @@ impl App {
             .is_none_or(|families| families.iter().any(|name| name == family))
     }
 
-    /// Whether it may send from this mailbox, which is checked and so ends in its domain and perhaps a bracket.
+    /// Whether the app may send from this mailbox, which must already be validated: `a@domain` or `Name <a@domain>`.
     pub fn may_send_from(&self, mailbox: &str) -> bool {
         let domain = mailbox.rsplit('@').next().unwrap_or_default().trim_end_matches('>');
         self.sender_domains
@@ -90,7 +91,7 @@ const MALFORMED: SettingError = SettingError::invalid(
     "must be like shop: mails=own; blog: families=a,b; with each app once",
 );
 
-/// Reads who may send: the apps' tokens, and `BINDING_APPS`.
+/// Reads the apps' tokens, and `BINDING_APPS`.
 pub(super) fn producers(lookup: &dyn Lookup) -> Result<TokenList, SettingError> {
     const BOUND: &str = "BINDING_APPS";
     let mut producers = TokenList::read(lookup, "PRODUCER_TOKENS", |rules| parse(rules).is_ok())?;
@@ -105,8 +106,10 @@ pub(super) fn producers(lookup: &dyn Lookup) -> Result<TokenList, SettingError> 
     Ok(producers)
 }
 
-/// Reads rules such as `shop: mails=own families=receipt,emails senders=shop.example; blog: mails=own`. An app that is not among them
-/// has the rules in the secrets of its tokens. A name without a token keeps its rules, so that a removed app's mails stay apart.
+/// Reads rules such as `shop: mails=own families=receipt,emails senders=shop.example; blog: mails=own`.
+///
+/// An app that is not listed gets the rules in its token's secret. Rules for a name without a token are kept, so that a
+/// removed app's mails stay private.
 pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App>, SettingError> {
     let app_of = |name: &str, rules: &str, is_in_settings| {
         parse(rules).map(|app| App {
@@ -134,7 +137,8 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
     Ok(apps)
 }
 
-/// The limits in force. An app that has lost its last token, and is not bound, sends nothing more: that token may have leaked.
+/// Builds the `per_day` limits. An app with no token or binding left gets a limit of 0, which holds its waiting mails:
+/// the removed token may have leaked.
 pub(super) fn daily_limits(apps: &[App], producers: &TokenList, policy: &Policy) -> Vec<DailyLimit> {
     let limit = |app: &App| {
         let per_day = app.per_day?;
@@ -149,7 +153,8 @@ pub(super) fn daily_limits(apps: &[App], producers: &TokenList, policy: &Policy)
     apps.iter().filter_map(limit).collect()
 }
 
-/// Refuses a family that `PRODUCER_RULES` names and the project lacks. A token's secret may outlive a family.
+/// Fails if `PRODUCER_RULES` names an unknown family. Rules in token secrets are not checked, since a secret may
+/// outlive a family.
 pub(super) fn check_families(apps: &[App], policy: &Policy) -> Result<(), SettingError> {
     let set = apps.iter().filter(|app| app.is_in_settings);
     if set
@@ -165,7 +170,7 @@ pub(super) fn check_families(apps: &[App], policy: &Policy) -> Result<(), Settin
     Ok(())
 }
 
-/// Reads the rules of one app, which gets no name.
+/// Parses the rules of one app. The caller fills in the name.
 pub(super) fn parse(rules: &str) -> Result<App, SettingError> {
     let wrong = |rule| SettingError::invalid(NAME, rule);
     let rules = rules.split(',').map(str::trim).collect::<Vec<_>>().join(",");

@@ -1,13 +1,14 @@
-//! Where the database is, and how large it may grow.
+//! Reads the database settings: a remote database's URL, or the size limits of the Durable Object that is used without
+//! one.
 
 use super::read::{self, Lookup, SettingError};
 
-/// The largest Durable Object.
+/// Cloudflare's size limit for a Durable Object.
 const OBJECT_MB_MAX: u64 = 10_000;
 /// The default of `DATABASE_ALARM_MB`, as a share of `DATABASE_LIMIT_MB`.
 const DATABASE_ALARM_PERCENT: u64 = 40;
 
-/// `None` for the Durable Object.
+/// Reads `DATABASE_URL`; `None` if the Durable Object is the database. It also validates the related settings.
 pub(super) fn url(lookup: &dyn Lookup) -> Result<Option<String>, SettingError> {
     const JURISDICTION: &str = "DATABASE_JURISDICTION";
     if !matches!(

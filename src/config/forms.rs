@@ -1,22 +1,23 @@
-//! Settings of the flows and of the public forms.
+//! The settings of the public form endpoints, such as the demo request, which browsers call without a token.
 
 use super::read::{self, Lookup, SettingError};
 use crate::mail::message::address;
 use crate::render::Sender;
 
-/// Pages that may send forms; an app has a few.
+/// The most entries in `FORM_ORIGINS`.
 const ORIGINS_MAX: usize = 16;
 /// Characters of the company's name.
 const COMPANY_CHARS_MAX: usize = 120;
 /// Where the tokens of Turnstile are checked.
 const TURNSTILE_URL: &str = "https://challenges.cloudflare.com/turnstile/v0/siteverify";
 
-/// What the flows and the public forms need. `Debug` shows no secret.
+/// The form settings. `Debug` shows no secret.
 #[derive(Clone)]
 pub struct Forms {
     /// `FORM_ORIGINS`: the origins of pages that may send forms from a browser. Empty means that the public endpoints are closed.
     pub origins: Vec<String>,
-    /// `TEAM_MAIL`: who is told of demo requests. The default is the reply address, or else the sender.
+    /// `TEAM_MAIL`: the address that is notified of demo requests. The default is the reply address, or else the
+    /// sender.
     pub team: String,
     /// `TURNSTILE_SECRET`: with it, public forms need a token of the widget.
     pub turnstile_secret: Option<String>,
@@ -44,7 +45,7 @@ impl Forms {
         })
     }
 
-    /// Reads only the origins, for answers while the rest of the configuration is invalid.
+    /// Reads only the origins, so that responses can have CORS headers even while other settings are invalid.
     pub(crate) fn origins(lookup: &dyn Lookup) -> Result<Vec<String>, SettingError> {
         const NAME: &str = "FORM_ORIGINS";
         const RULE: &str = "must be up to 16 origins such as https://www.example.com, comma separated";

@@ -1,4 +1,8 @@
-//! The settings as data, for the tools that read them before a Worker does and without its secrets. `npm/lib/parser.mjs` has the types.
+//! Exposes the Worker's own settings parser to the Node.js tools, such as `sealpost deploy`, with results as JSON.
+//! `npm/lib/parser.mjs` has the types.
+//!
+//! The tools cannot read deployed secrets. Such a setting is *hidden*: it is assumed to be set, and its value is not
+//! validated.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +15,8 @@ use super::{
 };
 use crate::mail::meant;
 
-/// Settings by name. A name without a value is hidden, and so is each secret that is not among them.
+/// The settings that a tool passes in, by name. A name with a null value is hidden, and so is every secret that is not
+/// listed.
 #[derive(serde::Deserialize)]
 #[allow(missing_debug_implementations, reason = "it may hold secrets")]
 pub struct Given(BTreeMap<String, Option<String>>);
@@ -39,7 +44,7 @@ fn fault(error: &SettingError) -> Value {
     json!({ "setting": error.setting(), "code": error.code(), "rule": rule, "message": error.to_string() })
 }
 
-/// Checks everything as the Worker would, with the installed families. Gives `settings`, or the first `fault`.
+/// Validates all settings as the Worker would. Returns `settings`, or the first error as `fault`.
 pub fn check(given: &Given) -> Value {
     match checked(given) {
         Ok(settings) => json!({ "settings": settings }),
@@ -52,7 +57,7 @@ fn checked(given: &Given) -> Result<Value, SettingError> {
         Err(SettingError::Missing(name @ ("KEY_SECRETS" | "RECIPIENT_SECRET"))) if given.is_hidden(name) => {}
         read => drop(read?),
     }
-    // A Worker runs on with this mistake, but nobody means to upload it.
+    // The Worker tolerates a malformed value, but a deployment should still report it.
     if let WebhookSecrets::Malformed = WebhookSecrets::parse(read::list(given, "WEBHOOK_SECRETS").as_deref()) {
         return Err(SettingError::invalid(
             "WEBHOOK_SECRETS",
@@ -73,12 +78,15 @@ fn checked(given: &Given) -> Result<Value, SettingError> {
     }))
 }
 
+/// Returns the value, or appends the error to `faults`.
 fn noted<T>(faults: &mut Vec<Value>, read: Result<T, SettingError>) -> Option<T> {
     read.inspect_err(|error| faults.push(fault(error))).ok()
 }
 
-/// Parses each setting that has a grammar of its own. None is required and no family is known, so any part of any deployment's
-/// settings will do. One that is wrong counts as empty, and is among the `faults`.
+/// Parses the structured settings, such as rules and token lists, from a possibly incomplete configuration.
+///
+/// No setting is required, and family names are not checked. An invalid setting counts as empty, and is reported in
+/// `faults`. `listing` formats the tokens.
 pub fn parse<T: serde::Serialize>(given: &Given, listing: fn(&TokenList, &[App], &[&str], &Operators) -> T) -> Value {
     let faults = &mut Vec::new();
     noted(faults, read::mailbox(given, "MAIL_FROM"));
@@ -121,13 +129,14 @@ pub fn name(name: &str) -> Value {
     })
 }
 
-/// The restrictions of an app's rules `before` that are gone or wider `after`. Rules that cannot be read restrict nothing.
+/// Returns the restrictions in an app's rules `before` that `after` removes or loosens. Invalid rules count as no
+/// restrictions.
 pub fn dropped(before: &str, after: &str) -> Vec<String> {
     let [before, after] = [before, after].map(|rules| apps::parse(rules).unwrap_or_default());
     before.dropped_by(&after)
 }
 
-/// The one of `names` that a name may be a misspelling of.
+/// Returns the entry of `names` that `name` probably misspells.
 pub fn nearest<'a>(name: &str, names: &'a [String]) -> Option<&'a str> {
     meant::nearest(name, names.iter().map(String::as_str))
 }

@@ -58,21 +58,25 @@ pub struct Config {
     pub database_limit_mb: u64,
     /// `DATABASE_ALARM_MB`: the size of the Durable Object that raises an alarm.
     pub database_alarm_mb: u64,
-    /// `AWAITED_BACKUP`: the backup that a move has yet to restore into this database. Until then the Worker does no other work.
+    /// `AWAITED_BACKUP`: during a move to this database, the backup that must be restored before the Worker does any
+    /// other work.
     pub awaited_backup: Option<String>,
-    /// The same setting where it begins with `none_`: the deployment has left mails behind, so no earlier backup is complete.
+    /// `AWAITED_BACKUP` if it begins with `none_`: the deployment abandoned mails in its previous database, so no
+    /// earlier backup is complete.
     pub left_behind: Option<String>,
-    /// `DEPLOYMENT_ID`: tells this upload from every other.
+    /// `DEPLOYMENT_ID`: uniquely identifies this upload of the Worker.
     pub deployment: Option<String>,
-    /// `DATABASE_EPOCH`: grows with each change of the database. A version cannot open a database that a later epoch has left.
+    /// `DATABASE_EPOCH`: increases with each move to another database, so that an older version cannot reopen a
+    /// database that was left.
     pub database_epoch: i64,
     /// The hash of `APP_WEBHOOK_SECRETS`, by which `sealpost deploy` knows whether its copy is current.
     pub app_webhook_sha256: Option<String>,
     /// Where recipients reach this Worker, without a trailing slash. It is set whenever a family that is sent has unsubscribe links.
     pub public_url: Option<String>,
-    /// Which provider sends what.
+    /// The provider of each family, and the fallback.
     pub providers: Providers,
-    /// The account at the providers. A mail that was frozen for one account is never sent through another.
+    /// `PROVIDER_SCOPE`: a label for our account at the providers. A request that was stored for one account is never
+    /// sent through another.
     pub provider_scope: String,
     /// Name of the main queue, as the batch carries it.
     pub queue_name: String,
@@ -80,37 +84,37 @@ pub struct Config {
     pub dead_letter_queue_name: String,
     /// `EVENTS_QUEUE_NAME`: the queue into which Cloudflare Email Service puts its events.
     pub events_queue_name: Option<String>,
-    /// Secrets of the business keys.
+    /// `KEY_SECRETS`: the secrets with which mails' idempotency keys are hashed.
     pub keys: KeyRing,
     /// Secret of the recipient hash.
     pub recipient_secret: Secret,
-    /// Who may record intents.
+    /// The tokens and bindings of the apps that may submit mails.
     pub producers: TokenList,
     /// The apps that have rules.
     pub apps: Vec<App>,
-    /// The limits of those that have `per_day`.
+    /// The limits of the apps that have a `per_day` rule.
     pub daily_limits: Vec<DailyLimit>,
     /// Where the apps get their events.
     pub app_endpoints: Vec<AppEndpoint>,
-    /// How Resend's API is served.
+    /// The settings of the Resend-compatible API.
     pub resend_api: ResendApi,
-    /// The app for which this request is answered; see [`Config::for_app`].
+    /// The app that made the current request; see [`Config::for_app`].
     pub caller: Option<App>,
     /// The only people who may be mailed; `None` for everybody.
     pub allowed: Option<AllowList>,
-    /// Who may run operations and see the details of `/health`.
+    /// The operators, who may run operations and see the details of `/health`.
     pub operators: Operators,
     /// The secrets that sign the provider's events. An invalid setting closes only that endpoint, and mail still goes out.
     pub webhooks: WebhookSecrets,
-    /// `PARKED_ALARM_AT`: how many parked inputs make `/health` report a trouble; 0 turns that off.
+    /// `PARKED_ALARM_AT`: how many quarantined inputs make `/health` report a problem; 0 turns that off.
     pub quarantined_alarm_at: u32,
     /// `ALARM_URL`: where alarms are sent to, beside the log.
     pub alarm_url: Option<String>,
-    /// What the flows and the public forms need.
+    /// The settings of the flows and public forms.
     pub forms: Forms,
-    /// All the times and numbers.
+    /// Timeouts, rate limits and retention periods.
     pub timing: Timing,
-    /// What this version of the program can do.
+    /// The families and templates of this deployment.
     pub policy: &'static Policy,
     /// Tokens for the database and the provider.
     pub credentials: Credentials,
@@ -123,7 +127,7 @@ pub struct Credentials {
     pub database: Option<String>,
     /// For each configured provider, by its name.
     pub providers: BTreeMap<&'static str, Access>,
-    /// These and the other secret settings, to be hidden in what a provider says.
+    /// The values of all secret settings, for masking them in a provider's error messages.
     pub secrets: Arc<Secrets>,
 }
 
@@ -141,7 +145,7 @@ impl core::fmt::Debug for Credentials {
     }
 }
 
-/// Longest environment name; it travels as a tag.
+/// The longest environment name. It is sent to the provider as a tag.
 const ENVIRONMENT_BYTES_MAX: usize = 64;
 
 /// Longest public address: with path and token it has to fit a header line of 998 bytes.
@@ -208,7 +212,7 @@ impl Config {
                 providers: access,
                 secrets: Arc::new(own_secrets::read(lookup)),
             },
-            // These come last, so that all else is checked where they are hidden.
+            // Checked last, so that `inspect`, which runs without these secrets, still validates everything else.
             keys: keys.ok_or(SettingError::Missing("KEY_SECRETS"))?,
             recipient_secret: recipient_secret.ok_or(SettingError::Missing("RECIPIENT_SECRET"))?,
         })
@@ -233,18 +237,19 @@ impl Config {
         names.any(|name| !name.is_empty() && !self.producers.has_name(name))
     }
 
-    /// The caller's names, if it reaches only its own mails.
+    /// If the caller is restricted to its own mails (`mails=own`), the names under which they may be recorded.
     pub fn owner(&self) -> Option<Vec<String>> {
         let app = self.caller.as_ref()?;
         app.has_own_mails.then(|| app.names())
     }
 
-    /// Where the caller has a name: the beginnings of its tokens' hashes.
+    /// The ids (hash prefixes) of a named caller's tokens. Its mails were recorded under those ids before it had a
+    /// name.
     pub fn caller_tokens(&self) -> Vec<String> {
         self.caller.as_ref().map(|app| app.tokens.clone()).unwrap_or_default()
     }
 
-    /// All [names](App::names) of the apps that reach only their own mails. No other app hears of those mails.
+    /// All [names](App::names) of the apps with `mails=own`. No other app receives events about their mails.
     pub fn apps_kept_apart(&self) -> Vec<String> {
         let apart = self.apps.iter().filter(|app| app.has_own_mails);
         apart.flat_map(App::names).collect()
@@ -261,7 +266,7 @@ impl Config {
         }
     }
 
-    /// The times and the pace as they hold for one provider.
+    /// The timing settings, with this provider's own rate limit and idempotency key lifetime.
     pub fn timing_of(&self, provider: &str) -> Timing {
         let timing = Timing {
             window: self.providers.window(provider),
@@ -281,7 +286,8 @@ impl Config {
         }
     }
 
-    /// Returns the scopes to pause when a provider takes no mail: everything, or only the families that it sends.
+    /// The scopes to pause when a provider fails: `*` if it sends every family, and otherwise the names of its
+    /// families.
     pub fn paused_with(&self, provider: &str) -> Vec<String> {
         let is_its_own = |family: &&Family| self.providers.of_family(family.name) == provider;
         if self.policy.families().all(|family| is_its_own(&family)) {
@@ -367,7 +373,7 @@ fn public_url(lookup: &dyn Lookup, policy: &Policy) -> Result<Option<String>, Se
         return Err(SettingError::invalid(NAME, "must have at most 512 bytes"));
     }
     if read::is_reserved_to_fail(&url) {
-        // The shipped file's placeholder would be frozen into mails, whose links would then never work.
+        // The placeholder from `wrangler.toml` would end up in sent mails, whose links would never work.
         return Err(SettingError::invalid(
             NAME,
             "must be the address of this Worker, not a placeholder under .invalid",

@@ -17,7 +17,7 @@ const OTHERS: &str = "\
     RETENTION_MS SES_CONFIGURATION_SET SES_PACE_PER_SECOND SES_REGION SES_TOPIC_ARN SES_URL SMTP_PACE_PER_SECOND \
     DELETE_AFTER_DAYS SUBREQUEST_BUDGET TEAM_MAIL TICK_MS TURNSTILE_URL";
 
-/// All that have a fixed name.
+/// All settings with a fixed name, which excludes the secrets of individual tokens.
 pub(super) fn all() -> impl Iterator<Item = &'static str> {
     SECRETS.split(' ').chain(OTHERS.split(' '))
 }

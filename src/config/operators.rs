@@ -1,4 +1,5 @@
-//! Who may run operations, and with which role: the holders of tokens, and the people whom Cloudflare Access signs in.
+//! The operators and their roles. An operator authenticates with a token or through Cloudflare Access, and
+//! `OPERATOR_RULES` assigns the roles.
 
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{Token, TokenList, is_name};
@@ -8,10 +9,10 @@ const RULES: &str = "OPERATOR_RULES";
 const TEAM_DOMAIN: &str = "ACCESS_TEAM_DOMAIN";
 const AUDIENCE: &str = "ACCESS_AUDIENCE";
 
-/// What an operator may do. Each role may do all that those before it may.
+/// An operator's permissions. Each role includes those listed before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
-    /// Sees states, rates and metrics, and no person.
+    /// Sees states, rates and metrics, but no personal data.
     Viewer,
     /// Also searches, reads mails, sends them again and lifts suppressions.
     Support,
@@ -20,7 +21,7 @@ pub enum Role {
 }
 
 impl Role {
-    /// As it stands in a rule.
+    /// The role's name in `OPERATOR_RULES`.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Viewer => "viewer",
@@ -36,7 +37,7 @@ impl Role {
     }
 }
 
-/// The application of Cloudflare Access that stands in front of the dashboard.
+/// The Cloudflare Access application that protects the dashboard.
 #[derive(Clone, Debug)]
 pub struct AccessApplication {
     /// The team's domain as an address. It issues the tokens, and publishes their keys.
@@ -45,7 +46,7 @@ pub struct AccessApplication {
     pub audience: String,
 }
 
-/// The operators. `Debug` shows nobody.
+/// The operators. `Debug` shows no names or addresses.
 #[derive(Clone)]
 pub struct Operators {
     /// Their tokens.
@@ -89,8 +90,10 @@ impl Operators {
         stray.map(|(_, role)| *role)
     }
 
-    /// Whether a token may be an admin's only because its name is misspelt in a rule, and so is not let in. That cannot be one that
-    /// was given a role, or the one that `deploy` has made: the first, which has no name.
+    /// Whether a token must be refused because a misspelt rule may have been meant to restrict it.
+    ///
+    /// A token without a role is an admin, so the typo `helpdsk: role=support` would leave `helpdesk` with full access.
+    /// Exempt are tokens that have a role, and the first, unnamed token, which `deploy` creates.
     pub fn is_in_doubt(&self, token: &Token) -> bool {
         let has_role = !token.rules.is_empty() || self.rule_of(&token.name).is_some();
         !has_role && !self.tokens.is_first_and_unnamed(token) && self.stray_roles().any(|role| role < Role::Admin)
@@ -110,10 +113,12 @@ impl Operators {
         given.into_iter().flatten().min().unwrap_or(Role::Admin)
     }
 
-    /// The role of the person with this address: its own, or else that of its domain. Without either, they have none. Anybody can
-    /// vary their address by a tag or dots, so the domain gives no more than a rule for another form of it.
+    /// The role for an email address: that of its own rule, or else that of its domain's rule, or else none.
+    ///
+    /// A variant such as `ada+x@` never gets a higher role from the domain than `ada@` has by its own rule, since
+    /// anybody can create such variants.
     pub fn role_of_person(&self, email: &str) -> Option<Role> {
-        // Another spelling that only looks like it may be somebody else's account.
+        // Refuse an address that normalisation changes beyond its case: a lookalike may be another person's account.
         let email = normal(email).filter(|normal| normal.eq_ignore_ascii_case(email))?;
         let domain = email.get(email.rfind('@')?..)?;
         let mailbox = |email: &str| Some(address::from_parts(email, None).ok()?.counted_as());
@@ -124,7 +129,8 @@ impl Operators {
     }
 }
 
-/// An address in the form in which it is compared. Letters outside ASCII keep their case, since some have a lower case within it.
+/// Normalises an address for comparison. Only ASCII is lower-cased, since some other letters, such as the Kelvin sign,
+/// would turn into ASCII.
 fn normal(email: &str) -> Option<String> {
     Some(address::from_parts(email, None).ok()?.email.to_ascii_lowercase())
 }

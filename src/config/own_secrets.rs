@@ -1,4 +1,4 @@
-//! The values of the secret settings, in the forms in which a provider could quote them.
+//! Collects the values of our secret settings, so that they can be masked if a provider's error message quotes them.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
@@ -16,7 +16,8 @@ pub(super) fn read(lookup: &dyn Lookup) -> Secrets {
     Secrets::of(forms.iter().map(String::as_str))
 }
 
-/// Of a URL the password, also as SMTP's `AUTH` sends it. Of a list each entry without its name.
+/// The strings to mask for one setting. For a URL, that is the password, both plain and as SMTP's `AUTH` encodes it.
+/// For a list of `name:value` entries, it is each value.
 fn forms(value: &str) -> Vec<String> {
     let Some(url) = Url::parse(value).ok().filter(Url::has_host) else {
         let entries = value.split(',').filter_map(|entry| entry.rsplit(':').next());

@@ -1,14 +1,18 @@
-//! Whose keys a request is compared with. A deployment may give an app a name or the rule `mails=own`, or take either away, and
-//! the app's earlier requests must still be recognised.
+//! Determines the namespaces (*key spaces*) in which a request's idempotency keys are stored and looked up.
+//!
+//! By default, all apps share one space for each family, such as `receipt`. An app with the rule `mails=own` has a
+//! private one, such as `shop/receipt`. An app without a name uses its token's id instead of `shop`. A deployment can
+//! add or remove the name or the rule, and a request that is repeated afterwards must still be recognised. So the
+//! spaces that the app may have used before are checked too.
 
 use serde::Serialize;
 
 use super::{App, Config};
 
-/// The names under which mails are recorded, divided into the caller's and the others.
+/// The app names under which mails may be recorded, divided into the caller's and those of other apps.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Owners {
-    /// See [`App::names`].
+    /// The caller's name and token ids; see [`App::names`].
     own: Vec<String>,
     /// The same for all other apps.
     others: Vec<String>,
@@ -16,21 +20,23 @@ pub struct Owners {
     caller: Option<App>,
 }
 
-/// The names within which a request's keys are unique, now and under other settings.
+/// The key spaces of one request: the current one, and those that apply under other settings.
 #[derive(Clone, Debug)]
 pub struct KeySpaces {
     /// The space in which a new mail gets its key.
     pub current: String,
-    /// Where a new mail gets further keys, by which its app finds it under another name.
+    /// The private spaces under the app's token ids. Keys are stored there too, so that they survive renaming the app.
     pub stored: Vec<String>,
-    /// Where the caller had its keys while it was kept apart. They are only looked for, and take precedence.
+    /// For an app without `mails=own`, the private spaces that it would have had with that rule. They are only
+    /// searched, and a match there takes precedence.
     pub sought: Vec<String>,
-    /// Where it had its keys before it was kept apart. Other apps have theirs there too, so a mail counts only if it is the caller's.
+    /// For an app with `mails=own`, the shared space that it used before. A match there counts only if the mail is the
+    /// caller's.
     pub shared: Option<String>,
 }
 
 impl Owners {
-    /// For the app that `config` is for, or for nobody.
+    /// The names for the calling app; empty if there is none, as for a public form.
     pub fn of_caller(config: &Config) -> Self {
         let Some(caller) = &config.caller else {
             return Self::default();
@@ -43,7 +49,7 @@ impl Owners {
         }
     }
 
-    /// The spaces in which any app or page may have a key of this family.
+    /// All spaces in which any app or public form may have stored a key of this family.
     pub fn all_key_spaces(config: &Config, family: &str) -> Vec<String> {
         let names = config
             .producers
@@ -53,16 +59,18 @@ impl Owners {
         [family.to_owned()].into_iter().chain(own).collect()
     }
 
-    /// The spaces of a family's keys, or of a programme's invitations. No app's name has a slash.
+    /// The spaces for `name`, which is a family or the programme id of invitations. The slash is a safe separator,
+    /// since app names have none.
     pub fn key_spaces(&self, name: &str) -> KeySpaces {
         self.spaces(name, self.caller.as_ref().filter(|app| app.has_own_mails), Some(name))
     }
 
-    /// The spaces of the keys of Resend's API. They always belong to their app, whatever the family.
+    /// The spaces for idempotency keys of `/emails`. They are always private to the app, and span all families.
     pub fn emails_key_spaces(&self) -> KeySpaces {
         self.spaces("", self.caller.as_ref(), None)
     }
 
+    /// `apart` is the calling app if its keys are private.
     fn spaces(&self, name: &str, apart: Option<&App>, shared: Option<&str>) -> KeySpaces {
         let space = |owner: &String| format!("{owner}/{name}");
         match apart {

@@ -1,4 +1,5 @@
-//! The families and template versions of this version of the program, in the forms that the pipeline and the statements need.
+//! The catalogue of this deployment's families (kinds of mail) and their template versions, with the JSON lists that
+//! SQL statements take as parameters.
 
 use std::sync::OnceLock;
 
@@ -11,7 +12,8 @@ use crate::mail::message::content::MailContent;
 use crate::mail::sorting::Gather;
 use crate::render::template;
 
-/// What this version of the program can send. It is constant within an instance, but two versions that run at once may differ.
+/// The families that this deployment can send. They are constant within an instance, but two versions may run at once
+/// during a rollout.
 #[derive(Clone, Debug)]
 pub struct Policy {
     kinds: Vec<FamilyVersion>,
@@ -87,12 +89,13 @@ impl Policy {
         self.families().find(|family| family.name == name)
     }
 
-    /// Whether all that the mails of this family say is secret. A family that this version lacks may have been sensitive.
+    /// Whether the entire content of this family's mails is secret. An unknown family counts as sensitive, since it may
+    /// have been.
     pub fn is_sensitive(&self, family: &str) -> bool {
         self.family(family).is_none_or(|family| family.sensitive)
     }
 
-    /// Whether something in this letter of this family is secret.
+    /// Whether the family is sensitive, or the content has one-time codes or links.
     pub fn has_secrets(&self, family: &str, content: &MailContent) -> bool {
         self.is_sensitive(family) || !content.secrets().is_empty()
     }
@@ -103,13 +106,13 @@ impl Policy {
         json!(Vec::from_iter(readable.map(|family| family.name))).to_string()
     }
 
-    /// Whether mails of a family that is sent carry unsubscribe links. What is in shadow mode is never sent.
+    /// Whether any family needs unsubscribe links. Families in shadow mode are never sent, and do not count.
     pub fn has_unsubscribe_links(&self) -> bool {
         self.families()
             .any(|family| family.unsubscribe && family.mode != Mode::Shadow)
     }
 
-    /// Whether a family that is sent is urgent.
+    /// Whether any live family is urgent.
     pub fn has_urgent_mails(&self) -> bool {
         self.families().any(|family| family.urgent && family.mode == Mode::Live)
     }
@@ -132,7 +135,7 @@ impl Policy {
         &self.held_families
     }
 
-    /// Time between two mails of this family, in ms; 0 where it has no pace of its own.
+    /// The time between two mails of this family, in ms; 0 if it has no rate limit of its own.
     pub(crate) fn interval_ms(&self, family: &str) -> i64 {
         self.family(family)
             .map_or(0, |family| interval_ms(60_000, family.rate_per_minute))

@@ -1,4 +1,5 @@
-//! `PROVIDER` and `FALLBACK_PROVIDER`: through which provider mails go out, all or those of some families; and how each is reached.
+//! Reads which provider sends each family of mails (`PROVIDER`, such as `resend,newsletter:ses`), the
+//! `FALLBACK_PROVIDER`, and each provider's credentials and rate limit.
 
 use std::collections::BTreeMap;
 
@@ -45,8 +46,8 @@ pub(super) fn chosen(lookup: &dyn Lookup) -> Result<Providers, SettingError> {
     })
 }
 
-/// Reads the providers with their accounts. A provider without families stays usable if it is configured, because mails that are
-/// frozen for it still go out through it.
+/// Reads the providers with their accounts. A configured provider stays usable even if no family uses it, because
+/// requests that were stored for it may still need retries.
 pub(super) fn read(
     lookup: &dyn Lookup,
     policy: &Policy,

@@ -1,4 +1,5 @@
-//! Reading single settings.
+//! Helpers that read and validate one setting each, such as a URL, a number or a mailbox, and the errors that they
+//! report.
 
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
@@ -13,7 +14,8 @@ pub trait Lookup {
         Vec::new()
     }
 
-    /// Whether a secret counts as set although its value is not at hand, as before a deployment. In the Worker none does.
+    /// Whether a secret is assumed to be set although its value is unavailable, as in the checks before a deployment.
+    /// Always false in the Worker.
     fn is_hidden(&self, _name: &str) -> bool {
         false
     }
@@ -28,7 +30,7 @@ impl<F: Fn(&str) -> Option<String>> Lookup for F {
 /// What is wrong with the configuration. Names the setting and the rule, never the value.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SettingError {
-    /// A setting that must be there is not.
+    /// A required setting is not set.
     #[error("{0} is not set")]
     Missing(&'static str),
     /// A setting breaks a rule of its own.
@@ -57,18 +59,18 @@ pub enum SettingError {
 /// Two settings that contradict each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TimingError {
-    /// `LEASE_MS` is shorter than a claim.
+    /// `LEASE_MS` is shorter than the time for which a consumer holds its mails (`Timing::claim_time`).
     #[error("LEASE_MS must be at least {needed_ms}, the length of a claim; or leave it unset")]
     LeaseTooShort {
-        /// What would be enough.
+        /// The smallest valid value.
         needed_ms: u64,
     },
-    /// A mail that may have been accepted could be repeated when the provider has forgotten it.
+    /// The safety margin is so short that a retry could reach the provider after its idempotency key has expired.
     #[error(
         "PROVIDER_WINDOW_MARGIN_MS must be at least PROVIDER_TIMEOUT_MS + PACE_WAIT_MS + CLOCK_SKEW_MS = {needed_ms}"
     )]
     MarginTooShort {
-        /// What would be enough.
+        /// The smallest valid value.
         needed_ms: u64,
     },
 }
@@ -126,7 +128,7 @@ pub(super) fn entries(text: &str) -> impl Iterator<Item = Option<(&str, &str)>> 
     entries.map(|entry| entry.split_once(':').map(|(name, rules)| (name.trim(), rules.trim())))
 }
 
-/// A hidden secret is the empty text.
+/// Reads a required setting. A secret whose value is unavailable (`Lookup::is_hidden`) yields an empty string.
 pub(super) fn required(lookup: &dyn Lookup, name: &'static str) -> Result<String, SettingError> {
     optional(lookup, name)
         .or_else(|| lookup.is_hidden(name).then(String::new))
@@ -135,7 +137,7 @@ pub(super) fn required(lookup: &dyn Lookup, name: &'static str) -> Result<String
 
 pub(super) const ADDRESS_RULE: &str = "must be an https:// (locally http://) address";
 
-/// An address to call; `libsql://` means `https://`.
+/// Reads a base URL, without its trailing slash. `libsql://` means `https://`.
 pub(super) fn address(lookup: &dyn Lookup, name: &'static str) -> Result<String, SettingError> {
     let text = required(lookup, name)?;
     let text = text
@@ -143,7 +145,7 @@ pub(super) fn address(lookup: &dyn Lookup, name: &'static str) -> Result<String,
         .map_or_else(|| text.clone(), |rest| format!("https://{rest}"));
     let host = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
     match host {
-        // Tokens and letters are sent there, so plain HTTP is allowed only on this machine.
+        // Tokens and mail content are sent there, so plain HTTP is allowed only on this machine.
         Some(host) if is_plain(host) && (text.starts_with("https://") || is_loopback(&text)) => {
             Ok(text.trim_end_matches('/').to_owned())
         }
@@ -204,7 +206,7 @@ pub(super) fn mailbox(lookup: &dyn Lookup, name: &'static str) -> Result<Option<
         .map_err(|_| SettingError::invalid(name, "must be one mailbox, such as Name <mail@example.com>"))
 }
 
-/// A domain in the form that parsed addresses have; `None` if the text is none.
+/// Normalises a domain as in parsed addresses; `None` if it is invalid.
 pub(super) fn domain(text: &str) -> Option<String> {
     let parsed = address::from_parts(&format!("a@{text}"), None).ok()?;
     parsed.email.strip_prefix("a@").map(str::to_owned)

@@ -1,9 +1,9 @@
-//! `RESEND_IDS` and `RESEND_ACCOUNT_KEY`: how Resend's API is served to apps.
+//! The settings of Sealpost's Resend-compatible API: `RESEND_IDS` and `RESEND_ACCOUNT_KEY`.
 
 use super::read::{self, Lookup, SettingError};
 use crate::provider::Access;
 
-/// Where Resend is if `PROVIDER_URL` is not set, as it need not be where another provider sends.
+/// Resend's URL if `PROVIDER_URL` is not set, which is allowed when another provider sends the mails.
 const URL_DEFAULT: &str = "https://api.resend.com";
 
 /// The settings of Resend's API. `Debug` shows no key.
@@ -11,7 +11,7 @@ const URL_DEFAULT: &str = "https://api.resend.com";
 pub struct ResendApi {
     /// Whether new mails through `/emails` get UUIDs.
     pub has_uuids: bool,
-    /// Where and with which key requests for contacts, domains and the like are passed on.
+    /// The URL and API key for forwarding requests about contacts, domains and the like to Resend.
     pub account: Option<Access>,
 }
 

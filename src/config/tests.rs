@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::*;
 use crate::mail::family::Mode;
 
-/// The settings that have no default, with values that are right.
+/// Valid values for the settings that have no default.
 pub(super) const REQUIRED: &[(&str, &str)] = &[
     ("ENVIRONMENT", "test"),
     ("DATABASE_URL", "libsql://db.example.com/"),
@@ -22,7 +22,7 @@ pub(super) const REQUIRED: &[(&str, &str)] = &[
     ("RESEND_API_KEY", "re_test"),
 ];
 
-/// Reads the required settings with some changed; an empty value takes one away.
+/// Reads the required settings with these overrides. An empty value unsets a setting.
 pub(super) fn read(changes: &[(&str, &str)]) -> Result<Config, SettingError> {
     Config::read(&|name: &str| {
         let mut settings = changes.iter().chain(REQUIRED);
@@ -36,7 +36,7 @@ fn refused(changes: &[(&str, &str)]) -> String {
     read(changes).unwrap_err().to_string()
 }
 
-/// Every name that the code asks for when everything is right.
+/// The names of all settings that `Config::read` looks up for a valid configuration.
 fn names_read() -> BTreeSet<String> {
     let seen = RefCell::new(BTreeSet::new());
     Config::read(&|name: &str| {
@@ -48,7 +48,7 @@ fn names_read() -> BTreeSet<String> {
     seen.into_inner()
 }
 
-/// The documents' table: name to default and bounds.
+/// Parses the table in `docs/configuration.md` into each setting's default and bounds.
 fn table() -> BTreeMap<String, (String, String)> {
     let document = include_str!("../../docs/configuration.md");
     document
@@ -91,7 +91,8 @@ fn the_documents_give_the_bounds_and_the_default_that_hold() {
             continue;
         };
         numbers += 1;
-        // "53000 to 840000; from 1300 with …": the first two hold while no other setting is changed.
+        // In "53000 to 840000; from 1300 with …", the first two numbers are the bounds while all other settings have
+        // their defaults. The third is the absolute minimum.
         let mut named = bounds.split([' ', ';']).filter_map(|word| word.parse::<u64>().ok());
         let (least_alone, most_alone) = (named.next().unwrap(), named.next().unwrap());
         assert_eq!(
@@ -167,7 +168,7 @@ fn a_margin_in_which_a_call_does_not_fit_is_refused() {
         refused(&[("PROVIDER_WINDOW_MARGIN_MS", "41999")]),
         "PROVIDER_WINDOW_MARGIN_MS must be at least PROVIDER_TIMEOUT_MS + PACE_WAIT_MS + CLOCK_SKEW_MS = 42000"
     );
-    // A provider without keys has no window, and so needs no margin.
+    // A provider without idempotency keys has no key lifetime, and so needs no margin.
     let without_keys = [("PROVIDER_WINDOW_MS", "0"), ("PROVIDER_WINDOW_MARGIN_MS", "0")];
     assert!(read(&without_keys).is_ok());
 }

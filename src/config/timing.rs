@@ -1,4 +1,8 @@
-//! Every time and number that steers the pipeline, with its bounds, and the rules between them.
+//! The pipeline's timeouts, rate limits and retention periods: their defaults, bounds and consistency checks.
+//!
+//! A *claim* is a consumer's lease on the mails that it is sending. A *slot* is the time at which the rate limit allows
+//! a call, and urgent and ordinary mails have separate *lanes* of slots. The *provider window* is the lifetime of an
+//! idempotency key at the provider.
 
 use core::time::Duration;
 
@@ -10,7 +14,7 @@ use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::window::ProviderWindow;
 use crate::ports::subrequests::{CONSUMER, Subrequests};
 
-/// Messages in one batch of the queue, rows in one claim, rows in one page of the relay: the platform's own limit.
+/// The platform's limit on messages in a queue batch. It also limits the mails in a claim and in a page of the relay.
 pub const BATCH_MAX: usize = 100;
 /// The platform ends a consumer after 15 minutes, so no attempt goes on longer.
 const LEASE_MS_MAX: u64 = 14 * 60 * 1_000;
@@ -20,35 +24,39 @@ const LEASE_MS_MIN: u64 = 1_300;
 const LEASE_MS_DEFAULT: u64 = 300_000;
 /// The platform's limit of requests in one invocation that wait for their response headers at the same time.
 const CONNECTIONS_MAX: usize = 6;
-/// Slots are planned farther apart than the pace requires, by the interval divided by this. A timer always fires a little late,
-/// and a late call must not come too close to the next worker's first.
+/// Slots are spaced 1/50 further apart than the rate limit requires. Timers fire a little late, and a late call must
+/// not come too close to the next Worker's first.
 const RATE_LIMIT_MARGIN_SHARE: i64 = 50;
 /// A mail server's last reply may take this many times `PROVIDER_TIMEOUT_MS`.
 const LAST_REPLY_TIMEOUTS: u32 = 3;
-/// A claim's reserve for scheduling and rendering, beyond calls, pace and database.
+/// The time that a claim allows for scheduling and rendering, on top of its waits and timeouts.
 const CLAIM_MARGIN: Duration = Duration::from_secs(1);
 
-/// The highest pace, in calls a second.
+/// The highest configurable rate limit, in calls a second.
 pub(super) const CALLS_PER_SECOND_MAX: u64 = 10_000;
-/// The calls that are kept for urgent mails are the pace divided by this: four of eight, so a code waits a quarter of a second.
+/// The rate limit divided by this is reserved for urgent mails. By default that is four calls a second, so a sign-in
+/// code waits a quarter of a second.
 const URGENT_SHARE: u32 = 2;
 
 /// The margin of a shorter provider window is its length divided by this, like an hour of a day.
 const MARGIN_SHARE: u32 = 24;
 
-/// A request that is repeated after its mail's deletion has the same key at the provider, who must have forgotten it by then. So
-/// this is more than the longest `PROVIDER_WINDOW_MS`, and than the week in which a delivery or a bounce is reported.
+/// The minimum of `DELETE_AFTER_DAYS`.
+///
+/// A request that is repeated after its mail's deletion reuses the provider's idempotency key, which must have expired
+/// by then. So this exceeds the longest `PROVIDER_WINDOW_MS`, and also the week within which deliveries and bounces are
+/// reported.
 const DELETE_AFTER_DAYS_MIN: u64 = 8;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// Times and numbers. Each is a setting with a default that fits Resend and a paid plan.
+/// The numeric settings. Their defaults suit Resend and a paid plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timing {
     /// `PROVIDER_TIMEOUT_MS`: one call to the provider, its body included.
     pub provider_timeout: Duration,
     /// `DATABASE_TIMEOUT_MS`: one request to the database, its body included.
     pub database_timeout: Duration,
-    /// `CALLS_AT_ONCE`: provider calls side by side.
+    /// `CALLS_AT_ONCE`: the number of concurrent provider calls.
     pub calls_at_once: usize,
     /// `PACE_PER_SECOND`: provider calls a second over all consumers; 0 for no limit of ours.
     pub calls_per_second: u32,
@@ -56,13 +64,13 @@ pub struct Timing {
     pub urgent_per_second: u32,
     /// `PACE_PER_DOMAIN_PER_MINUTE`: mails a minute to the recipients of one domain; 0 for no limit.
     pub rate_per_domain: u32,
-    /// `PACE_WAIT_MS`: the longest a claimed row waits for its slot.
+    /// `PACE_WAIT_MS`: the longest that a claimed mail waits for its slot.
     pub rate_limit_wait: Duration,
-    /// How long a claim lasts: until its last slot of the pace, one call and the settle. If the provider is so slow that calls are
-    /// left by then, their mails are released. The mails of a dead Worker wait this long.
+    /// How long a claim lasts: enough to wait for a slot, make one call and store the result. Mails that were not sent
+    /// by then are rescheduled. After a crash, the Worker's mails are blocked for this long.
     pub claim_time: Duration,
-    /// `LEASE_MS`: how long a look-up assumes that an attempt went on if its Worker died. It changes no claim: [`Timing::check`]
-    /// refuses every value below `claim_time`.
+    /// `LEASE_MS`: when searching the provider's records, how long a crashed Worker's attempt is assumed to have
+    /// lasted. It does not affect claims, but must be at least `claim_time`.
     pub lease: Duration,
     /// `CLOCK_SKEW_MS`: how far two clocks may differ.
     pub skew: Duration,
@@ -72,24 +80,24 @@ pub struct Timing {
     pub window: ProviderWindow,
     /// `SUBREQUEST_BUDGET`: requests that one invocation may make.
     pub subrequest_budget: u32,
-    /// `LONE_DEATHS_MAX`: how often a poison message may crash its worker in isolation.
+    /// `LONE_DEATHS_MAX`: how often a mail may crash the Worker while it is the only one being sent.
     pub isolated_crashes_max: u32,
-    /// `PENDING_GRACE_MS`: how long the relay leaves a fresh row to the intake's own publication.
+    /// `PENDING_GRACE_MS`: how long the relay waits before queueing a new mail that its own request should have queued.
     pub pending_grace: Duration,
     /// `ENQUEUED_PATIENCE_MS`: after how long a queue message counts as lost.
     pub enqueued_patience: Duration,
-    /// `TICK_MS`: the schedule's interval. Shorter waits may use the queue's delay.
+    /// `TICK_MS`: the interval between runs of the relay. Shorter waits may use the queue's delay.
     pub tick: Duration,
-    /// `RETENTION_MS`: how long a settled row keeps its letter, attempts and events.
+    /// `RETENTION_MS`: how long a finished mail keeps its content, attempts and events.
     pub retention: Duration,
-    /// `DELETE_AFTER_DAYS`: how long a settled row and its keys are kept; `None` for ever.
+    /// `DELETE_AFTER_DAYS`: how long a finished mail's row and keys are kept; `None` for ever.
     pub delete_after: Option<Duration>,
     /// `PAUSE_MS`: the first pause after a broken configuration; it doubles up to a quarter of an hour.
     pub pause: Duration,
 }
 
 impl Timing {
-    /// Reads all of them and checks them against each other.
+    /// Reads the settings and checks that they are consistent.
     pub(super) fn read(lookup: &dyn Lookup) -> Result<Self, SettingError> {
         let ms = |name, default, bounds| number(lookup, name, default, bounds).map(Duration::from_millis);
         let count =
@@ -134,8 +142,10 @@ impl Timing {
         Ok(timing)
     }
 
-    /// Keeps a share of the pace for urgent mails, if there are such and the pace has two calls a second. Consumers take their slots
-    /// half a minute ahead in one round trip, so a slot that an urgent mail can get at once must be one that they cannot take.
+    /// Reserves part of the rate limit for urgent mails, if a family is urgent and the limit is at least two calls a
+    /// second.
+    ///
+    /// Consumers book slots up to half a minute ahead, so without a reserve an urgent mail could wait that long.
     #[must_use]
     pub fn for_families(self, policy: &Policy) -> Self {
         let share = self.calls_per_second / URGENT_SHARE;
@@ -145,7 +155,7 @@ impl Timing {
         }
     }
 
-    /// The rules between the numbers.
+    /// Checks that the settings do not contradict each other.
     pub fn check(&self) -> Result<(), TimingError> {
         let needed_ms = whole_ms(self.claim_time);
         if whole_ms(self.lease) < needed_ms {
@@ -182,12 +192,13 @@ impl Timing {
         self.calls_at_once.min(CONNECTIONS_MAX)
     }
 
-    /// How long a mail server's reply to the final dot may take. It often comes only after a virus scan, and the mail is unknown without it.
+    /// The timeout for an SMTP server's reply to the end of the data. It is long because servers often scan for viruses
+    /// first, and without the reply the mail becomes `unknown`.
     pub const fn last_reply_time(&self) -> Duration {
         self.provider_timeout.saturating_mul(LAST_REPLY_TIMEOUTS)
     }
 
-    /// A full counter, for an invocation that begins.
+    /// A subrequest counter with the full budget, for a new invocation.
     pub(crate) fn subrequests(&self) -> Subrequests {
         let left = self.subrequest_budget.saturating_as();
         Subrequests { left }
@@ -231,7 +242,8 @@ fn whole_ms(duration: Duration) -> u64 {
     duration.as_millis().saturating_as::<u64>()
 }
 
-/// Returns the interval in ms for `count` events in `within_ms`, rounded up so that the pace is never exceeded; 0 for no limit.
+/// Returns the interval in ms for `count` events in `within_ms`, rounded up so that the rate is never exceeded; 0 for
+/// no limit.
 pub(crate) fn interval_ms(within_ms: u32, count: u32) -> i64 {
     if count == 0 {
         0

@@ -1,4 +1,5 @@
-//! Bearer tokens: only their SHA-256 is known here.
+//! The bearer tokens of apps and operators. The settings hold only their SHA-256 hashes. The first eight hex digits of
+//! a hash are the token's *id*, which also serves as its name if it has none.
 //!
 //! They come from one list, and from secrets that hold one token each. Cloudflare never shows a secret again, so a list can only be
 //! replaced as a whole, whereas `sealpost token add` adds a secret and touches no other.
@@ -10,7 +11,7 @@ use super::apps::{self, App};
 use super::read::{self, Lookup, SettingError};
 use crate::mail::sorting::StableSort as _;
 
-/// Tokens of one list.
+/// The most tokens in one list.
 const TOKENS_MAX: usize = 16;
 
 /// Characters of a token's name.
@@ -33,9 +34,9 @@ pub struct Token {
     /// What its holder is called in the operator log: the name that it was given, or the first eight digits of its hash.
     pub name: String,
     hash: [u8; 32],
-    /// The secret that it stands in.
+    /// The name of the secret that holds the token's hash.
     pub secret: String,
-    /// The rules that follow it in a secret of its own.
+    /// The rules after the hash, if the token has a secret of its own.
     pub(super) rules: String,
 }
 
@@ -45,7 +46,7 @@ impl Token {
         &self.rules
     }
 
-    /// The restrictions among them that do not hold for its app.
+    /// The token's own restrictions that the app's effective rules remove or loosen.
     pub fn dropped_by(&self, app: &App) -> Vec<String> {
         apps::parse(&self.rules).unwrap_or_default().dropped_by(app)
     }
@@ -66,7 +67,8 @@ impl TokenList {
     /// Reads the list `name`, such as `OPERATOR_TOKENS`, and the secrets like `OPERATOR_TOKEN_…`. The list has comma-separated SHA-256
     /// hashes in hex, each with an optional name: `night-shift:9f86…`. A secret has one such entry, and then its rules.
     ///
-    /// No deployment can check these secrets, so a wrong one admits nobody and does not stop the mail.
+    /// A deployment cannot read single-token secrets to validate them. An invalid one is therefore listed in `broken`
+    /// and ignored, instead of stopping all mail.
     pub(super) fn read(
         lookup: &dyn Lookup,
         name: &'static str,
@@ -109,7 +111,7 @@ impl TokenList {
         &self.tokens
     }
 
-    /// The names of the holders and of the bound apps; one with several ways in is named several times.
+    /// The names of all tokens and bound apps. A name is repeated if it has several tokens, or also a binding.
     pub fn names(&self) -> impl Iterator<Item = &str> {
         self.tokens
             .iter()
@@ -118,20 +120,20 @@ impl TokenList {
             .map(String::as_str)
     }
 
-    /// What the tokens with this name would be called without it, unless a token is called so.
+    /// The ids of the tokens with this name, except ids that are themselves in use as a name.
     pub fn unnamed_of(&self, name: &str) -> Vec<String> {
         let own = self.tokens.iter().filter(|token| token.name == name);
         let unnamed = own.map(|token| unnamed(&token.hash));
         unnamed.filter(|one| self.names().all(|taken| taken != one)).collect()
     }
 
-    /// This name, and those of [`TokenList::unnamed_of`].
+    /// This name, followed by the ids of its tokens.
     pub fn names_of(&self, name: &str) -> Vec<String> {
         [name.to_owned()].into_iter().chain(self.unnamed_of(name)).collect()
     }
 
-    /// The names and ids of the tokens that somebody has, and those of the bound apps. What `sealpost token remove` leaves of a
-    /// token has zeros after its id.
+    /// The names and ids of all usable tokens and bound apps. It skips the placeholders that `sealpost token remove`
+    /// leaves, whose hashes have zeros after the id.
     pub fn real_names(&self) -> Vec<String> {
         let real = self
             .tokens
@@ -151,7 +153,7 @@ impl TokenList {
         self.tokens.is_empty()
     }
 
-    /// The entry of `token`, if it is one of them. Hashes are compared in constant time.
+    /// Finds the entry for a presented token. Hashes are compared in constant time.
     pub fn find(&self, token: &str) -> Option<&Token> {
         let hash: [u8; 32] = Sha256::digest(token.as_bytes()).into();
         self.tokens.iter().find(|known| bool::from(known.hash.ct_eq(&hash)))
@@ -162,19 +164,20 @@ impl TokenList {
         self.names().any(|other| other == name)
     }
 
-    /// Whether `token` is one of them.
+    /// Whether the presented token is in the list.
     pub fn admits(&self, token: &str) -> bool {
         self.find(token).is_some()
     }
 }
 
-/// Whether a token can have this name. It stands in a cookie and in a log: letters, digits, hyphens and underscores.
+/// Whether this is a valid token name. Names appear in cookies and logs, so only letters, digits, `-` and `_` are
+/// allowed.
 pub fn is_name(name: &str) -> bool {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
     (1..=NAME_CHARS_MAX).contains(&name.len()) && name.bytes().all(plain)
 }
 
-/// A hash, or a name and a hash.
+/// Parses an entry of the form `hash` or `name:hash`.
 fn token(entry: &str, secret: &str) -> Option<Token> {
     let (name, hash) = match entry.split_once(':') {
         Some((name, hash)) => (Some(name.trim()), hash),
@@ -192,7 +195,7 @@ fn token(entry: &str, secret: &str) -> Option<Token> {
     })
 }
 
-/// What a token without a name is called.
+/// The token's id: the first eight hex digits of its hash.
 fn unnamed(hash: &[u8; 32]) -> String {
     hex::encode(hash.get(..4).unwrap_or_default())
 }

@@ -1,11 +1,12 @@
-//! Applications: received by a form, decided by a person.
+//! The application flow: a person applies for a programme through a form, and is mailed the decision once the app
+//! submits one.
 //!
 //! IO steps of a decision, and what a crash right after each leaves behind:
 //!
 //! 1. *Read* the application. A crash leaves nothing.
 //! 2. *Decide* (one transaction): writes the decision and its mail if the application is still as it was read. It is not repeated
 //!    after a lost response. The caller gets an error and repeats the request, which changes nothing if it was written.
-//! 3. *Answer*; then *publish*.
+//! 3. *Respond*, then *publish* the mail to the queue.
 
 use serde_json::{Value, json};
 
@@ -26,7 +27,7 @@ use crate::ports::{Clock as _, World};
 
 const DECISION_INVALID: Fault = Fault::new(FieldCode::DecisionInvalid, "Send accepted, declined or waitlisted.");
 
-/// The kind of mail that says what was decided.
+/// The family of the mail that announces the decision.
 const FAMILY: &str = "application_decision";
 
 /// How often a decision reads the application again after a concurrent change.
@@ -45,8 +46,8 @@ flow_request! {
     #[schemars(example = json!({ "decision": "accepted" }))]
     struct DecisionRequest {
         decision: Verdict,
-        // The decision's value would not do: the same value may have been set again since, and a repeated request would then
-        // replace a decision that it never saw.
+        // The earlier decision is identified by its mail, not by its value. The same value may have been set again
+        // since, and a retried request would then replace that newer decision.
         /// To take a decision back: the id of its mail.
         replaces: Option<MailId>,
         message: Option<Message>,
@@ -59,7 +60,7 @@ kinds! {
     MailId(String) -> String = |member, problems| member.required(problems, text::id);
 }
 
-/// Records an application. It owes no mail until it is decided.
+/// Records an application. No mail is sent until it is decided.
 pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
     let request = ApplicationRequest::parse(form)?;
@@ -120,7 +121,7 @@ pub async fn decide_application<W: World>(
             return Ok(Outcome::Unknown);
         };
         match (seen.decision, seen.mail()) {
-            // The applicant was not told, and the caller named the failed mail, so a new mail is sent.
+            // The earlier mail never reached the applicant and the caller asks to replace it, so a new mail is sent.
             (Some(before), Some((mail, _, status)))
                 if before == request.decision
                     && status.reached_nobody()
@@ -164,7 +165,7 @@ fn decision(value: &Value) -> Result<Decision, Fault> {
     Decision::of(fields::text(value)?).ok_or(DECISION_INVALID)
 }
 
-/// `None` where the application changed since it was read.
+/// Writes the decision and its mail. Returns `None` if the application has changed since it was read.
 async fn decide_once<W: World>(
     world: &W,
     config: &Config,

@@ -1,4 +1,5 @@
-//! A demo request: the lead, the form, and a mail each to the form user and to the team.
+//! The demo request flow: stores a submitted form and its sales lead, and records a confirmation to the visitor and a
+//! notification to the team.
 
 use serde_json::{Value, json};
 
@@ -13,7 +14,7 @@ use crate::mail::problem::Problems;
 use crate::pipeline::intake::IntakeError;
 use crate::ports::{Clock as _, World};
 
-/// When the team writes back, as the mail to the form user says.
+/// The response time that the confirmation promises.
 const REPLY_WITHIN: &str = "one working day";
 
 flow_request! {
@@ -27,7 +28,8 @@ flow_request! {
     }
 }
 
-/// Records a demo request. The form user's mail repeats only their name, because the address may belong to somebody who never saw the form.
+/// Records a demo request. The confirmation quotes only the name, so that the form cannot be used to send arbitrary
+/// text to a stranger.
 pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
     let request = DemoRequest::parse(form)?;

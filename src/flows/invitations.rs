@@ -1,4 +1,8 @@
-//! Invitations: a manager invites up to a hundred colleagues at once, and gets a result for each.
+//! The invitation flow: an app invites up to a hundred colleagues to a programme, and gets a result for each.
+//!
+//! An invitation's id is a hash of the programme and the address, so inviting somebody twice sends one mail. The hash
+//! also depends on the app's namespace (its *key space*), which changes with its name or rules. Ids from former key
+//! spaces are therefore checked too.
 
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -21,7 +25,7 @@ use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_u
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
-/// Colleagues in one request: as many as an intake records.
+/// The most colleagues in one request: the same as the limit on mails in one API request.
 pub const COLLEAGUES_MAX: usize = 100;
 
 const COLLEAGUES_EXPECTED: Fault = Fault::new(FieldCode::ColleaguesExpected, "Send a list of 1 to 100 addresses.");
@@ -31,25 +35,25 @@ const PLACE_MISSING: Fault = Fault::new(
 );
 const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 100.");
 
-/// The kind of mail that invites.
+/// The family of the invitation mail.
 const FAMILY: &str = "invitation";
 /// The only field of its key.
 const KEY_FIELD: &str = "invitationId";
-/// Where the id of an invitation goes in its link.
+/// The placeholder in `acceptUrl` for the invitation's id.
 const PLACE: &str = "{invitation}";
 /// A stand-in as long as an invitation's id, used while the link is checked.
 const SAMPLE_ID: &str = "00000000000000000000000000000000";
 /// How often one person may be reminded of one invitation.
 const REVISION_MAX: u32 = 100;
 
-/// What became of one colleague.
+/// The result for one colleague.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "Colleague"))]
 #[serde(tag = "result", rename_all = "snake_case")]
 pub enum Item {
-    /// The mail is owed.
+    /// The invitation and its mail were recorded.
     Invited(Invitation),
-    /// They were invited before, or stand in the list twice: no second mail.
+    /// They were invited before, or are listed twice: no second mail.
     AlreadyInvited(Invitation),
     /// The address is invalid.
     Refused {
@@ -69,7 +73,7 @@ pub enum Item {
 pub struct Invitation {
     /// The id in the link.
     pub invitation_id: String,
-    /// As for an intake.
+    /// As in the response of `/v1/intents`.
     #[serde(flatten)]
     pub accepted_intent: AcceptedIntent,
 }
@@ -121,7 +125,7 @@ struct Colleague {
     former: Vec<FormerInvitation>,
 }
 
-/// What is recorded for the colleagues, each list in their order.
+/// The data to record. Each list has one entry for each colleague, in the same order.
 struct Rows {
     intents: Vec<Intent>,
     new: Vec<NewIntent>,
@@ -191,6 +195,7 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     };
     let database = world.database();
     let mut rows = Rows::of(world, config, &request, &colleagues, now)?;
+    // First attempt the write with the current ids. It returns `None` if a colleague was invited under a former id.
     let mut recorded = rows.new.is_empty().then(Vec::new);
     if recorded.is_none() && rows.intents.iter().all(|intent| intent.refusal.is_none()) {
         recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;

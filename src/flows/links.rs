@@ -1,7 +1,9 @@
-//! Whether a mail program would make a link of a name that somebody typed.
+//! Detects text that a mail client would turn into a link. Names from public forms are mailed to unverified addresses,
+//! so a link in one could be used for spam.
 //!
-//! It does where a word, a dot and a top-level domain stand together. So `K.Ramesh` is no link, and `evil.shop` is one. Many
-//! surnames are top-level domains too (`Li`, `Ford`, `Green`): capitalised and after initials or a title, they count as names.
+//! Clients link a word followed by a dot and a top-level domain: `evil.shop`, but not `K.Ramesh`. Many surnames are
+//! also top-level domains (`Li`, `Ford`, `Green`). They count as names if they are capitalised and follow initials or a
+//! title.
 
 use crate::mail::message::invisible::is_hidden;
 
@@ -18,13 +20,13 @@ const ALWAYS: [&str; 9] = [
     "test",
 ];
 
-/// What people shorten with a dot before a name, a degree or the legal form of a company.
+/// Titles, degrees and legal forms that are commonly abbreviated with a dot.
 const ABBREVIATIONS: [&str; 27] = [
     "Adv", "Bros", "Capt", "Co", "Corp", "Dipl", "Dr", "Dra", "Fr", "Inc", "Ing", "Jr", "Md", "Mohd", "Mr", "Mrs",
     "Ms", "Mt", "Ph", "Prof", "Pte", "Pty", "Pvt", "Smt", "Sr", "St", "Ste",
 ];
 
-/// Numbers of an IPv4 address.
+/// The number of parts in an IPv4 address.
 const ADDRESS_NUMBERS: usize = 4;
 
 /// Whether the text has a web or mail address in it.

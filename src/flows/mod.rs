@@ -1,15 +1,16 @@
-//! Flows: each records an app's business rows and their mails in one transaction.
+//! Flows are ready-made endpoints, such as for demo requests or invitations. Each stores a business record and its
+//! mails in one transaction. This file has the code that they share.
 //!
 //! IO steps of every flow, and what a crash right after each leaves behind:
 //!
-//! 1. *Record* (one transaction): the business rows, and the intents with keys and letters. After a crash the page sends the same
-//!    form again, which changes nothing and gets the same response; the relay publishes.
-//! 2. *Answer*; then *publish*, as after an intake (see [`crate::pipeline::publish`]).
+//! 1. *Record* (one transaction): the business rows and the mails. After a crash the page submits the same form again,
+//!    which changes nothing and gets the same response. The relay queues the mails.
+//! 2. *Respond*, then *publish* the mails to the queue (see [`crate::pipeline::publish`]).
 //!
 //! Only a decision about an application reads first, because the application holds its mail's recipient.
 //!
-//! A flow validates its whole input. Text that goes to an address which the sender merely names is kept short, on one line and
-//! without links, so that a public form cannot be used to write to strangers.
+//! Anybody can enter any address into a public form. Text that is mailed to such an address must therefore be short, on
+//! one line and without links, so that the form cannot be used for spam.
 
 pub mod applications;
 pub mod demo_requests;
@@ -36,13 +37,13 @@ use crate::pipeline::intake::{AcceptedIntent, Families, IntakeError, build_respo
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// A mail that a flow owes.
+/// A mail that a flow has recorded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct OwedMail {
     /// Its family.
     pub family: String,
-    /// As for an intake.
+    /// As in the response of `/v1/intents`.
     #[serde(flatten)]
     pub accepted_intent: AcceptedIntent,
 }
@@ -54,7 +55,7 @@ pub struct Done {
     pub id: String,
     /// Whether it was recorded before.
     pub duplicate: bool,
-    /// The mails that it owes.
+    /// The mails that were recorded for it.
     pub mails: Vec<OwedMail>,
     /// To be published after the response.
     pub to_publish: Vec<Reservation>,
@@ -68,13 +69,13 @@ fn present(mut object: Value) -> Value {
     object
 }
 
-/// Intents that the program itself writes; they pass the same checks as a caller's.
+/// Parses the intents (requests for mails) that a flow has built, with the same validation as for an app's.
 fn intents_of<W: World>(world: &W, config: &Config, drafts: &[Value]) -> Result<Vec<Intent>, Problem> {
     let families = Families::of(world, config);
     drafts.iter().map(|draft| parse_intent(draft, &families)).collect()
 }
 
-/// Builds the receipts of recorded intents, none of which repeats another.
+/// Builds the response entries and the list to publish for recorded intents, which must all be distinct.
 fn mails_of(
     new: &[NewIntent],
     recorded: &[RecordedIntent],
@@ -94,7 +95,7 @@ fn mails_of(
     Ok((mails, accepted.to_publish))
 }
 
-/// The keys under which any app or page would have recorded this mail.
+/// The key hashes that this mail would have if any app or public page had submitted it.
 fn anybodys_keys(config: &Config, intent: &Intent) -> Vec<String> {
     let mut keys = Vec::new();
     for space in Owners::all_key_spaces(config, &intent.family) {
@@ -105,8 +106,10 @@ fn anybodys_keys(config: &Config, intent: &Intent) -> Vec<String> {
     keys
 }
 
-/// Records a form with its mails. Its id is unique among all apps and pages, so a known form is a repetition whoever sends it, and
-/// whatever today's settings say of its mails.
+/// Records a form with its mails.
+///
+/// Form ids are global, so a known id is a duplicate whoever submits it, even if the current settings would refuse its
+/// mails.
 async fn record_form<W: World>(
     world: &W,
     config: &Config,

@@ -1,4 +1,5 @@
-//! A pledge and its receipt.
+//! The pledge flow: stores a promised donation from a public form, and mails the donor a receipt. Most of this file
+//! parses the amount, which may be typed in any country's notation.
 
 use serde_json::{Value, json};
 
@@ -14,7 +15,8 @@ use crate::mail::problem::{Fault, FieldError, Problems};
 use crate::pipeline::intake::IntakeError;
 use crate::ports::{Clock as _, World};
 
-/// Digits before the point of an amount: enough for the largest pledge in the weakest currency, and fewer than a telephone number has.
+/// The most digits before the decimal point: enough for a large pledge in a weak currency, but too few to smuggle a
+/// telephone number into the mail.
 const WHOLE_DIGITS_MAX: usize = 9;
 /// Digits after it: no currency has more.
 const FRACTION_DIGITS_MAX: usize = 3;
@@ -52,7 +54,7 @@ kinds! {
     Currency(String) -> String = |member, problems| member.required(problems, currency);
 }
 
-/// Records a pledge and owes its receipt.
+/// Records a pledge and its receipt mail.
 pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
     let PledgeRequest {
@@ -164,6 +166,8 @@ fn amount(text: &str) -> Option<Amount> {
     }
 }
 
+/// Validates and normalises the digits before and after the decimal point; `None` if they are invalid or the amount is
+/// zero.
 fn clear(whole: &str, fraction: Option<&str>) -> Option<Amount> {
     // A trailing fourth zero makes a fraction of three digits unambiguous: `1.0050`.
     let fraction = fraction.map(|digits| match digits.strip_suffix('0') {

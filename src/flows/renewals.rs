@@ -1,4 +1,9 @@
-//! Renewal notices, which are sent ahead of the charge, within the family's window.
+//! The renewal flow: records notices that announce a subscription's next charge, to be sent within the family's window
+//! before it.
+//!
+//! An app corrects a notice by submitting a higher *revision*, which cancels lower ones that are still waiting. Those
+//! are found by two kinds of hash: a *business key* identifies one revision, and a *fact key* identifies the notice
+//! across all revisions.
 
 use serde_json::{Value, json};
 
@@ -18,13 +23,13 @@ use crate::pipeline::intake::{Accepted, IntakeError, record_parsed};
 use crate::pipeline::quiet_hours::is_zone;
 use crate::ports::{World, Zones};
 
-/// Notices in one request: as many as an intake records.
+/// The most notices in one request: the same as the limit on mails in one API request.
 pub const NOTICES_MAX: usize = 100;
 
 /// The default `kind` of a notice, for apps that send only one in a period.
 const KIND: &str = "renewal";
 
-/// The member of the data that says the day.
+/// The template variable for the date of the charge.
 const RENEWS_ON: &str = "renewsOn";
 
 /// How many lower revisions a correction looks for by their business keys, beside revision 0. That finds notices without a fact
@@ -101,7 +106,8 @@ pub async fn owe_notices<W: World>(world: &W, config: &Config, request: &Value) 
     }
 }
 
-/// The keys under which revisions of these notices may be recorded, in each key space that the app has had.
+/// All hashes under which revisions of these notices may be stored: for each secret, and each namespace (key space)
+/// that the app has had.
 fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     let owners = Owners::of_caller(config);
     let mut keys = Vec::new();
@@ -115,6 +121,7 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     {
         let spaces = owners.key_spaces(family);
         let name = facts_for(&config.keys, &spaces.current, identity).into_iter().next();
+        // Revisions of the same notice share a number: the position of the first in the request.
         let fact = seen.iter().position(|other| *other == name).unwrap_or(seen.len());
         seen.push(name);
         let nearest = revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=*revision;
@@ -149,8 +156,8 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     keys
 }
 
-/// Rewrites the paths of errors from intents to notices; the last name is the same in both. Without `index`, the path already has
-/// the position in the list.
+/// Rewrites error paths so that they point into the request's `notices`, keeping the field's name. Without `index`, the
+/// path already has the position in the list.
 fn with_paths_of_notices(mut problem: Problem, index: Option<usize>) -> Problem {
     for wrong in &mut problem.errors {
         wrong.path = match index {
@@ -164,8 +171,10 @@ fn with_paths_of_notices(mut problem: Problem, index: Option<usize>) -> Problem 
     problem
 }
 
-/// Puts the recipient's local day into the notice. The fingerprint keeps the day in UTC and texts without invisible marks, so
-/// that every spelling of an instant or a text is a duplicate.
+/// Sets the date that the mail shows to the recipient's local date.
+///
+/// Duplicates are detected from `meant`, which keeps the UTC date and normalised texts. A repeat with another UTC
+/// offset or other invisible characters therefore still matches.
 fn on_day(mut intent: Intent, day: &str) -> Intent {
     if let Body::Data(data) = &mut intent.content.body {
         let mut meant = data.clone();

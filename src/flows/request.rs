@@ -1,4 +1,6 @@
-//! Declares the requests of flows. The type of a member is its check and its schema.
+//! Macros that declare the request bodies of the form endpoints (flows). One declaration, such as `struct Form { name:
+//! Name, }`, yields the struct, its validation and its OpenAPI schema. Each member's type is a `Kind`, which names a
+//! validation rule.
 
 use serde_json::Value;
 
@@ -8,10 +10,11 @@ use crate::mail::message::address::Address;
 use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::{Problem, Problems};
 
-/// What a member of a request may be.
+/// A validation rule for one member of a request.
 pub(crate) trait Kind {
+    /// The type of the validated value.
     type Checked;
-    /// Whether a blank text, as forms send it, counts as left out where the member is optional.
+    /// Whether a blank string, which browsers send for an empty field, counts as absent if the member is optional.
     const BLANK_IS_ABSENT: bool = true;
 
     /// Returns `None` only with an error in `problems`.
@@ -43,7 +46,7 @@ impl Kind for Address {
     }
 }
 
-/// Declares kinds of members, each as `Name(what is sent) -> what it becomes = its check;`.
+/// Declares validation rules, each as `Name(JSON type) -> validated type = validation function;`.
 macro_rules! kinds {
     ($(
         $(#[$meta:meta])*
@@ -153,7 +156,7 @@ flow_request! {
 }
 
 impl PageMembers {
-    /// Reads the members by which `api::forms` admits and answers a form. None of them is ever refused.
+    /// Reads the members that `api::forms` uses for spam protection and redirects. Invalid values are ignored.
     pub(crate) fn of(form: &Value) -> Option<Self> {
         let form = Member::<()>::root(form);
         Self::take(&mut form.members(|_| false), &mut Problems::default())

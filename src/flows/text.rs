@@ -1,4 +1,4 @@
-//! Texts that people type into forms.
+//! Validates and normalises the text fields of forms: names, single lines, messages, ids and links.
 
 use serde_json::Value;
 
@@ -24,7 +24,7 @@ pub(super) const ID_CHARS_MIN: usize = 8;
 const NAME_DIGITS_MAX: usize = 6;
 
 const EMPTY: Fault = Fault::new(FieldCode::TextEmpty, "Fill in this field.");
-/// Marks on one letter at most: Vietnamese and phonetic script need three.
+/// The most combining marks on one letter. Vietnamese and phonetic script need three.
 const MARKS_MAX: usize = 4;
 const NAME_TOO_LONG: Fault = Fault::new(FieldCode::TextTooLong, "Send at most 120 characters.");
 const MESSAGE_TOO_LONG: Fault = Fault::new(FieldCode::MessageTooLong, "Send at most 4000 characters.");
@@ -46,7 +46,8 @@ const LINK_INVALID: Fault = Fault::new(
     "Send an address that begins with https:// or http://.",
 );
 
-/// Checks a name that is mailed to any address that the form gives, also as its display name. It may hold no link or telephone number.
+/// Validates a name that will be mailed to an unverified address. To prevent spam, it may contain no link or telephone
+/// number.
 pub(super) fn name(value: &Value) -> Result<String, Fault> {
     let text = person(value)?;
     if has_link(&text) {
@@ -105,7 +106,7 @@ fn is_pile(text: &str) -> bool {
         .any(|marks| marks.chars().count() > MARKS_MAX)
 }
 
-/// Checks a message of several lines. A browser's CR LF becomes LF, so that the same words are the same form.
+/// Validates a multi-line message. CR LF becomes LF, so that a resubmitted form matches whatever its line endings.
 pub(super) fn message(value: &Value) -> Result<String, Fault> {
     let text = fields::text(value)?.replace("\r\n", "\n");
     let text = text.trim();
@@ -124,7 +125,7 @@ pub(super) fn message(value: &Value) -> Result<String, Fault> {
     Ok(text.to_owned())
 }
 
-/// The id that a page gave to a form, or the app to a thing.
+/// Validates an id that the caller has chosen, such as that of a form submission.
 pub(super) fn id(value: &Value) -> Result<String, Fault> {
     let text = fields::text(value)?;
     let legal = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';

@@ -6,13 +6,13 @@ use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 
-/// What the holder of a token [in doubt](Operators::is_in_doubt) is told.
+/// The error message for a token that a misspelt rule may have been meant to restrict.
 pub(crate) const STRAY_RULE: &str = "OPERATOR_RULES names a token that does not exist, and may mean this one, which has no role. So it is not let in. Mail still goes out. Correct the name and deploy, or make that token with sealpost token add.";
 
 /// Requires one of these bearer tokens (RFC 6750, section 2.1).
 ///
 /// # Errors
-/// The response to give: 403 where there is no such token at all (the endpoint is closed), 401 otherwise.
+/// The response to give: 403 if no token is configured for this endpoint, and otherwise 401.
 fn require<'a>(tokens: &'a TokenList, request: &Request<'_>) -> Result<&'a Token, Response> {
     if tokens.is_closed() {
         return Err(Response::problem(
@@ -29,7 +29,7 @@ fn require<'a>(tokens: &'a TokenList, request: &Request<'_>) -> Result<&'a Token
     })
 }
 
-/// Requires an app, and returns its name: that in its binding, or else that of its token.
+/// Authenticates an app by its service binding or else its token, and returns its name.
 pub(crate) fn app<'a>(producers: &'a TokenList, request: &Request<'_>) -> Result<&'a str, Response> {
     let Some(name) = request.bound_app else {
         return Ok(&require(producers, request)?.name);
@@ -47,7 +47,7 @@ pub(crate) fn app<'a>(producers: &'a TokenList, request: &Request<'_>) -> Result
 
 /// An authenticated operator.
 pub(crate) struct Operator {
-    /// What the operator log calls them: the name of their token, the beginning of its hash, or their address.
+    /// The name in the operator log: the token's name, the beginning of its hash, or an email address.
     pub(crate) name: String,
     pub(crate) role: Role,
 }
@@ -91,7 +91,8 @@ pub(crate) fn operator(operators: &Operators, request: &Request<'_>) -> Result<O
     Ok(Operator::of(operators, token))
 }
 
-/// A token that comes through `SealpostBinding` counts for nothing.
+/// Returns the request's bearer token. It is ignored on requests through `SealpostBinding`, where only the binding
+/// identifies the caller.
 pub(crate) fn bearer<'a>(request: &Request<'a>) -> Option<&'a str> {
     let (scheme, token) = request
         .authorization

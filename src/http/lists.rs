@@ -10,18 +10,18 @@ use crate::http::message::{Request, Response};
 use crate::http::responses::Paged;
 use crate::mail::codes::RefusalCode;
 
-/// Entries of a page where the request names no number.
+/// The default page size.
 const LIMIT_DEFAULT: usize = 50;
-/// Entries of a page at most: a response stays small, and so does the work behind it.
+/// The largest page size, which bounds the response and the database's work.
 const LIMIT_MAX: usize = 100;
 /// Bytes of a cursor at most; ours have far fewer.
 const CURSOR_BYTES_MAX: usize = 200;
-/// Bytes of a [`mark`]. Two different sets of rows have the same one by a chance of one in four billion.
+/// The length of a [`mark`]. Two different sets of rows collide with a chance of one in four billion.
 const MARK_BYTES: usize = 4;
 /// Hexadecimal digits of a SHA-256.
 const HASH_DIGITS: usize = 64;
 
-/// Which part of a list is asked for.
+/// The requested page of a list.
 pub(crate) struct Page {
     /// The cursor of the page before; `None` for the first page.
     pub(crate) after: Option<String>,
@@ -156,7 +156,8 @@ pub(crate) fn selection(mut chosen: Value) -> String {
     chosen.to_string()
 }
 
-/// Returns a short hash of exactly these rows, so that a confirmation holds for them and no others.
+/// Returns a short hash of a set of row ids, so that an operator's confirmation applies only to the rows that they
+/// previewed.
 pub(crate) fn mark(mut ids: Vec<String>) -> String {
     ids.sort_unstable();
     let digest = Sha256::digest(ids.join(" ").as_bytes());

@@ -1,4 +1,4 @@
-//! Requests and answers as plain values, and authentication.
+//! HTTP building blocks that all endpoints share: request and response types, authentication and paging.
 
 pub(crate) mod auth;
 pub(crate) mod lists;

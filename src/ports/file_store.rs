@@ -3,7 +3,7 @@
 use crate::mail::message::attachment::Bytes;
 use crate::mail::time::Millis;
 
-/// The store refused, or did not answer in time. A write may have happened all the same.
+/// The store refused the request, or did not respond in time. A write may have happened all the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("file_store_failed")]
 pub struct StoreError;
@@ -31,7 +31,7 @@ pub trait FileStore {
     /// Writes an object.
     async fn put(&self, key: &str, bytes: &Bytes) -> Result<(), StoreError>;
 
-    /// Reads an object; `None` if there is none. Of one that is longer than `bytes_max`, only a start that is longer too is read.
+    /// Reads an object; `None` if it does not exist. Reading stops once more than `bytes_max` bytes have arrived.
     async fn get(&self, key: &str, bytes_max: usize) -> Result<Option<Bytes>, StoreError>;
 
     /// Deletes up to 1,000 objects. One that does not exist is no error.
@@ -41,7 +41,7 @@ pub trait FileStore {
     async fn list(&self, prefix: &str, after: &str, limit: usize) -> Result<Listing, StoreError>;
 }
 
-/// The type of the store in a world that has none.
+/// A placeholder type for a `World` without a file store.
 pub(super) enum NoStore {}
 
 impl FileStore for NoStore {

@@ -1,10 +1,12 @@
-//! Group commit: which invocations of one instance share a transaction, and which of them runs it.
+//! Group commit: lets concurrent invocations in one Worker instance share a database transaction, which saves round
+//! trips.
 //!
-//! Calls of one kind have a *lane*. A call that finds its lane free runs at once. Otherwise it joins the lane's open *group*. The
-//! first member that finds the group due is its *leader*: it runs the transaction for all, and leaves them the outcome.
+//! A *call* is one invocation's write, and calls of the same kind use one *lane*. If the lane is idle, a call runs at
+//! once. Otherwise it joins the lane's open *group* and waits. The first member to notice that the group is due becomes
+//! its *leader*: it runs the transaction for all members, and stores the outcome for them.
 //!
-//! An invocation that the platform ends runs no destructor. So nothing here relies on one, and each wait has its own timer. That
-//! timer also keeps the platform from taking a member for one that hangs.
+//! The platform can kill an invocation without running destructors, so nothing here relies on `Drop`, and every wait
+//! has a timeout. The pending timer also stops the platform from cancelling a waiting member as hung.
 
 use core::any::Any;
 use core::cell::RefCell;
@@ -20,35 +22,37 @@ use crate::mail::time::Millis;
 
 /// The most bytes of a group (1,000 KiB).
 const GROUP_BYTES_MAX: usize = 100 * ITEM_BYTES_MIN;
-/// An item counts as at least this many bytes, so a group's list is no longer than that of one request may be.
+/// Each item counts as at least this many bytes, which limits a group to 100 items, like a single request.
 pub(crate) const ITEM_BYTES_MIN: usize = 10 * 1024;
 /// A call with more bytes runs alone, and nobody waits for it.
 const CALL_BYTES_MAX: usize = GROUP_BYTES_MAX / 4;
-/// How long a transaction keeps the next group waiting. One that is slow, or whose leader is dead, is passed then.
+/// The longest that a running transaction delays the next group, in case it is slow or its leader has crashed.
 const HOLD_MAX: Duration = Duration::from_millis(250);
-/// How long a lane waits for each further caller that it expects. Callers that were just answered come back with their next call,
-/// and without this wait the first of them would get a transaction to itself.
+/// How long a lane waits for each further caller that it expects.
+///
+/// Callers that just got their response tend to return with another call. Without this wait, the first would get a
+/// transaction to itself.
 const GATHER_PER_CALLER: Duration = Duration::from_millis(30);
-/// The same for all of them together.
+/// The cap on the total wait for expected callers.
 const GATHER_MAX: Duration = Duration::from_millis(120);
 /// How long a lane gathers calls on which no response depends, once it expects [`BUSY_CALLERS`] or more. No wait is longer.
 const GATHER_IN_BACKGROUND: Duration = Duration::from_millis(400);
-/// Fewer callers also meet by chance.
+/// The number of concurrent callers that indicates sustained load. Fewer can coincide by chance.
 const BUSY_CALLERS: usize = 4;
-/// How often a leader shows that it lives.
+/// The interval of the heartbeat by which a leader shows that it is still running.
 const HEARTBEAT: Duration = Duration::from_millis(250);
-/// A leader, or a whole open group, that has shown nothing for this long counts as dead.
+/// A leader without a heartbeat for this long, or a group that stays open this long, is assumed to have crashed.
 const SILENCE_MAX: Duration = Duration::from_secs(1);
 
-/// Lets another invocation end one wait of the invocation that made it.
+/// A one-shot signal by which one invocation wakes another.
 pub struct Signal {
-    /// Ends the wait. The waiter must go on in its own context, and not within this call.
+    /// Wakes the waiter, which must resume in its own invocation's context and not within this call.
     pub raise: Box<dyn FnOnce()>,
-    /// The wait.
+    /// Completes when the signal is raised.
     pub raised: LocalBoxFuture<'static, ()>,
 }
 
-/// What one invocation wants written.
+/// One invocation's write, to be included in a shared transaction.
 pub struct Call {
     /// The name of its lane.
     pub lane: String,
@@ -56,7 +60,7 @@ pub struct Call {
     pub touches: Vec<String>,
     /// Its size.
     pub bytes: usize,
-    /// Whether its invocation has answered already.
+    /// Whether the invocation has already sent its HTTP response, so that no client is waiting.
     pub is_in_background: bool,
     /// Its part of the transaction, as plain data.
     pub part: Rc<dyn Any>,
@@ -64,18 +68,18 @@ pub struct Call {
 
 /// How a member's wait ends.
 pub(crate) enum Turn {
-    /// It is the leader, and these are the parts of all members.
+    /// This member is the leader, and must run the transaction with these parts of all members.
     Leads(Vec<Rc<dyn Any>>),
-    /// The leader has left this outcome.
+    /// Another member ran the transaction, with this outcome.
     Served(Rc<dyn Any>),
-    /// The leader is dead. Its transaction may have been committed, or may still be.
+    /// The leader's heartbeat has stopped. Its transaction may have been committed, or may still commit.
     Deserted,
 }
 
 #[derive(Default)]
 struct Group {
     calls: Vec<Call>,
-    /// For each member, what ends its present wait.
+    /// For each waiting member, the function that wakes it.
     waits: Vec<Option<Box<dyn FnOnce()>>>,
     /// The leader's heartbeats; 0 until there is a leader.
     beats: u64,
@@ -99,7 +103,7 @@ impl Group {
 
 struct Lane {
     name: String,
-    /// The group that takes members, and since when.
+    /// The group that accepts new members, and when it was opened.
     open: Option<(Rc<RefCell<Group>>, Millis)>,
     /// How many transactions have begun.
     begun: u64,
@@ -175,12 +179,13 @@ pub struct Member {
 }
 
 impl Member {
-    /// How many joined before it.
+    /// The member's index in its group.
     pub const fn place(&self) -> usize {
         self.place
     }
 
-    /// Waits until it leads or the group has ended. A leader must call [`Self::lead`] before it awaits anything else.
+    /// Waits until this member becomes the leader or the group has ended. A leader must call [`Self::lead`] before any
+    /// other await.
     pub(crate) async fn turn(&self, clock: &impl Clock) -> Turn {
         // The number of heartbeats before the last wait, if that wait ran out.
         let mut waited_from = None;
@@ -204,7 +209,7 @@ impl Member {
             let Signal { raise, raised } = (self.signal)();
             self.replace_wait(Some(raise));
             select(raised, pin!(clock.sleep(wait))).await;
-            // A signal that nobody raises would keep its memory for good.
+            // After a timeout, raise our own signal, since one that is never raised leaks its memory.
             waited_from = self.replace_wait(None).map(|raise| {
                 raise();
                 beats
@@ -239,6 +244,7 @@ impl Member {
         let (mut group, mut lane) = (self.group.borrow_mut(), self.lane.borrow_mut());
         group.outcome = Some(Rc::clone(&outcome));
         group.wake();
+        // Schedule the next group, unless a later transaction has already started.
         if lane.begun == number {
             let waiting = lane.open.as_ref().map_or(0, |(open, _)| {
                 open.borrow_mut().wake();

@@ -1,19 +1,24 @@
-//! What a mailer asks the consumer during a dialogue, in which a mail is taken at one known step and at no earlier one.
+//! The callbacks from the SMTP client to the consumer during a conversation with a mail server (a *dialogue*).
+//!
+//! `begin` is called just before the last step, the only one at which the server can accept the mail. `waited` helps
+//! when the server defers some recipients, for example by greylisting: the client must choose between retrying later
+//! for all of them, and sending to the others now.
 
 use core::time::Duration;
 
-/// The deferrals of [`Waited::Tries`]: about a minute.
+/// The number of deferrals that reaches [`Waited::Tries`], which takes about a minute.
 const TRIES: u32 = 3;
-/// The multiples of `BACKOFF_BASE_MS` of [`Waited::Minutes`] and [`Waited::ToTheEnd`]: 8 and 80 minutes.
+/// The waits that reach [`Waited::Minutes`] and [`Waited::ToTheEnd`], in multiples of `BACKOFF_BASE_MS`: by default 8
+/// and 80 minutes.
 const MINUTES_BACKOFFS: u32 = 48;
 const END_BACKOFFS: u32 = 480;
 
-/// How long a mail has waited for recipients whom a server does not accept.
+/// How long a mail has been delayed because the server defers some of its recipients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Waited {
-    /// Not yet for a few tries.
+    /// For fewer than three attempts.
     Briefly,
-    /// For a few tries.
+    /// For at least three attempts.
     Tries,
     /// For longer than most greylisting lasts.
     Minutes,
@@ -22,7 +27,7 @@ pub enum Waited {
 }
 
 impl Waited {
-    /// After so many deferrals in a row over this `time`, with `left` until the mail's deadline.
+    /// Classifies a mail that was deferred `tries` times in a row over `time`, and has `left` until its deadline.
     pub fn of(tries: u32, time: Duration, left: Option<Duration>, is_last_try: bool, backoff_base: Duration) -> Self {
         let next_wait_max = time.saturating_mul(2).saturating_add(backoff_base);
         let would_expire = tries > 0 && left.is_some_and(|left| left <= next_wait_max);
@@ -43,8 +48,10 @@ pub trait Handover {
     /// How long the mail has waited for all its recipients.
     fn waited(&self) -> Waited;
 
-    /// Stores that the mail may be taken from now on, and returns how long to wait for the reply that says so. After `None` the
-    /// dialogue must end without that step. It is bounded in time, and must not be dropped before it returns.
+    /// Records that the server may accept the mail from now on, and returns the timeout for its final reply.
+    ///
+    /// On `None`, the client must abort before the last step. The future has its own timeout, and must not be dropped
+    /// early.
     async fn begin(&self) -> Option<Duration>;
 }
 

@@ -1,4 +1,5 @@
-//! How each language writes numbers, money and times, and which plural it takes. The Worker carries no tables of its own.
+//! The interface through which templates format numbers, money and times, and choose plural forms. The platform
+//! implements it, so the Worker needs no locale data of its own.
 
 use serde_json::Value as Json;
 
@@ -13,8 +14,8 @@ pub enum Formatter {
     Plural,
 }
 
-/// The platform's formats. It is handed over once, with the templates.
+/// The platform's locale formatting. An implementation is installed once, together with the templates.
 pub trait Intl: Send + Sync {
-    /// Formats a value with the options of that class; `None` where the platform refuses either.
+    /// Formats a value with the options of that class; `None` if the platform rejects the value or the options.
     fn format(&self, formatter: Formatter, locale: &str, options: &Json, value: &Json) -> Option<String>;
 }

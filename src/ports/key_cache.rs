@@ -1,4 +1,5 @@
-//! The public keys that an instance has fetched last.
+//! Caches the public keys that verify Cloudflare Access tokens, so that a Worker instance need not fetch them for every
+//! request.
 
 use core::cell::RefCell;
 use core::time::Duration;

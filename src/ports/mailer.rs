@@ -1,4 +1,4 @@
-//! The calls to the mail providers.
+//! The interface for network calls to mail providers. It only transports bytes; `provider/` builds and interprets them.
 
 use super::handover::Handover;
 use crate::mail::proof::frozen::Assembled;
@@ -6,7 +6,7 @@ use crate::mail::proof::frozen::Assembled;
 /// How the idempotency key of a health check begins.
 pub const HEALTH_CHECK_PREFIX: &str = "sealpost-health-check-";
 
-/// One call to the provider: bytes that were frozen before, and the key they were frozen under.
+/// One call to the provider. Its body and key were stored (*frozen*) beforehand, so that every retry is identical.
 #[derive(Clone, Copy, Debug)]
 pub struct MailRequest<'a> {
     /// The provider that it was frozen for.
@@ -19,7 +19,7 @@ pub struct MailRequest<'a> {
     pub batch: bool,
 }
 
-/// The raw result of one call to the provider, before [`crate::provider::Provider::responses`] interprets it.
+/// The raw result of one call to the provider, before [`crate::provider::Provider::classify`] interprets it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CallResult {
     /// A response arrived. `provider::Call` says how that of a binding or a mail server is represented.
@@ -56,7 +56,7 @@ impl CallResult {
     }
 }
 
-/// What is read back at the provider.
+/// A query for the provider's records of sent mails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LookUp<'a> {
     /// One mail, by the provider's id, which must satisfy [`crate::mail::id::is_message_id`].
@@ -70,10 +70,10 @@ pub enum LookUp<'a> {
 
 /// The mail providers.
 pub trait Mailer {
-    /// Makes exactly one call, bounded in time. It never repeats by itself.
+    /// Makes exactly one call, with a timeout and without retries.
     async fn send(&self, request: MailRequest<'_>) -> CallResult;
 
-    /// The same for a provider that [has a dialogue](crate::provider::Provider::has_dialogue).
+    /// Like `send`, for a provider that [has a dialogue](crate::provider::Provider::has_dialogue), as SMTP does.
     async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {
         match handover.begin().await {
             Some(_) => self.send(request).await,
@@ -81,10 +81,11 @@ pub trait Mailer {
         }
     }
 
-    /// Reads back, in exactly one call, bounded in time. It sends nothing.
+    /// Queries the provider's records, in exactly one call with a timeout.
     async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> CallResult;
 
-    /// Gets an address that a provider's event names and its provider has checked, in one call that is bounded in time.
+    /// Fetches a URL, such as one in a provider's event, in one call with a timeout. The caller must have validated the
+    /// URL.
     async fn get(&self, _url: &str) -> CallResult {
         CallResult::Disconnected
     }

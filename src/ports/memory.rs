@@ -1,7 +1,8 @@
-//! The memory that all invocations of one instance share, and the order in which they get it. An isolate has 128 MB, and the
-//! platform ends all its invocations when that is used up.
+//! Budgets the memory for request bodies and attachments among the concurrent invocations of one Worker instance. An
+//! instance has 128 MB, and the platform kills all its invocations if that is exceeded.
 //!
-//! Nothing here waits: whoever wants a share asks until it gets it.
+//! An invocation (a *holder*) reserves a *share* of a budget before it loads data. If too little is free, it gets a
+//! place in a waiting line, in which apps take turns. Nothing here blocks: the holder polls until its share is granted.
 
 use core::cell::RefCell;
 use core::pin::pin;
@@ -14,20 +15,21 @@ use super::Clock;
 use crate::mail::message::attachment::ATTACHMENT_BYTES_MAX;
 use crate::mail::time::Millis;
 
-/// Bytes of each budget beyond its largest share (4 MiB), so that small shares pass a large one.
+/// Each budget exceeds its largest share by this much (4 MiB), so that small shares fit alongside a large one.
 const SPARE_BYTES: usize = 4 * 1024 * 1024;
-/// A share or a place in the line that is not renewed for this long does not count: an invocation that the platform has ended
-/// gives nothing back.
+/// An entry that is not renewed for this long is ignored, because an invocation that the platform has killed releases
+/// nothing.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
 /// How often a share is renewed while its holder works.
 const RENEWAL: Duration = Duration::from_secs(1);
 /// After this long a silent entry is removed. Until then it counts again if its holder was only late.
 const FORGOTTEN_AFTER: Duration = Duration::from_secs(120);
-/// The holder of the places that consumers leave in the line.
+/// The holder id under which queue consumers wait in line. They share it, so that a later invocation can take over the
+/// place.
 const CONSUMERS: u64 = 0;
 
-/// What memory is used for. Each use has a budget of its own, so that text never waits for files. A holder asks for them in this
-/// order, so no two wait for each other.
+/// The uses of memory. Each has its own budget, so that text never waits for files. Holders reserve them in this order,
+/// which prevents deadlocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Budget {
     /// The text of a request without large files.
@@ -39,7 +41,7 @@ pub enum Budget {
 }
 
 impl Budget {
-    /// The largest share. Whoever asks for more gets this.
+    /// The largest share. Larger requests are capped to this.
     pub const fn share_bytes_max(self) -> usize {
         match self {
             Self::Text => 8 * 1024 * 1024,
@@ -53,10 +55,10 @@ impl Budget {
     }
 }
 
-/// Who waits for the memory of a holder.
+/// The kind of invocation that is waiting for a holder's memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Waiter {
-    /// Nobody does.
+    /// No invocation is waiting.
     Nobody,
     /// Another request of the same app.
     SameApp,
@@ -71,7 +73,8 @@ struct Entry {
     app: String,
     budget: Budget,
     bytes: usize,
-    /// An app has one entry in each round, so its many requests do not stand before another app's first.
+    /// The line is sorted by round. An app has one entry in each round, so its many requests cannot delay another app's
+    /// first.
     round: u64,
     /// Since when it waits; `None` once it is granted.
     waits_since: Option<Millis>,
@@ -123,8 +126,10 @@ impl Ledger {
         place
     }
 
-    /// Whether the entry at this place may have its bytes: there is room, and each waiter before it will still find room once
-    /// those before that waiter are done. So a small share passes a large one, and never delays it.
+    /// Whether the entry at `place` can be granted now.
+    ///
+    /// It must fit, and each earlier waiter must still fit once the entries ahead of that waiter are done. A small
+    /// share can thus overtake a large one, but never delays it.
     fn may_have(&self, place: usize, budget: Budget, bytes: usize, now: Millis) -> bool {
         let mut behind = bytes;
         for (at, entry) in self.alive(budget, now).rev() {
@@ -188,8 +193,10 @@ impl Memory {
         }
     }
 
-    /// A share for a consumer's files, if there is room now. A consumer never waits, because other mails wait behind it. Its place
-    /// in the line stays for some seconds, for the consumer that asks for the same files again.
+    /// Reserves memory for a queue consumer's attachments, if enough is free now.
+    ///
+    /// A consumer never waits, since that would delay its other mails. Its place in the line is kept for a few seconds,
+    /// for the retry.
     pub fn share_for_consumer(&self, bytes: usize, now: Millis) -> Option<Holder> {
         let holder = self.holder("");
         let mut ledger = self.0.borrow_mut();
@@ -234,7 +241,8 @@ pub struct Holder {
 }
 
 impl Holder {
-    /// Asks for a share, and returns whether it is granted. If not, the holder has a place in the line, and asks again soon.
+    /// Requests a share, and returns whether it is granted. If not, the holder has a place in the line, and must call
+    /// this again soon.
     pub fn ask(&self, budget: Budget, bytes: usize, now: Millis) -> bool {
         let mut ledger = self.memory.0.borrow_mut();
         let is_granted = ledger.ask(self.id, &self.app, budget, bytes, now).is_some();
@@ -261,7 +269,7 @@ impl Holder {
         }
     }
 
-    /// Who would still wait for this holder's share if all larger shares were given back.
+    /// Returns the kind of waiter that this holder's share blocks, ignoring those that only larger shares block.
     pub fn waiter(&self, budget: Budget, now: Millis) -> Waiter {
         let ledger = self.memory.0.borrow();
         let alive = || ledger.alive(budget, now).map(|(_, entry)| entry);

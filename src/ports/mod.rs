@@ -51,7 +51,7 @@ pub trait BodyParts {
     async fn next(&mut self) -> Result<Option<Vec<u8>>, BrokeOff>;
 }
 
-/// What the platform knows of time zones.
+/// The platform's time zone database.
 pub trait Zones {
     /// How many seconds the clocks of a zone are ahead of UTC at an instant; `None` where there is no such zone. Names
     /// are those of [`crate::mail::time::quiet::is_zone_name`].
@@ -67,7 +67,7 @@ pub struct QueueMessage {
     pub delay_seconds: u32,
 }
 
-/// Why a batch was not taken, or may not have been.
+/// Why sending a batch to the queue failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BrokerError {
     /// The queue refused, or did not respond. It may have taken the batch all the same.
@@ -88,37 +88,37 @@ impl BrokerError {
     }
 }
 
-/// The way into the queue. Only the publisher has one.
+/// The sending side of the queue. Only `pipeline::publish` sends through it.
 pub trait Broker {
-    /// Hands over up to 100 messages, all or none as far as the queue says.
+    /// Sends up to 100 messages in one batch, which the queue accepts or refuses as a whole.
     ///
     /// # Errors
     /// [`BrokerError`]; after an error the messages may still arrive.
     async fn send_batch(&self, messages: Vec<QueueMessage>) -> Result<(), BrokerError>;
 
-    /// The queue's own figures; `None` if it reports none.
+    /// The queue's backlog; `None` if the platform does not report it.
     async fn backlog(&self) -> Option<Backlog> {
         None
     }
 }
 
-/// What waits in the queue, as well as the platform knows.
+/// The platform's estimate of the messages that wait in the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Backlog {
-    /// Messages.
+    /// The number of messages.
     pub messages: i64,
-    /// When the oldest of them came.
+    /// When the oldest message was queued.
     pub oldest_at: Option<Millis>,
 }
 
 /// The severity of a log line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Level {
-    /// The ordinary course of things.
+    /// Normal operation.
     Info,
-    /// Something was lost, late or odd, and the pipeline mends it by itself.
+    /// A failure or delay from which the pipeline recovers by itself.
     Warn,
-    /// Somebody should look.
+    /// A problem that needs an operator's attention.
     Alarm,
 }
 
@@ -141,7 +141,7 @@ impl Field<'_> {
 }
 
 impl Level {
-    /// As it stands in a line of the log.
+    /// The level's name in a log line.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Info => "info",
@@ -151,7 +151,7 @@ impl Level {
     }
 }
 
-/// What every line of the log has. No field may have one of these names: it would be lost.
+/// The members of every log line. A field with one of these names would be overwritten.
 pub const LINE_MEMBERS: [&str; 2] = ["code", "level"];
 
 /// Formats a log line as JSON. The common members are written last, so that no field can overwrite them.
@@ -181,13 +181,13 @@ pub trait Log {
     }
 }
 
-/// The way to the system behind `ALARM_URL`, such as a chat.
+/// Posts alarms to the system behind `ALARM_URL`, such as a chat.
 pub trait AlarmSink {
     /// Posts `body`, which is JSON, in one request that is bounded in time. Returns whether the system accepted it.
     async fn post(&self, url: &str, body: &str) -> bool;
 }
 
-/// The sink of a world that reaches no other system: it accepts every alarm and drops it.
+/// The default sink, which accepts every alarm and drops it.
 struct NoAlarmSink;
 
 impl AlarmSink for NoAlarmSink {
@@ -205,20 +205,20 @@ pub trait Gate {
     /// Whether this visitor may send another form now. Without a rate limiter, everybody may.
     async fn has_room(&self, visitor: &str) -> bool;
 
-    /// Whether the widget's token proves a person; `None` if the service could not be asked.
+    /// Verifies a Turnstile (captcha) token; `None` if the service could not be reached.
     async fn is_person(&self, proof: Proof<'_>) -> Option<bool>;
 }
 
-/// The proof that a person filled in a form.
+/// The arguments for verifying a Turnstile token.
 #[derive(Clone, Copy)]
 pub struct Proof<'a> {
-    /// Where it is checked.
+    /// The verification endpoint.
     pub url: &'a str,
-    /// Our secret there.
+    /// Our Turnstile secret.
     pub secret: &'a str,
-    /// What the page sent.
+    /// The token that the page submitted.
     pub token: &'a str,
-    /// The form user's address, where it is known.
+    /// The visitor's IP address, if known.
     pub visitor: Option<&'a str>,
     /// A UUID of the form, so that a token may be checked again for the same form.
     pub key: &'a str,
@@ -256,7 +256,7 @@ pub trait World {
     /// The protection of forms.
     fn gate(&self) -> &Self::Gate;
 
-    /// What the database offers beside transactions, if it is a Durable Object.
+    /// The additional features of the database, if it is a Durable Object.
     fn database_object(&self) -> Option<&dyn database::DatabaseObject> {
         None
     }
@@ -266,12 +266,12 @@ pub trait World {
         &NoAlarmSink
     }
 
-    /// The way to the app's endpoints for events.
+    /// Posts events to the app's endpoints.
     fn webhook_sender(&self) -> &impl WebhookSender {
         &NoSender
     }
 
-    /// The way to Resend's account, for an app's requests about contacts, domains and the like.
+    /// Forwards an app's requests about contacts, domains and the like to Resend.
     fn proxy(&self) -> &impl Proxy {
         &NoProxy
     }

@@ -1,11 +1,12 @@
-//! The port through which an app's request is passed on to Resend.
+//! The interface for forwarding an app's request to Resend, for the parts of Resend's API that Sealpost does not
+//! implement, such as contacts and domains.
 
 /// A request that is passed on. It has no `Debug`, because it holds a key and personal data.
 #[derive(Clone, Copy)]
 pub struct Passed<'a> {
     /// The method.
     pub method: &'a str,
-    /// The whole address.
+    /// The full URL.
     pub url: &'a str,
     /// Its headers.
     pub headers: &'a [(&'static str, String)],
@@ -24,14 +25,14 @@ pub struct Returned {
     pub body: Vec<u8>,
 }
 
-/// The way to Resend's account.
+/// Forwards requests to Resend.
 pub trait Proxy {
     /// Makes exactly one request, bounded in time and size, and follows no redirect. `None` if no whole response came; the request may
     /// have had its effect all the same.
     async fn pass(&self, request: Passed<'_>) -> Option<Returned>;
 }
 
-/// The proxy of a world that does not reach Resend.
+/// The default proxy, for which every request fails.
 pub(super) struct NoProxy;
 
 impl Proxy for NoProxy {

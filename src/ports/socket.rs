@@ -17,7 +17,7 @@ pub struct Broken;
 
 /// Makes connections.
 pub trait Sockets {
-    /// One of them. Dropping it closes it.
+    /// The type of a connection. Dropping it closes the connection.
     type Socket: Socket;
 
     /// Connects. Neither this nor any method of a socket has a time limit.

@@ -1,38 +1,42 @@
 //! Counts the *subrequests* of an invocation: its requests to the database, the queue, a provider or an app.
 //!
-//! The platform limits their number. An invocation has one counter, from which each step takes what it uses, and a step that can
-//! be left to a later invocation begins only if the counter has what it needs. The constants say what that is. Repetitions by the
-//! database's client are not seen here, so the larger steps keep some for them. The file store has a far wider limit of its own.
+//! Cloudflare limits their number. Each step deducts what it uses from the invocation's counter, and a step that can be
+//! postponed starts only if enough is left. The constants are the costs of those steps. The database client's own
+//! retries are not counted, so larger steps include a reserve for them. The file store has a separate, much higher
+//! limit.
 
 /// One transaction, call or post.
 pub(crate) const REQUEST: usize = 1;
-/// A transaction and its repetition.
+/// A transaction and one retry.
 pub(crate) const REPEATED: usize = 2;
-/// An intake, its two publications, and the start of the webhook.
+/// Recording a request's mails, queueing them up to twice, and starting the webhook.
 pub(crate) const INTAKE: usize = 12;
-/// What a consumer keeps beside its calls: three round trips, their repetitions, and unreadable input.
+/// A queue consumer's overhead beside provider calls: three transactions, their retries, and quarantining unreadable
+/// messages.
 pub(crate) const CONSUMER: usize = 8;
-/// Claim, open, call, settle.
+/// Sending one mail in isolation, because it may have crashed the Worker: three transactions and the provider call.
 pub(crate) const POISON_MESSAGE: usize = 4;
-/// The post of alarms, and the record of its result.
+/// Posting alarms, and recording the result.
 pub(crate) const ALARMS: usize = 2;
-/// A page of the relay with up to a hundred mails: reserve, send, mark.
+/// Queueing up to a hundred due mails in the relay: reserve them, send them to the queue, mark them as queued.
 pub(crate) const PAGE: usize = 3;
-/// An adoption of letters: read, record, send, mark.
+/// Turning rows of the letterbox table into mails: read them, record the mails, queue them, mark them as queued.
 pub(crate) const ADOPTION: usize = 4;
-/// The read and the write that reconcile a day.
+/// The read and the write that reconcile a day's mail counts.
 pub(crate) const RECONCILIATION: usize = 2;
-/// The end of a tick: the queue's backlog, the tick's record, alarms, and a reconciliation or else the operator log.
+/// The end of a relay run (a tick): read the queue's backlog, record the tick, post alarms, and reconcile a day or
+/// update the operator log.
 pub(crate) const TICK_END: usize = REQUEST + REPEATED + ALARMS + RECONCILIATION;
 /// The health checks of a tick: two transactions, and three calls for each of two providers.
 pub(crate) const HEALTH_CHECKS: usize = 8;
-/// A sweep of the file store: read the position, ask which objects no row names.
+/// Cleaning up the file store: read the saved position, and query which objects are unreferenced.
 pub(crate) const FILE_SWEEP: usize = 2;
-/// A look-up beside its calls: which mails are due, begin, finish, and one repetition.
+/// The overhead of looking up an unknown mail at the provider: three transactions and one retry.
 pub(crate) const LOOK_UP: usize = 4;
-/// An event of a provider: match, record, park.
+/// Handling a provider event: find its mail, record it, and quarantine it if that fails.
 pub(crate) const EVENT: usize = 3;
-/// The end of a run of the webhook: a settle, the start of the next run, and a settle of the posts that were open.
+/// The end of a webhook run: store the results, start the next run, and store the results of the posts that were still
+/// open.
 pub(crate) const WEBHOOK_END: usize = REPEATED + REQUEST + REPEATED;
 
 /// The counter of one invocation.
@@ -46,7 +50,7 @@ impl Subrequests {
         self.left >= needed
     }
 
-    /// How many there are beyond those `kept` for something else.
+    /// How many are left after reserving `kept` for other work.
     pub(crate) const fn beyond(&self, kept: usize) -> usize {
         self.left.saturating_sub(kept)
     }
@@ -55,7 +59,7 @@ impl Subrequests {
         self.left = self.beyond(used);
     }
 
-    /// Takes them if all are there, and returns whether they were.
+    /// Deducts `needed` if that many are left, and returns whether it did.
     pub(crate) const fn try_take(&mut self, needed: usize) -> bool {
         let has = self.has(needed);
         if has {
@@ -64,7 +68,7 @@ impl Subrequests {
         has
     }
 
-    /// Gives back what was taken in advance.
+    /// Returns subrequests that were reserved but not used.
     pub(crate) const fn give_back(&mut self, unused: usize) {
         self.left = self.left.saturating_add(unused);
     }

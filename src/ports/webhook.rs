@@ -1,11 +1,11 @@
-//! The port to the app's endpoint for events.
+//! The interface for delivering an event to an app, by HTTP or through a service binding.
 
 use core::time::Duration;
 
 /// One post of an event.
 #[derive(Clone, Copy)]
 pub struct Post<'a> {
-    /// Where it goes.
+    /// The endpoint's URL.
     pub url: &'a str,
     /// The service binding that carries it instead of the internet.
     pub binding: Option<&'a str>,
@@ -24,13 +24,13 @@ pub struct Post<'a> {
 /// Why an event was not delivered. Its text is the code that operators see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PostError {
-    /// The endpoint did not answer in time.
+    /// The endpoint did not respond in time.
     #[error("timed_out")]
     TimedOut,
     /// There was no connection, or it broke.
     #[error("unreachable")]
     Unreachable,
-    /// The endpoint answered with this status, which is no success.
+    /// The endpoint responded with this status, which is not 2xx.
     #[error("http_{0}")]
     Status(u16),
     /// The binding leads to no method `onEvent`.
@@ -47,7 +47,7 @@ pub enum PostError {
     TypeUnknown,
 }
 
-/// The way to the app.
+/// Posts events to an app.
 pub trait WebhookSender {
     /// Makes exactly one request, follows no redirect, and returns the status of the response. Dropping the future ends the request.
     ///
@@ -56,7 +56,7 @@ pub trait WebhookSender {
     async fn post(&self, post: Post<'_>) -> Result<u16, PostError>;
 }
 
-/// The sender of a world that reaches no app.
+/// The default sender, for which every post fails.
 pub(super) struct NoSender;
 
 impl WebhookSender for NoSender {

@@ -1,5 +1,5 @@
-//! Finds duplicates within one request: intents with the same idempotency key, which may differ in fingerprint or
-//! secret.
+//! Finds duplicates among the intents (requested mails) of one API request. Two intents with the same idempotency key
+//! may still differ in their fingerprint (a hash of the content) or their secret (one-time codes and links).
 
 use az::SaturatingAs;
 
@@ -28,8 +28,8 @@ pub(crate) fn first_with_same_key<'a>(new: &'a [NewIntent], intent: &'a NewInten
         .unwrap_or(intent)
 }
 
-/// The request's distinct intents, each with the number of its exact copies. Of several that share a key, the first is
-/// recorded, and the others are answered with its result.
+/// The request's distinct intents, each with the number of its exact copies. Of several that share a key, only the
+/// first is recorded. The others are marked `again`, and get its result.
 pub(crate) fn distinct_intents(new: &[NewIntent], first_of: &[usize]) -> Vec<NewIntent> {
     let stated = |position: usize| first_of.iter().filter(|first| **first == position).count();
     new.iter()

@@ -1,4 +1,6 @@
-//! What the intent parser asks of this version's families, their templates and providers, and of the caller's rules.
+//! Validates a requested mail (an intent) against this deployment: its families (kinds of mail), their templates and
+//! providers, and the calling app's rules. The parser in `mail::intent` has no access to the settings, and uses this
+//! module through `FamilyLookup`.
 
 use crate::config::Config;
 use crate::mail::codes::FieldCode;
@@ -14,7 +16,7 @@ use crate::provider::outline::Outline;
 use crate::render::template::{fill, prints_secret};
 use crate::render::{Context, RenderError};
 
-/// Answers the intent parser's questions about this version's families.
+/// The configured families, as the calling app may use them.
 pub(crate) struct Families<'a, Z> {
     shapes: Vec<FamilyShape>,
     config: &'a Config,
@@ -45,7 +47,7 @@ impl<'a, Z> Families<'a, Z> {
         }
     }
 
-    /// The same for intents whose files must stay in the database.
+    /// Applies the attachment limits of a deployment without a file store.
     pub(crate) fn without_file_store(self) -> Self {
         Self {
             has_file_store: false,
@@ -106,6 +108,8 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         let (Body::Data(data), None) = (&content.body, &not_carried) else {
             return not_carried;
         };
+        // Render the template once, so that missing or invalid data is reported to the caller before the mail is
+        // recorded.
         let context = Context::of(content, declared, &self.config.sender.company);
         let invalid_data = fill(declared?.template?, &content.template_data(data), &context).err()?;
         let fault = fault_of(invalid_data.error)?;
@@ -132,8 +136,8 @@ const SUBJECT_INVALID: Fault = Fault::new(
 );
 const CONTENT_TOO_LARGE: Fault = Fault::new(FieldCode::ContentTooLarge, "Send content of at most 256 KiB.");
 
-/// The fault that the caller is told. `None` if the caller cannot mend it; the mail then waits for another version of
-/// the program.
+/// The error to report to the caller. `None` if the caller cannot fix it; the mail is then recorded, and waits for a
+/// corrected deployment.
 const fn fault_of(error: RenderError) -> Option<Fault> {
     match error {
         RenderError::DataIncomplete => Some(DATA_INCOMPLETE),

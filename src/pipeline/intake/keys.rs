@@ -1,4 +1,9 @@
-//! Hashes an intent in each key space that its app has had, so that a repetition is recognised whatever was deployed in between.
+//! Computes the hashes by which a repeated request for a mail (an intent) is recognised.
+//!
+//! An intent's key is stored only as a keyed hash, within a namespace (a *key space*) such as `receipt` or
+//! `shop/receipt`. Between a request and its repeat, the secret may be rotated, or the app's name or rules may change
+//! its key space (`config/owners.rs`). The key is therefore hashed with every accepted secret, in every space that the
+//! app may have used.
 
 use std::sync::Arc;
 
@@ -11,9 +16,13 @@ use crate::mail::proof::keys::{Secret, business_keys, facts_for, fingerprint, se
 
 /// The hashes by which an intent finds earlier mails, and by which later intents find its mail.
 pub(crate) struct Hashes {
+    /// Hashes of the key and revision. Those marked `is_sought` are only looked up, and the others are also stored.
     pub(crate) keys: Vec<NewKey>,
+    /// Hashes of the key without its revision, by which revisions of a mail share their one-time codes and links.
     pub(crate) facts: Vec<String>,
+    /// The hash of the intent's `id`, by which waiting mails are collapsed into one.
     pub(crate) send_id: Option<String>,
+    /// The corresponding hashes in the app's earlier key spaces.
     pub(crate) former: Former,
 }
 
@@ -24,7 +33,7 @@ impl Hashes {
             Some(_) => owners.emails_key_spaces(),
             None => owners.key_spaces(&intent.family),
         };
-        // A request without a key is never looked for.
+        // A request to `/emails` without an idempotency key can never be matched, so it needs no further hashes.
         if intent.emails_request.as_ref().is_some_and(String::is_empty) {
             spaces.stored.clear();
         }
@@ -32,6 +41,8 @@ impl Hashes {
         let mut hashes = Self::of_key(config, owners, &spaces, identity, revision, &|secret| {
             fingerprint(secret, intent)
         });
+        // If the family no longer declares these key fields, the order in which they were hashed is unknown. Look up
+        // every order.
         let is_declared = |fields: &[(String, _)]| {
             family.is_some_and(|family| fields.iter().map(|(name, _)| name).eq(family.key_fields))
         };
@@ -67,7 +78,7 @@ impl Hashes {
         hashes
     }
 
-    /// The hashes of a key alone.
+    /// Computes only the hashes of the key and revision, leaving `facts` and `send_id` empty.
     pub(crate) fn of_key(
         config: &Config,
         owners: &Arc<Owners>,

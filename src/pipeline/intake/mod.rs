@@ -1,13 +1,17 @@
-//! The intake: records the mails that a producer asks for. Each mail of a request is called an intent.
+//! The intake: validates an app's request and records its mails.
+//!
+//! Each requested mail is an *intent*. Its *key*, such as an order's id, identifies repeats, and its *fingerprint* is a
+//! hash of its recipients, content and sending window. A known key with the same fingerprint is a duplicate, and
+//! returns the existing mail. A known key with another fingerprint is a conflict, and the request is refused.
 //!
 //! Its IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. *Ask* which intents are recorded already (one read), only if today's settings refuse some. It leaves nothing.
-//!    Then *write* large files to the file store, if there are any. After a crash the relay sweeps them.
-//! 1. *Record* (one transaction): mails, keys, letters, attachments, first events, and the reservation for publishing.
-//!    After a crash the producer repeats the request and gets the same ids, and the relay publishes when the
-//!    reservation runs out.
-//! 2. *Answer* 202. It never depends on the queue.
+//! 0. If the current settings refuse some intents, *read* whether those are duplicates. Then *write* any large
+//!    attachments to the file store. After a crash the relay deletes them.
+//! 1. *Record* (one transaction): mails, keys, content, attachments, first events, and the reservation for publishing.
+//!    After a crash the app repeats the request and gets the same ids, and the relay publishes when the reservation
+//!    expires.
+//! 2. *Respond* with 202, whether or not the queue is available.
 //! 3. *Publish*, after the response (see [`crate::pipeline::publish`]).
 
 mod duplicates;
@@ -42,7 +46,7 @@ use crate::pipeline::inline_send::{inline_send, is_urgent, leave_to_queue, offer
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// What the producer is told about one intent.
+/// The result for one intent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct AcceptedIntent {
@@ -89,7 +93,8 @@ pub struct Accepted {
 pub enum IntakeError {
     /// The request is refused, and nothing was recorded.
     Request(#[from] Problem),
-    /// The database failed. Only after `Ambiguous` the mails may be recorded, and repeating the request finds out.
+    /// The database failed. After `Ambiguous` the mails may have been recorded, and repeating the request reveals
+    /// whether they were.
     Database(#[from] DatabaseError),
 }
 
@@ -158,8 +163,10 @@ pub(crate) async fn record_parsed<W: World>(
     Ok(accepted)
 }
 
-/// For each intent, the refusal that holds. One that was recorded before has none, whatever today's settings say of it: the
-/// producer must not think that the mail is lost. But a token learns nothing of other apps' mails that its rules forbid.
+/// Returns for each intent the error, if any, with which the current settings refuse it.
+///
+/// A duplicate of a recorded mail is not refused, or the app would assume that the mail was lost. The exception is
+/// `NotAllowed` for another app's mail, whose existence must not be revealed.
 pub(crate) async fn refusals<'a, W: World>(
     world: &W,
     intents: &'a [Intent],
@@ -176,7 +183,7 @@ pub(crate) async fn refusals<'a, W: World>(
     Ok(refusals)
 }
 
-/// Refuses the request if one of its [`refusals`] holds.
+/// Fails the whole request if [`refusals`] returns an error for any intent.
 pub(crate) async fn refuse_unless_known<W: World>(
     world: &W,
     intents: &[Intent],
@@ -205,7 +212,7 @@ fn refuse_two_fingerprints(new: &[NewIntent]) -> Result<(), Problem> {
 async fn explain_conflict<W: World>(world: &W, unique: &[NewIntent], all: &[NewIntent]) -> IntakeError {
     match conflicting_positions(world.database(), unique).await {
         Ok(positions) => {
-            // Errors are found by key, so that a key that stands in the request twice is reported at both positions.
+            // Errors are matched by key, so that a key that occurs twice in the request is reported at both positions.
             let facts: Vec<&str> = positions
                 .iter()
                 .filter_map(|position| unique.get(*position))

@@ -1,4 +1,5 @@
-//! Tells the app, in the response to its request, whether a mail waits or will not go out.
+//! Computes `waitsFor` and `stoppedBy` for the API's response, which show the app that a recorded mail is delayed or
+//! will not be sent.
 
 use crate::config::Config;
 use crate::db::intake::record::{NewIntent, RecordedIntent};
@@ -10,7 +11,7 @@ use crate::mail::next_step::{NextStep, next_step};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 
-/// The word for a mail whose time has not come, which has no stored cause.
+/// The reason given for a mail that is scheduled for later. No stored cause exists for that.
 const SCHEDULED: &str = "scheduled";
 
 /// What keeps a mail from going out now, with its cause.
@@ -19,8 +20,11 @@ pub(super) enum Obstacle<'a> {
     Stopped(&'a str),
 }
 
-/// A stored state speaks for itself. For a mail that no consumer has decided yet, it asks what the consumer will ask.
-/// Only a stored end counts as stopped: until then a suppression may be lifted, and the mail would go out.
+/// Returns why a mail does not go out now, if there is a reason.
+///
+/// For a mail that the queue consumer has not handled yet, this predicts the consumer's decision with `next_step`. A
+/// predicted suppression is reported as a wait, since it may be lifted in time. Only a stored final state counts as
+/// stopped.
 pub(super) fn obstacle<'a>(
     (intent, new): (&Intent, &NewIntent),
     row: &'a RecordedIntent,
@@ -44,7 +48,7 @@ pub(super) fn obstacle<'a>(
         bulk: new.bulk,
         ..Mail::default()
     };
-    // The recipients are judged only if the consumer gets the mail at once.
+    // Recipients are checked only if the mail is queued and due now.
     let is_next = new.publish_count > 0 && row.not_before <= Some(now.get());
     if is_next {
         mail.recipient_hash.clone_from(&new.recipient_hash);

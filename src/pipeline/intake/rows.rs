@@ -1,4 +1,5 @@
-//! Turns intents into the rows that are inserted if their keys are new.
+//! Turns validated intents (an app's requests for mails) into the rows to insert, with their ids, hashes, sending times
+//! and initial states. It writes nothing, and the database later skips the duplicates.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -26,7 +27,8 @@ use crate::pipeline::quiet_hours::QuietHours;
 use crate::pipeline::view::MailView;
 use crate::ports::{World, Zones};
 
-/// Bytes that the secret of an earlier revision may add to a letter: names, texts and the marks around them.
+/// The most bytes by which content can grow when it inherits an earlier revision's codes and links, with their names
+/// and JSON punctuation.
 const SECRET_ROOM_BYTES: usize = SECRETS_MAX * (SECRET_BYTES_MAX + SECRET_NAME_BYTES_MAX + 8);
 /// The priority of a row without a family: the column's own default.
 const PRIORITY_DEFAULT: u8 = 5;
@@ -36,7 +38,8 @@ pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Inten
     rows_of(world, config, intents, &[], now, LargeFiles::ToStore)
 }
 
-/// The same, but all files stay in the database, and the default deadline of each intent counts from its time in `asked_at`.
+/// Like `new_intents`, but all files stay in the database, and each intent's default deadline counts from its time in
+/// `asked_at`.
 pub(crate) fn new_intents_without_store<W: World>(
     world: &W,
     config: &Config,
@@ -49,7 +52,7 @@ pub(crate) fn new_intents_without_store<W: World>(
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum LargeFiles {
-    /// If there is one.
+    /// Large files go to the file store, if one is configured.
     ToStore,
     InDatabase,
 }
@@ -85,7 +88,8 @@ fn rows_of<W: World>(
         );
         let hashes = Hashes::of_intent(config, &owners, intent);
         let mut row = new_intent(config, intent, hashes, times, id, attachments, now);
-        // The provider's batch call takes no files, and bulk mails wait for the relay.
+        // Mails of one `/emails/batch` request may share a provider call, unless they have attachments (which batch
+        // calls do not support) or are bulk (which the relay schedules).
         let may_share = !row.bulk && row.attachments.is_empty() && config.providers.takes_batches_of(&row.family);
         if row.via_emails && intents.len() > 1 && may_share {
             row.batch_of = Some(new.first().unwrap_or(&row).id.clone());
@@ -128,8 +132,8 @@ pub(crate) fn hashed(config: &Config, recipients: &Recipients) -> Vec<Recipient>
     hashed.collect()
 }
 
-/// Marks the rows as bulk mails, whatever their family. The relay then admits them as the pace allows, so that current
-/// mails do not wait behind a backlog.
+/// Marks the rows as bulk mails, whatever their family. The relay then queues them gradually, so that current mails do
+/// not wait behind a backlog.
 pub(crate) fn mark_as_bulk(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewIntent> {
     for row in new.iter_mut().filter(|row| row.status == Status::Pending) {
         row.bulk = true;
@@ -205,7 +209,7 @@ fn new_intent(
     let app = config.caller.as_ref().map(|app| app.name.clone());
     let via_emails = intent.emails_request.is_some();
     let minted = hashes.minted();
-    // When the relay takes over from the intake.
+    // If this request fails to queue the mail, the relay (the job that runs every minute) does so from this time on.
     let grace = now.plus(config.timing.pending_grace);
     let family = config.policy.family(&intent.family);
     let (status, cause) = match family.map(|family| family.mode) {
@@ -214,8 +218,8 @@ fn new_intent(
         Some(Mode::Hold) => (Status::Pending, Cause::Held),
         Some(Mode::Live) | None => (Status::Pending, Cause::Recorded),
     };
-    // A mail that is due within a tick is published at once, with a delay in the queue. The relay publishes later mails
-    // when they are due, and all bulk mails as the pace allows.
+    // A mail that is due before the relay's next run is queued at once, with a delay. The relay queues later mails when
+    // they are due, and bulk mails as the rate limit allows.
     let bulk = family.is_some_and(|family| family.bulk);
     let publishes_now = status == Status::Pending
         && cause == Cause::Recorded
@@ -290,8 +294,8 @@ fn new_intent(
         former: hashes.former,
         priority: family.map_or(PRIORITY_DEFAULT, |family| family.priority),
         bulk,
-        // The provider's key follows from the intent's key, so the provider recognises even a mail that was lost and
-        // recorded again. A key of Resend's API may be used again after a day, so there it follows from the id.
+        // The provider's key is derived from the intent's key, so the provider recognises even a mail that was lost and
+        // recorded again. Keys of `/emails` may be reused after a day, so there it is derived from the mail's id.
         idempotency_key: format!("sealpost-{}-0", if via_emails { &id } else { &minted.key }),
         id,
         status,

@@ -1,14 +1,15 @@
-//! Look-ups: asks the provider about `unknown` mails.
+//! Look-ups: searches the provider's records for `unknown` mails, whose calls ended without a clear result. The relay
+//! (the job that runs every minute) or an operator starts them.
 //!
 //! A look-up may prove that a mail went out, and never that it did not. The IO steps, and what a crash right after each
 //! leaves behind:
 //!
-//! 1. *Begin* (one transaction): read the mails with their attempts and frozen requests, take slots of the pace, and
-//!    postpone the mails. After a crash the slots are wasted, and the mails are due again ten minutes later.
-//! 2. *Call* the provider, one read after the other, at the slots. After a crash it is as after 1.
+//! 1. *Begin* (one transaction): read the mails with their attempts and stored requests, reserve rate-limit slots for
+//!    the calls, and postpone the mails' next look-up. After a crash the slots are wasted, and the look-up is repeated
+//!    ten minutes later.
+//! 2. *Call* the provider, one read in each slot. A crash has the same effect as after step 1.
 //! 3. *Finish* (one transaction): a mail that was found becomes `sent`, the others get the time of their next look-up,
-//!    and unused slots are given back. After a crash before this it is as after 1. If its response is lost, the mail's
-//!    row shows the result.
+//!    and unused slots are returned. If the database's response is lost, the mail's row still shows the result.
 
 mod search;
 
@@ -37,14 +38,14 @@ const RETRY_WAIT_CAP: Duration = Duration::from_secs(86_400);
 /// The last millisecond of the year 9999: the due time of a mail whose look-ups are used up.
 const NEVER_MS: i64 = 253_402_300_799_999;
 
-/// Who asks for a look-up, and its limits.
+/// The initiator and the limits of a look-up.
 #[derive(Clone, Copy, Debug)]
 pub struct LookUpRequest<'a> {
     /// The operator who asks; `None` for the relay.
     pub attribution: Option<&'a Attribution<'a>>,
-    /// Calls for one row at most; [`CALLS_MAX`] is always enough.
+    /// The most calls for one mail; [`CALLS_MAX`] is always enough.
     pub calls_max: u32,
-    /// No call begins that could not be over by then.
+    /// The deadline. A call starts only if its timeout ends by then.
     pub ends_at: Millis,
 }
 
@@ -53,17 +54,17 @@ pub struct LookUpRequest<'a> {
 pub enum LookUpResult {
     /// The provider has the mail: the row is `sent`.
     Sent,
-    /// It is not among the mails of the time in question. That proves nothing.
+    /// The provider lists no such mail around the time of its attempts. That does not prove that it was not sent.
     NotFound,
-    /// Not all that should have been looked at could be.
+    /// Some of the relevant records could not be checked.
     NotConclusive,
-    /// The mail is there, and another row has its message id.
+    /// The provider has the mail, but its message id is already stored for another mail.
     MessageIdConflict,
-    /// The key may not read.
+    /// The API key lacks permission to read mails.
     RestrictedKey,
-    /// This provider cannot be asked about a mail.
+    /// This provider has no API for look-ups.
     NotOffered,
-    /// The provider did not respond, or the pace had no slot.
+    /// The provider did not respond, or the rate limit allowed no call.
     NotNow,
 }
 
@@ -81,7 +82,7 @@ impl LookUpResult {
         }
     }
 
-    /// What a person is told.
+    /// The explanation for operators.
     pub const fn why(self) -> &'static str {
         match self {
             Self::Sent => "The provider has this mail: its tags or its Message-ID name the intent.",
@@ -104,9 +105,9 @@ impl LookUpResult {
 /// The result for one mail, and how much was read for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LookUpReport {
-    /// The row.
+    /// The mail's id.
     pub id: String,
-    /// What it came to.
+    /// The result.
     pub conclusion: LookUpResult,
     /// The provider's id of the mail, where it is known now.
     pub message_id: Option<String>,
@@ -119,7 +120,7 @@ pub struct LookUpReport {
 /// Looks up those of these mails that are still `unknown` and unresolved. For the relay, they must also still be due.
 ///
 /// # Errors
-/// [`DatabaseError`]. After `Ambiguous`, proof may have been written; the rows say so.
+/// [`DatabaseError`]. After `Ambiguous`, mails may have been marked `sent` all the same.
 pub async fn look_up<W: World>(
     world: &W,
     config: &Config,
@@ -157,7 +158,7 @@ pub async fn look_up<W: World>(
     let first = plan.mails.first().and_then(|unknown| unknown.provider.as_deref());
     let unused = UnusedSlots {
         provider: first.unwrap_or_default(),
-        // If no slots were taken, this matches no bucket, so nothing is given back.
+        // If no slots were reserved, `i64::MIN` matches no stored value, so nothing is returned.
         taken_until: if plan.has_slots {
             slots(search.calls_max())
         } else {
@@ -229,8 +230,10 @@ impl SearchResult {
         }
     }
 
-    /// What is written for the mail. A look-up does not count towards [`LOOK_UPS_MAX`] if the account or our pace cut
-    /// it short, if it made no call, or if an operator asked for it.
+    /// Builds the update for the mail's row.
+    ///
+    /// A look-up does not count towards [`LOOK_UPS_MAX`] if a missing permission or a rate limit cut it short, if it
+    /// made no call, or if an operator started it.
     fn finding(&self, unknown: &UnknownMail, request: &LookUpRequest<'_>, now: Millis) -> Finding {
         let asked_nobody = self.calls == 0;
         let (message_id, ended, wait) = match &self.end {

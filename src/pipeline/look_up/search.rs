@@ -1,4 +1,8 @@
-//! The calls of a look-up: which of the provider's records are read, in which order, and when the search ends.
+//! Searches the provider's sent mails for one of ours whose outcome is unknown (a *look-up*).
+//!
+//! It first checks any message ids stored for the mail. Then it pages backwards through the provider's list, and
+//! fetches each *candidate* with a matching time, recipient and subject. Calls are spaced out to fit the rate-limit
+//! *slots* that were reserved for them.
 
 use core::time::Duration;
 
@@ -24,15 +28,15 @@ const KNOWN_IDS_MAX: usize = 3;
 /// Why a search stopped before it had a result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum SearchStop {
-    /// The key may not read.
+    /// The API key lacks permission to read mails.
     Restricted,
-    /// The provider has no way to be asked.
+    /// The provider has no API for look-ups.
     NotOffered,
-    /// Too many requests.
+    /// The provider responded with a rate limit, and requests this wait.
     Throttled(Duration),
     /// The provider did not respond, or not in a way that can be read.
     NoResponse,
-    /// The pace had no slot in time.
+    /// Our own rate limit had no free slot in time.
     NoSlot,
     /// The calls or the time of this look-up are used up.
     UsedUp,
@@ -43,7 +47,7 @@ pub(super) enum SearchStop {
 pub(super) enum SearchEnd {
     Found(String),
     NotFound,
-    /// Some records could not be read, so "not found" would say too much.
+    /// The mail was not found, but some records could not be checked.
     Incomplete,
     Stopped(SearchStop),
 }
@@ -193,6 +197,7 @@ impl<'a, W: World> Search<'a, W> {
         // If the provider does not know the cursor, or has nothing after it, the search starts from the newest mail.
         let mut cursor = unknown.cursor.as_deref().filter(|id| is_message_id(id));
         let mut after = cursor.map(str::to_owned);
+        // True if the search has covered the list back to the mail's first attempt, or to its end.
         let reached = loop {
             if searched.pages >= PAGES_MAX || self.calls_left() < PAGE_CALLS_MIN {
                 break false;
@@ -239,7 +244,7 @@ impl<'a, W: World> Search<'a, W> {
         })
     }
 
-    /// Reads a record in full. Its tags, or without tags its Message-ID, say whether it is our mail.
+    /// Fetches a full record, and identifies it by its tags or, without tags, by its Message-ID.
     async fn check_candidate(
         &mut self,
         unknown: &UnknownMail,
@@ -249,7 +254,7 @@ impl<'a, W: World> Search<'a, W> {
         searched.candidates = searched.candidates.saturating_add(1);
         match self.mail(id).await {
             Ok(Some(mail)) => Ok(mail.is_of(&unknown.id, &self.config.sender.environment)),
-            // Too large, or no mail at all: the next one may still be ours.
+            // The record is missing or unreadable. Continue, since the next candidate may be our mail.
             Ok(None) | Err(SearchStop::NoResponse) => Ok(IsOurs::CannotSay),
             Err(stop) => Err(stop),
         }
@@ -273,7 +278,7 @@ impl<'a, W: World> Search<'a, W> {
         }
     }
 
-    /// One page; `None` where the provider knows no such place in its list.
+    /// Fetches one page; `None` if the provider does not recognise the cursor.
     async fn page(&mut self, after: Option<&str>) -> Result<Option<Page>, SearchStop> {
         let provider = self.provider;
         let read = |response: &CallResult, now| provider.page(response, now);

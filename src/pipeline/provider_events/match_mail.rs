@@ -1,4 +1,5 @@
-//! Finds the mail of an event that has only the provider's message id, when the response that carried this id was lost.
+//! Finds the mail that a provider event belongs to, when the event has only the provider's message id and we never
+//! received that id because the call's response was lost. Such a mail is *ambiguous*: it may or may not have been sent.
 //!
 //! The event is matched by recipient and subject, if exactly one ambiguous mail has both and no running call may be
 //! about to bring the id. The only possible mismatch is a mail that another program sends from the same domain, with
@@ -18,14 +19,16 @@ const LATE_MAX: Duration = Duration::from_secs(7 * 86_400);
 pub(super) enum MailMatch {
     /// The mail with this id.
     Found(String),
-    /// A call for a matching mail is running, and its response will tell.
+    /// A matching mail is still being sent, and the call's response may supply its message id.
     CallRunning,
     /// No mail matches for certain.
     Undecidable,
 }
 
-/// Compares an event that happened `at` with the ambiguous mails to its recipient. A mail that an operator has declared
-/// not sent has no subject any more, so it could be meant too, and prevents a match.
+/// Compares an event that happened `at` with the ambiguous mails to its recipient.
+///
+/// A mail that an operator has declared not sent has lost its subject. The event could concern that mail too, so it
+/// prevents a match.
 pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Millis, skew: Duration) -> MailMatch {
     if let Some(known) = candidates.iter().find(|candidate| candidate.has_the_id) {
         return MailMatch::Found(known.id.clone());

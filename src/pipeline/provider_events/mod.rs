@@ -1,17 +1,17 @@
-//! Records the provider's events about mails, which are called receipts. Acceptance does not mean delivery, and the
-//! lack of an event does not mean failure.
+//! Records the events that a provider reports after accepting a mail, such as a delivery, bounce or complaint. An event
+//! can also prove that an *ambiguous* mail, whose call had no clear result, was sent. A missing event proves nothing.
 //!
 //! The IO steps, and what a crash right after each leaves behind:
 //!
 //! 0. *Match* (one read), only if an event carries no id of ours: read the ambiguous mails to its recipient.
-//! 1. *Record* (one transaction): the event, the acceptance that it proves, the delivery state and the suppression.
-//!    After a crash the provider sends the event again, and it is known. An event that cannot be understood is *parked*
-//!    under its hash instead, with the same result after a crash.
-//! 2. *Answer*. Only a failure of the database, or of forwarding, makes the provider send the event again. Repeating
-//!    mends nothing else, and providers switch off an endpoint that keeps failing.
+//! 1. *Record* (one transaction): the event, the acceptance that it proves, the delivery state and any suppression. An
+//!    unreadable event is *quarantined* instead. After a crash the provider resends the event, and it is recognised as
+//!    a duplicate.
+//! 2. *Respond*. We request a retry only if the database or the forwarding to the app failed. Retries fix nothing else,
+//!    and providers disable an endpoint that keeps failing.
 //!
-//! An event that belongs to no mail yet is stored and waits. The settle that writes its message id attaches it in the
-//! same transaction, and the relay does so if the id came another way.
+//! An event can arrive before its mail's message id is stored. It is then kept unmatched, and the consumer attaches it
+//! in the transaction that stores the id. If the id arrives another way, the relay attaches it.
 
 mod match_mail;
 mod queue;
@@ -52,7 +52,7 @@ pub enum EventOutcome {
     Skipped,
     /// It may be about a mail whose call is still running, so it should be sent again later.
     TooEarly,
-    /// It cannot be understood, for this reason, and is parked for an operator.
+    /// It is unreadable for this reason, and belongs in the quarantine.
     Unreadable(&'static str),
 }
 
@@ -62,7 +62,7 @@ impl EventOutcome {
         matches!(self, Self::Unmatched | Self::StillUnmatched | Self::Skipped)
     }
 
-    /// The stable code, for answers.
+    /// The stable code in the HTTP response: `heard` means recorded, and `parked` means quarantined.
     pub const fn code(self) -> &'static str {
         match self {
             Self::Recorded => "heard",
@@ -75,7 +75,7 @@ impl EventOutcome {
     }
 }
 
-/// Records an event whose sender is verified, or parks it.
+/// Records an event whose signature is verified, or quarantines it if it is unreadable.
 ///
 /// # Errors
 /// [`DatabaseError`]: the provider has to send it again.
@@ -93,7 +93,7 @@ pub async fn receive<W: World>(
     Ok(reception)
 }
 
-/// Parses and records an event. It does not park: [`EventOutcome::Unreadable`] tells the caller to.
+/// Parses and records an event. On [`EventOutcome::Unreadable`], the caller must quarantine it.
 ///
 /// # Errors
 /// [`DatabaseError`]; nothing was written, unless it is `Ambiguous`.
@@ -113,7 +113,8 @@ pub async fn record_event<W: World>(
     let Named::Each(addresses) = &provider_event.named else {
         return record(world, config, provider, provider_event, (event_id, body)).await;
     };
-    // After a crash in between, the event comes again, and those who were recorded are known.
+    // Record one event for each recipient. After a crash midway the provider resends it, and the recorded ones are
+    // duplicates.
     let mut outcome = EventOutcome::Skipped;
     for (place, address) in addresses.iter().enumerate() {
         let of_one = DeliveryEvent {
@@ -145,7 +146,8 @@ async fn record<W: World>(
         Named::One(address) => Some(recipient_hash(&config.recipient_secret, address)),
         Named::Each(_) | Named::Several | Named::Nobody => None,
     };
-    // A complaint can come so late that its mail is deleted, and must not prove a newer one with the same subject.
+    // A complaint can arrive after its mail was deleted. Matching it by subject could then wrongly mark a newer mail as
+    // sent.
     let may_be_deleted = config.timing.delete_after.is_some() && provider_event.event_type == EventKind::Complained;
     if let (Some(subject), Some(hash), false) = (&provider_event.subject, &hash, may_be_deleted) {
         let candidates = ambiguous_mails(world.database(), provider, hash, &provider_event.message_id, |mail| {

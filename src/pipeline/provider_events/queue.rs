@@ -46,7 +46,7 @@ async fn record_message<W: World>(
     message: &ReceivedMessage,
 ) -> AckOrRetry {
     let text = message.body.as_deref().unwrap_or_default();
-    // Events are objects, which the platform hands over as such.
+    // Events arrive as objects, which the Worker has serialised to JSON and prefixed with this mark.
     let body = text.strip_prefix(NOT_TEXT_MARK).unwrap_or(text).as_bytes();
     let id: String = hex::encode(Sha256::digest(body));
     let recorded = match record_event(world, config, provider, &id, body).await {

@@ -1,5 +1,6 @@
-//! Steps 5 and 6 of the relay: look-ups, pruning and deletion, with the time and subrequests that a tick has left. No
-//! mail waits for them.
+//! The housekeeping at the end of each relay run (a *tick*), with whatever time and subrequests are left after queueing
+//! mails. It looks up `unknown` mails at the provider, *prunes* the content of mails past their retention, and
+//! *deletes* old mails entirely.
 
 use core::time::Duration;
 
@@ -15,22 +16,28 @@ use crate::ports::database::{DatabaseError, SpaceReport};
 use crate::ports::subrequests::{LOOK_UP, REQUEST, Subrequests};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// The most calls of a tick's look-up. Each minute it takes that many slots from sending, a tenth of them at one call a
-/// second. Five pages and one candidate fit; an operator's look-up can go further.
+/// The most provider calls of a tick's look-up: enough for five list pages and one mail.
+///
+/// They share the rate limit with sending, and use a tenth of it at one call a second. An operator's look-up may make
+/// more.
 const LOOK_UP_CALLS_MAX: usize = 6;
-/// With fewer calls than a page and a mail, a look-up can find nothing.
+/// A look-up needs at least one call to list mails and one to fetch a match.
 const LOOK_UP_CALLS_MIN: usize = 2;
-/// The mails that a tick should be able to prune. Its transactions are no longer than its subrequests make necessary for that.
+/// How many mails a tick should be able to prune. They are divided by the subrequest budget, to keep each transaction
+/// short.
 const TICK_MAILS: i64 = 25_000;
-/// After each transaction, other writers have the database this many times as long. Otherwise each step of a sign-in code
-/// would wait for another portion.
+/// After each transaction the clean-up sleeps this many times as long as the transaction took. Otherwise every write
+/// for an urgent mail would wait behind a clean-up transaction.
 const REST_FACTOR: u32 = 2;
-/// The shortest `RETENTION_MS`. Most events about a mail come within it, and need its letter.
+/// How long content is kept when space is short. It equals the minimum `RETENTION_MS`: most events arrive within this
+/// time, and need the content.
 const EARLY_AGE: Duration = Duration::from_secs(3_600);
-/// Beyond this share of its limit, the object is about to refuse ordinary mails, which is worse.
+/// Above this share of its size limit, the Durable Object is about to refuse new mails, so finished mails are pruned at
+/// once.
 const PRESSING_PERCENT: u64 = 85;
 
-/// Asks the provider about the next unknown mail. One a tick is enough: they wait for days anyway, and sending needs the pace.
+/// Looks up the next unknown mail at the provider. One in each tick is enough, and leaves most of the rate limit for
+/// sending.
 pub(super) async fn look_up_unknown_mail<W: World>(
     world: &W,
     config: &Config,
@@ -62,8 +69,10 @@ pub(super) async fn look_up_unknown_mail<W: World>(
     }
 }
 
-/// Deletes and prunes in turn, until nothing is due. If one of the two fails, the other goes on. Then it prunes early
-/// while the Durable Object is short of room, also after a tick that found none for its record.
+/// Alternates between deleting and pruning until nothing is due. If one of the two fails, the other continues.
+///
+/// Then, while the Durable Object is short of space, it prunes content before its retention ends. That also happens if
+/// the object was too full to record the tick.
 pub(super) async fn clean_up<W: World>(
     world: &W,
     config: &Config,
@@ -71,12 +80,13 @@ pub(super) async fn clean_up<W: World>(
     mut left: Cleanup,
     ends_at: Millis,
 ) {
-    // For the start of the webhook, which follows the tick.
+    // Reserve a subrequest for starting the webhook after the tick.
     subrequests.take(usize::from(!config.app_endpoints.is_empty()));
     let budget = i64::from(config.timing.subrequest_budget);
     let portion = TICK_MAILS.checked_div(budget).unwrap_or(0).max(FEW_MAILS);
     let clock = world.clock();
     let mut began = clock.now();
+    // Sleeps before the next transaction and returns its start time, or `None` if time or subrequests are used up.
     let mut turn = async || {
         let rest = clock.now().since(began).saturating_mul(REST_FACTOR);
         if clock.now().plus(rest) >= ends_at || !subrequests.try_take(REQUEST) {
@@ -115,7 +125,7 @@ pub(super) async fn clean_up<W: World>(
     }
 }
 
-/// How long a finished mail keeps its content in an object that is short of room.
+/// The shortened retention for a Durable Object that is short of space; `None` if it has enough.
 fn early_age(space: SpaceReport) -> Option<Duration> {
     let is_pressing = space.bytes.saturating_mul(100) > space.limit_bytes.saturating_mul(PRESSING_PERCENT);
     space

@@ -3,22 +3,25 @@
 //! It publishes page after page until nothing is due, within bounds on pages and time. The IO steps, and what a crash
 //! right after each leaves behind:
 //!
-//! 0. *Adopt* the letters in the letterbox, if a page saw some (see [`crate::pipeline::letterbox`]).
-//! 1. *Page* (one transaction): retry the dead letters that this version can read, and reserve the next mails. After a
-//!    crash the reservations run out, and the next tick finds the mails again. `admission.rs` adds bulk mails. Whether
-//!    a mail may still be sent is up to the consumer. The first page also releases mails that wait for `per_day`.
-//! 2. *Send*, and 3. *mark*, as in [`crate::pipeline::publish`].
-//! 4. *Record the tick* (one transaction): write the health record, prune, wake mails and raise alarms. After a crash
-//!    before this, `/health` shows the previous tick, and the next tick prunes. Then the alarms are *posted* (see
-//!    [`crate::pipeline::alarms`]), and new lines of the operator log are *linked* into its hash chain (one
-//!    transaction). The first tick after a day's end *reconciles* that day instead, with one read and one write; if
-//!    that fails, the lines are linked all the same. The next tick makes up for any of these that a crash prevented.
-//! 5. *Look up* an unknown mail, if a key that may read is configured (see [`crate::pipeline::look_up`]). After a
-//!    crash the mail is due again ten minutes later.
-//! 6. *Prune* what step 4 left and *delete* old mails, one transaction after the other. After a crash the next tick
-//!    goes on, but a deletion whose first page did not run waits an hour, or a day the first time.
+//! 0. *Adopt* the rows that apps have written into the letterbox table, if there are any (see
+//!    [`crate::pipeline::letterbox`]).
+//! 1. *Page* (one transaction): retry the dead letters that this version can render, and reserve the next due mails.
+//!    After a crash the reservations expire, and the next tick finds the mails again. `admission.rs` adds bulk mails.
+//!    The first page also releases mails that waited for an app's daily limit. The consumer decides later whether each
+//!    mail may still be sent.
+//! 2. *Send* the mails' ids to the queue.
+//! 3. *Mark* the mails as queued (see [`crate::pipeline::publish`]).
+//! 4. *Record the tick* (one transaction): write the health record, prune expired content, wake waiting mails and raise
+//!    alarms. Then post the alarms (see [`crate::pipeline::alarms`]), and link new lines of the operator log into its
+//!    hash chain. The first tick of a day instead reconciles the previous day's counts, and links the lines only if
+//!    that fails. After a crash, `/health` shows the previous tick, and the next tick catches up.
+//! 5. *Look up* one `unknown` mail at the provider, if an API key with read access is configured (see
+//!    [`crate::pipeline::look_up`]). After a crash the look-up is repeated ten minutes later.
+//! 6. *Prune* the content that step 4 left and *delete* old mails, in a series of transactions. After a crash the next
+//!    tick continues, but a deletion whose first page did not run waits an hour, or a day the first time.
 //!
-//! Beside 0 to 3 it probes the paused providers (`consume/health_check.rs`). Between 4 and 5 it sweeps the file store, if there is one (`files.rs`).
+//! During steps 0 to 3 it also checks whether paused providers have recovered (`consume/health_check.rs`). Between 4
+//! and 5 it deletes unreferenced attachments (`files.rs`).
 //!
 //! Two ticks may overlap, since a reserved mail is in no other page.
 
@@ -52,39 +55,39 @@ use crate::pipeline::{alarms, files};
 use crate::ports::subrequests::{ADOPTION, HEALTH_CHECKS, PAGE, RECONCILIATION, REQUEST, Subrequests, TICK_END};
 use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, World};
 
-/// The most pages of one tick: 100 × 100 mails is more than any known pace sends in two ticks. What remains is
-/// reported.
+/// The most pages of one tick. 100 pages of 100 mails exceed what usual rate limits allow in two ticks. Any remainder
+/// is reported.
 const PAGES_MAX: usize = 100;
 /// A tick stops opening pages after this long, so that it ends before the next but one begins.
 const TICK_TIME_MAX: Duration = Duration::from_secs(57);
-/// The same for a sweep: the platform ends work 30 s after its response.
+/// The corresponding limit for `sweep`, which the platform ends 30 s after the HTTP response.
 const SWEEP_TIME_MAX: Duration = Duration::from_secs(20);
-/// How long a tick waits when admission is at its limit. At the highest known pace, a thousand mails a second, a fifth
-/// of the admitted mails is sent meanwhile.
+/// How long a tick sleeps when the maximum number of bulk mails is in flight. At the highest known rate, a thousand
+/// mails a second, a fifth of them is sent meanwhile.
 const ROOM_WAIT: Duration = Duration::from_secs(2);
-/// A tick stops waiting for room after this long. At that pace the admitted mails last until the next tick, and
-/// look-ups get some time too.
+/// A tick stops waiting for capacity after this long. Even at that rate the queued mails last until the next tick, and
+/// some time remains for look-ups.
 const ROOM_TIME_MAX: Duration = Duration::from_secs(52);
-/// The stop reason of a tick that was still waiting for room. The next tick goes on.
+/// The stop reason of a tick that left bulk mails for lack of capacity. This is normal, and the next tick continues.
 const BULK_WAITS: &str = "bulk_mails_wait";
-/// The most mails of a page with bulk mails. Each page reads all admitted mails, so there should be few pages; a
-/// thousand envelopes are 100 kB.
+/// The most mails in a page that includes bulk mails. Each page reads all bulk mails in flight, so pages should be few.
+/// A thousand queue messages are 100 kB.
 const BULK_ROWS_MAX: usize = 1_000;
 /// The first wait before a row is published again; it doubles with each publication.
 const REPUBLISH_BASE_MS: i64 = 30_000;
 /// The longest such wait: an outage's end is noticed within a quarter of an hour.
 const REPUBLISH_CAP_MS: i64 = 900_000;
-/// How long the queue may take to say what it holds.
+/// The timeout for reading the queue's backlog.
 const BACKLOG_TIME_MAX: Duration = Duration::from_secs(5);
 
 /// What a tick did.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tick {
-    /// Rows handed to the queue.
+    /// The number of mails that were queued.
     pub published: usize,
-    /// Dead letters that were retried, and letters that were adopted.
+    /// The number of dead letters that were retried, plus letterbox rows that were processed.
     pub moved: usize,
-    /// Rows that are still due (counted up to 1000); `None` where it could not be asked.
+    /// The number of mails that are still due (counted up to 1000); `None` if the query failed.
     pub remaining: Option<i64>,
     /// Why it stopped early, if it did.
     pub stopped_by: Option<&'static str>,
@@ -105,15 +108,17 @@ pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) ->
     tick
 }
 
-/// Publishes what is due, without the rest of a tick. It runs after the response to an operation that has made mails due.
-/// Bulk mails are admitted as the pace allows, and the next tick does whatever is left.
+/// Publishes due mails without the rest of a tick. It runs after an operation that has made mails due, and leaves any
+/// remainder to the next tick.
 pub async fn sweep<W: World>(world: &W, broker: &impl Broker, config: &Config) {
     let subrequests = &mut subrequests_for_pages(config);
     publish_pages(world, broker, config, subrequests, SWEEP_TIME_MAX, Duration::ZERO).await;
 }
 
-/// The counter of a tick, from which its end and the health checks are taken in advance. Even the smallest budget has a page,
-/// and the checks, which are seldom made, keep none from adopting letters.
+/// The subrequests available for publishing, after reserving those for step 4 and for provider health checks.
+///
+/// Even the smallest budget gets one page. Health checks are rare, so their reserve never displaces the adoption of
+/// letterbox rows.
 fn subrequests_for_pages(config: &Config) -> Subrequests {
     let checks = config.providers.fallback.map_or(0, |_| HEALTH_CHECKS);
     let all = config.timing.subrequests().beyond(TICK_END).max(PAGE);
@@ -121,8 +126,9 @@ fn subrequests_for_pages(config: &Config) -> Subrequests {
     Subrequests { left }
 }
 
-/// Publishes what is due, page by page. No page begins after `time_max`, and none waits for room after `room_time_max`.
-/// Returns what it did, and the queue's error if there was one.
+/// Publishes due mails page by page, for up to `time_max`. Returns the counts, and the queue's error if there was one.
+///
+/// The last argument limits how long it waits for capacity for more bulk mails.
 async fn publish_pages<W: World>(
     world: &W,
     broker: &impl Broker,
@@ -167,10 +173,10 @@ async fn publish_pages<W: World>(
         subrequests.take(page.reserved.len().saturating_sub(1) / BATCH_MAX);
         let letterbox_rows = page.letterbox_rows && adopts && subrequests.try_take(ADOPTION);
         if letterbox_rows {
-            // It may have to ask whether a refused letter is known. That is rare, and must not keep a small budget from
-            // adopting at all: the end of the tick has a request to spare.
+            // An adoption may need an extra read, to check whether a refused row is a duplicate. That is rare, so it is
+            // counted but not required: step 4 has a subrequest to spare.
             subrequests.take(REQUEST);
-            // A failed adoption does not stop the pages, and the next tick tries the letters again.
+            // A failed adoption does not stop the pages, and the next tick retries the rows.
             adopts = adopt_and_publish(world, broker, config, &mut tick).await;
             contents_left = !adopts;
         }
@@ -200,7 +206,7 @@ async fn publish_pages<W: World>(
     (tick, None)
 }
 
-/// Adopts the next letters and publishes their mails. Returns whether it is worth trying for more.
+/// Adopts the next letterbox rows and publishes their mails. Returns whether there may be more to adopt.
 async fn adopt_and_publish<W: World>(world: &W, broker: &impl Broker, config: &Config, tick: &mut Tick) -> bool {
     match adopt_letterbox_rows(world, config, RowSelection::Waiting).await {
         Ok(adopted) => {
@@ -218,7 +224,7 @@ async fn adopt_and_publish<W: World>(world: &W, broker: &impl Broker, config: &C
     }
 }
 
-/// Step 4. Returns what is left to remove.
+/// Step 4: records the tick and posts alarms. Returns the pruning and deletion that remain for step 6.
 async fn finish_tick<W: World>(
     world: &W,
     broker: &impl Broker,
@@ -268,7 +274,7 @@ async fn finish_tick<W: World>(
             return Cleanup::default();
         }
     };
-    // The backlog and the record have used two.
+    // Return the reserve for this step, minus the two subrequests that read the backlog and recorded the tick.
     subrequests.give_back(TICK_END - 2 * REQUEST);
     tick.remaining = Some(seen.remaining);
     alarms::log(world, &seen.alarms);
@@ -283,13 +289,14 @@ async fn finish_tick<W: World>(
     {
         world.log().warn(LogCode::DatabaseFailed, error.code());
     }
-    // For the operator log, which is also linked if a reconciliation fails.
+    // Reserve a subrequest for linking the operator log, which also happens if the reconciliation fails.
     subrequests.take(usize::from(seen.day_is_over || !seen.unlinked.is_empty()));
     if seen.day_is_over {
         subrequests.take(RECONCILIATION);
         match reconcile(world.database(), now).await {
             Ok(()) => return seen.cleanup,
-            // The day is tried at every tick, and must not keep the operator log from being linked.
+            // Every tick retries the reconciliation, so a lasting failure must not keep the operator log from being
+            // linked.
             Err(error) => world.log().warn(LogCode::DayNotReconciled, error.code()),
         }
     }

@@ -1,5 +1,8 @@
-//! A stored mail as events, `GET /emails` and the operators' answers show it: from whom, to whom it really went, and what it says
-//! without its secrets. The view of a sensitive mail is made from a letter that has only its sender and recipients.
+//! A redacted view of a stored mail, for app events, `GET /emails` and operators.
+//!
+//! It shows the sender, the actual recipients and the content, with the mail's *secrets* (one-time codes and links)
+//! masked. If the mail's family is marked `sensitive`, the content is *withheld* entirely, and only sender and
+//! recipients remain.
 
 mod report;
 
@@ -25,25 +28,26 @@ use crate::render::{Context, Parts};
 
 /// A mail with more secrets is withheld as a whole, because each costs a pass over every text.
 const SECRETS_MAX: usize = 64;
-/// A longer part of a mail with secrets is hidden as a whole, because searching it takes twenty times its size.
+/// In a mail with secrets, a longer HTML or text part is hidden entirely, because searching it needs twenty times its
+/// size in memory.
 const SEARCHED_BYTES_MAX: usize = 512 * 1024;
 
-/// A mail whose letter can be read. It has no `Debug`, because it is personal data.
+/// A mail whose content is still stored. It has no `Debug`, because it holds personal data.
 pub(crate) struct MailView<'a> {
     mail: &'a StoredMail,
     config: &'a Config,
     content: Cow<'a, MailContent>,
-    /// The real letter of a sensitive mail: only to be compared with what a provider says.
+    /// The real content of a withheld mail. It is never shown, only compared with texts from the provider.
     withheld: Option<Cow<'a, MailContent>>,
     secrets: Secrets,
 }
 
-/// What is shown of a mail beside its recipients, wording and tags.
+/// A mail's sender, reply addresses and headers, with secrets masked.
 #[derive(Default)]
 pub(crate) struct ShownHead {
     pub(crate) from: String,
     pub(crate) reply_to: Vec<String>,
-    /// The app's own, by name and value.
+    /// The headers that the app supplied, as name and value.
     pub(crate) headers: Vec<(String, String)>,
 }
 
@@ -58,13 +62,14 @@ pub(crate) struct Wording {
 }
 
 impl<'a> MailView<'a> {
-    /// `None` if the letter is gone or unreadable. Nobody knows its secrets then, so no text about the mail may be shown.
+    /// Returns `None` if the content is deleted or unreadable. Its secrets cannot be masked then, so no text about the
+    /// mail may be shown.
     pub(crate) fn of(mail: &'a StoredMail, config: &'a Config) -> Option<Self> {
         let content = MailContent::from_json(mail.content.as_deref()?).ok()?;
         Some(Self::new(mail, Cow::Owned(content), config))
     }
 
-    /// The view of a mail whose letter is at hand.
+    /// Builds the view from content that is already parsed.
     pub(crate) fn of_content(mail: &'a StoredMail, content: &'a MailContent, config: &'a Config) -> Self {
         Self::new(mail, Cow::Borrowed(content), config)
     }
@@ -85,7 +90,8 @@ impl<'a> MailView<'a> {
         }
     }
 
-    /// Where the letter names no sender or reply addresses, they are those of today's settings.
+    /// Returns the sender, reply addresses and headers. Addresses that the content omits come from the current
+    /// settings.
     pub(crate) fn head(&self) -> ShownHead {
         let MailContent {
             head:
@@ -139,12 +145,13 @@ impl<'a> MailView<'a> {
         sender.message_id.then(|| message_id(id, &sender.environment, &from))
     }
 
-    /// Everybody whom the app named, by position.
+    /// All recipients that the app specified, in order, including those that were left out later.
     pub(crate) fn named(&self) -> impl Iterator<Item = (Role, &Address)> {
         self.content.recipients.iter()
     }
 
-    /// Those to whom the mail went or is to go. Who was left out is stored, but a redirect is that of today's settings.
+    /// The actual recipients. The positions that were left out are stored, but their replacement is the current
+    /// `REDIRECT_TO`.
     pub(crate) fn recipients(&self) -> Vec<(Role, Address)> {
         let (allowed, mut kept) = (self.config.allowed.as_ref(), Vec::<(Role, Address)>::new());
         let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
@@ -170,13 +177,14 @@ impl<'a> MailView<'a> {
         })
     }
 
-    /// The mailboxes that the app named and the frozen request leaves out.
+    /// The recipients that the app specified but the request to the provider leaves out.
     pub(crate) fn left_out(&self) -> Vec<String> {
         let addresses = self.mail.left_out.iter().filter_map(|at| self.named().nth(*at));
         addresses.map(|(_, address)| mailbox(address)).collect()
     }
 
-    /// The app's own tags. Names that only look like a secret stay, because they would collide.
+    /// The app's tags. In names only the known secrets are masked, since masking lookalikes could make two names
+    /// collide.
     pub(crate) fn tags(&self) -> BTreeMap<String, String> {
         let tags = self.content.tags.iter();
         tags.map(|(name, value)| (self.secrets.hide(name), self.hide(value)))
@@ -194,7 +202,7 @@ impl<'a> MailView<'a> {
         self.content.secret.keys().chain(in_data).cloned().collect()
     }
 
-    /// Whether nothing is shown of what the mail says.
+    /// Whether the whole content is hidden.
     pub(crate) const fn is_withheld(&self) -> bool {
         self.withheld.is_some()
     }
@@ -203,7 +211,8 @@ impl<'a> MailView<'a> {
         self.withheld.as_ref().unwrap_or(&self.content)
     }
 
-    /// Whether something in the mail is secret. Its files are then withheld, and it goes to no other address.
+    /// Whether the mail contains a secret. If so, its attachments are not shown, and it cannot be resent to another
+    /// address.
     pub(crate) fn has_secrets(&self) -> bool {
         self.config.policy.has_secrets(&self.mail.family, self.real())
     }
@@ -220,7 +229,8 @@ impl<'a> MailView<'a> {
             .or_else(|| Some(self.harmless(Parts::Subject)?.subject))
     }
 
-    /// The subject as it went out, with its secrets: only to be compared with a provider's record. `None` if it may have been another.
+    /// The unmasked subject as it was sent, only for comparison with a provider's record. `None` if it cannot be
+    /// reproduced.
     pub(crate) fn sent_subject(&self) -> Option<String> {
         let content = self.real();
         match (&content.body, &content.subject) {
@@ -231,7 +241,8 @@ impl<'a> MailView<'a> {
         }
     }
 
-    /// What a search by parts looks through. It has no secret, so that no search can guess one.
+    /// The text that operators' substring searches match. It contains no secret, so searches cannot be used to guess
+    /// one.
     pub(crate) fn search_text(&self) -> SearchText {
         let recipients = self.named().map(|(_, address)| address);
         if self.config.policy.is_sensitive(&self.mail.family) {
@@ -249,7 +260,7 @@ impl<'a> MailView<'a> {
         Some(self.hide(subject))
     }
 
-    /// What the mail says.
+    /// The subject, HTML and text, with secrets masked.
     pub(crate) fn wording(&self) -> Wording {
         let subject = self.own_subject();
         if let Body::Ready(content) = &self.content.body {
@@ -269,7 +280,8 @@ impl<'a> MailView<'a> {
         }
     }
 
-    /// Markup may divide a code, with a box for each digit. The whole part is hidden then.
+    /// Masks the secrets in an HTML or text part. If markup splits a code, such as with a box for each digit, the whole
+    /// part is hidden.
     fn hide_in_part(&self, part: &str) -> String {
         if !self.has_secrets() {
             return part.to_owned();
@@ -294,18 +306,21 @@ impl<'a> MailView<'a> {
         }
         let mut secrets = self.secrets.clone();
         if self.mail.revision > 0 && self.mail.template.is_some() {
-            // A revision may have got an earlier secret in the place of its own, which is not stored.
+            // A revision may inherit an earlier revision's secret. Its own is then not stored, so mask anything of the
+            // same shape.
             secrets.add_alike(text);
         }
         secrets.hide(text)
     }
 
-    /// Renders the mail with stand-ins. The template never sees a secret, so no filter can print it in a form that is not found.
+    /// Renders the mail with placeholders for its secrets. Masking afterwards would miss a secret that a template
+    /// filter has transformed.
     fn harmless(&self, parts: Parts) -> Option<Rendered> {
         if !self.has_secrets() {
             return self.render(&self.content, parts);
         }
-        // A date or an amount may look like a revision's own code, and the template may need it.
+        // Masking lookalikes can hit a date or amount and break the template. In that case, mask only the known
+        // secrets.
         self.render_hiding(&|text| self.hide(text), parts)
             .or_else(|| self.render_hiding(&|text| self.secrets.hide(text), parts))
     }

@@ -1,4 +1,5 @@
-//! What a provider says of a mail, as it may be shown.
+//! Redacts a provider's text about a mail, such as a bounce message, before an app or operator sees it. Such a text can
+//! quote the mail, including its secrets (one-time codes and links).
 
 use super::MailView;
 use crate::mail::message::content::{Body, MailContent};
@@ -9,8 +10,10 @@ use crate::render::Parts;
 use crate::render::template::Rendered;
 
 impl MailView<'_> {
-    /// Hides the secrets in a text of the provider. That may quote the mail as it went out: with its unsubscribe link, and with
-    /// whatever its template made of a secret. It may also quote our key or password.
+    /// Masks the mail's secrets, values that its template derived from them, its unsubscribe token, and our own
+    /// credentials.
+    ///
+    /// If the mail's whole content is withheld as sensitive, all quotations from it are removed.
     pub(crate) fn hide_in_report(&self, text: &str) -> String {
         let hidden = match &self.withheld {
             Some(content) => {
@@ -22,7 +25,7 @@ impl MailView<'_> {
         self.config.credentials.secrets.hide(&hidden)
     }
 
-    /// All that a mail says; `None` if its text was not read or cannot be rendered.
+    /// The mail's entire text, for detecting quotations; `None` if it was not loaded or cannot be rendered.
     fn all_words(&self, content: &MailContent) -> Option<String> {
         let rendered = match &content.body {
             Body::Ready(ready) => ready.html.as_ref().or(ready.text.as_ref()).map(|_| String::new()),
@@ -31,6 +34,8 @@ impl MailView<'_> {
         Some(rendered? + &content.to_json())
     }
 
+    /// Collects the values to mask. Those derived from secrets are found by rendering the mail with its real secrets
+    /// and with placeholders, and comparing the results.
     fn quoted_secrets(&self, text: &str) -> Secrets {
         let token = unsubscribe::token(&self.config.recipient_secret, &self.mail.id);
         // The token begins with the mail's id, which is no secret.
@@ -45,7 +50,7 @@ impl MailView<'_> {
                 secrets.add_difference(real, harmless);
             }
             if self.has_template_changed() || real.is_none() || harmless.is_none() {
-                // Nobody can tell any more which links were made of a secret.
+                // The original rendering cannot be reproduced, so any unrecognised link might contain a secret.
                 secrets.add_other_links(text, &harmless.unwrap_or_default());
             }
         }

@@ -6,8 +6,8 @@
 //!   that only one claim probes a pause, unless the pause is partial.
 //! - Some refusals do not show whether the recipient or our account is at fault. A *streak* counts them since the
 //!   provider last accepted a mail.
-//! - A long enough streak starts a *partial* pause, which holds back retries but lets first attempts and urgent mails
-//!   pass.
+//! - A long enough streak starts a *partial* pause, which holds back bulk mails and retries. Other first attempts, and
+//!   urgent mails, still pass.
 
 use core::time::Duration;
 use std::collections::BTreeMap;

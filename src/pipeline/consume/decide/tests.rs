@@ -1,4 +1,17 @@
-//! The table of answers. Back-offs are at their shortest: half of 10 s, or of `PAUSE_MS`, doubled with each try.
+//! A table test of `decide`: for each provider response and situation, the mail's next state and the signal to the
+//! circuit breaker.
+//!
+//! Each row is `(situation, expected)`. The situation is a list of keywords, defined in `decided`. The expected text
+//! reads `outcome: next-state cause flags; signal`:
+//!
+//! - The flags are `try` if the attempt counts towards the retry limit, then why the stored request is discarded
+//!   (`GivesUp`), the refusal that is remembered (`Refusal`), and `rules_out` if earlier calls are proven to have
+//!   failed.
+//! - `Fails 5s..300s` pauses sending for 5 s, growing to 300 s. `hidden` is the time until a real mail must test the
+//!   provider.
+//! - `New` and `Known` are a mail's first and a later unexplained refusal.
+//!
+//! The jitter is zero, so back-offs are at their shortest: half of 10 s or of `PAUSE_MS`, doubled with each attempt.
 
 use super::super::breaker::tests::config;
 use super::*;
@@ -8,7 +21,7 @@ const fn seconds(seconds: u64) -> Duration {
     Duration::from_secs(seconds)
 }
 
-/// The decision for a case that these words describe, as a line of words.
+/// Runs `decide` for the situation that the keywords describe, and formats the result as in the table.
 fn decided(response: &ProviderResponse, words: &str) -> String {
     let (mut case, mut provider) = (Case::default(), "resend");
     for word in words.split_whitespace() {
