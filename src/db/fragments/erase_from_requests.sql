@@ -1,14 +1,27 @@
--- Erases the finished mails in the table `mail` from shared requests that will never be sent again, and that are only
--- kept to look up their unknown mails. Such a body is a JSON array. An empty object keeps each other mail in its place.
+-- Erases the personal data of finished mails from stored batch requests. The including statement lists the mails in the
+-- table `mail`.
+--
+-- `request_id` differs from `idempotency_key` only for a mail in a batch request.
 UPDATE provider_requests
-SET body = (SELECT json_group_array(json(
-    iif(part.key IN (SELECT value FROM json_each(finished.positions)), json_object(), part.value)))
-  FROM json_each(provider_requests.body) part)
-FROM (SELECT o.request_id, json_group_array(o.request_position) AS positions
-  FROM mail CROSS JOIN outbox o ON o.id = mail.id
+-- The body is a JSON array of mails. An erased mail becomes an empty object, so the others keep their positions.
+SET body = (
+  SELECT json_group_array(
+    json(iif(part.key IN (SELECT value FROM json_each(finished.positions)), json_object(), part.value))
+  )
+  FROM json_each(provider_requests.body) part
+)
+FROM (
+  SELECT o.request_id, json_group_array(o.request_position) AS positions
+  FROM mail
+  CROSS JOIN outbox o ON o.id = mail.id
   WHERE coalesce(o.settled_at, o.resolved_at) IS NOT NULL AND o.request_id <> o.idempotency_key
-  GROUP BY o.request_id) AS finished
+  GROUP BY o.request_id
+) AS finished
 WHERE provider_requests.id = finished.request_id
-  AND NOT EXISTS (SELECT 1 FROM outbox mate
-    WHERE mate.request_id = finished.request_id AND mate.settled_at IS NULL AND mate.status <> 'unknown')
+  -- Only a request that will never be sent again may change. It is kept only to look up its `unknown` mails.
+  AND NOT EXISTS (
+    SELECT 1
+    FROM outbox mate
+    WHERE mate.request_id = finished.request_id AND mate.settled_at IS NULL AND mate.status <> 'unknown'
+  )
   AND iif(json_valid(body), json_type(body) = 'array', 0)

@@ -1,8 +1,19 @@
--- The apps whose mails wait for per_day, once for each set of tokens, with the first mail in line.
-(WITH RECURSIVE held (name) AS (
-      SELECT * FROM (SELECT owner FROM outbox_over_limit WHERE owner > '' ORDER BY owner LIMIT 1)
-      UNION ALL SELECT (SELECT owner FROM outbox_over_limit WHERE owner > name ORDER BY owner LIMIT 1)
-      FROM held WHERE name IS NOT NULL)
-    SELECT name, sample.seq, sample.app FROM held
-      CROSS JOIN outbox sample
-        ON sample.seq = (SELECT seq FROM outbox_over_limit WHERE owner = name ORDER BY bulk, priority, seq))
+-- Subquery: the apps that have mails waiting for their daily quota (`per_day`), each with the `seq` of its next mail.
+-- An `owner` is an app's name joined with its tokens, so an app appears once for each set of tokens.
+--
+-- `> ''` matches every value, and makes SQLite search an index instead of scanning.
+(
+  WITH RECURSIVE held (name) AS (
+    -- Steps from one owner to the next in the index, without reading all their mails.
+    SELECT *
+    FROM (SELECT owner FROM outbox_over_limit WHERE owner > '' ORDER BY owner LIMIT 1)
+    UNION ALL
+    SELECT (SELECT owner FROM outbox_over_limit WHERE owner > name ORDER BY owner LIMIT 1)
+    FROM held
+    WHERE name IS NOT NULL
+  )
+  SELECT name, sample.seq, sample.app
+  FROM held
+  CROSS JOIN outbox sample
+    ON sample.seq = (SELECT seq FROM outbox_over_limit WHERE owner = name ORDER BY bulk, priority, seq)
+)

@@ -1,3 +1,6 @@
--- Condition: no :app is asked for, or the mail was recorded under one of its names, or while it had one of its tokens.
-(:app IS NULL OR EXISTS (SELECT 1 FROM json_each(:app) own
-      WHERE own.value = app OR instr(app_tokens, json_quote(own.value))))
+-- Condition on a row of `outbox`: the mail passes an operator's filter by app. :app is a JSON list of the app's names
+-- and token ids, or NULL for no filter.
+(
+  :app IS NULL
+  OR EXISTS (SELECT 1 FROM json_each(:app) own WHERE own.value = app OR instr(app_tokens, json_quote(own.value)))
+)

@@ -1,3 +1,11 @@
--- Condition: the mail `o` has a name that none of the :apps has any more, and the token of an app that is :kept_apart.
-(o.app NOT IN (SELECT value FROM json_each(:apps)) AND EXISTS (SELECT 1 FROM json_each(o.app_tokens) token
-      WHERE token.value IN (SELECT value FROM json_each(:kept_apart))))
+-- Condition: the mail `o` was recorded under a former name of an app in :kept_apart. Its app name is not among the
+-- current names (:apps), but its token matches. An app that is "kept apart" shares neither keys nor events with other
+-- apps.
+(
+  o.app NOT IN (SELECT value FROM json_each(:apps))
+  AND EXISTS (
+    SELECT 1
+    FROM json_each(o.app_tokens) token
+    WHERE token.value IN (SELECT value FROM json_each(:kept_apart))
+  )
+)

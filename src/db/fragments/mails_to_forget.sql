@@ -1,2 +1,3 @@
--- Subquery: the ids of the finished mails about this person.
+-- Subquery: the ids of the mails whose data `forget` erases for a person. Only finished mails qualify: those in a final
+-- state, and `unknown` mails that an operator has resolved.
 (SELECT o.id FROM outbox o WHERE o.id IN {mails_about_person} AND coalesce(o.settled_at, o.resolved_at) IS NOT NULL)

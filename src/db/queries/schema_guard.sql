@@ -1,6 +1,11 @@
--- Guard: refuses the transaction unless the schema is at least ours and still serves this program.
+-- Guard at the start of a transaction: refuses it unless the database fits this Worker. The schema must be at least
+-- :version, and no migration may have dropped support for that version (`serves_from`).
+--
+-- Any row inserted into `guards` violates a constraint, which aborts the transaction.
 INSERT INTO guards (broken)
 SELECT 'schema'
-WHERE NOT EXISTS (SELECT 1 FROM (
-  SELECT max(version) AS newest, max(serves_from) AS oldest FROM schema_migrations) AS schema
-  WHERE schema.newest >= :version AND schema.oldest <= :version)
+WHERE NOT EXISTS (
+  SELECT 1
+  FROM (SELECT max(version) AS newest, max(serves_from) AS oldest FROM schema_migrations) AS schema
+  WHERE schema.newest >= :version AND schema.oldest <= :version
+)

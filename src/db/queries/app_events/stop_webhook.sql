@@ -1,2 +1,5 @@
--- Stops the webhook when no endpoint is configured, so that it keeps no events from being pruned.
-UPDATE outbox_feed SET webhook_after = NULL, webhook_since = NULL WHERE id = 1 AND webhook_after IS NOT NULL
+-- Clears the webhook's cursor when the relay finds no endpoint configured, so that the cursor does not keep events from
+-- being pruned.
+UPDATE outbox_feed
+SET webhook_after = NULL, webhook_since = NULL
+WHERE id = 1 AND webhook_after IS NOT NULL

@@ -1,17 +1,32 @@
--- The states of these mails. A mail in a batch request is due when all open mails of the request are, and runs in
--- isolation if one of them has to.
+-- Reads the states of the mails :ids, from which the consumer decides to acknowledge or retry their queue messages.
+-- `is_poison` means that a mail must run in isolation, because a Worker may have crashed on it.
+--
+-- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
+-- - `suspect` marks a mail that may have crashed a Worker.
 WITH requests (id, claim_expires_at, due_at, is_poison) AS MATERIALIZED (
-  SELECT m.request_id, max(m.claim_expires_at), max(max(coalesce(m.next_attempt_at, 0), coalesce(m.not_before, 0))),
+  -- A batch request is sent as a whole: it is due when all its unfinished mails are, and isolated if one has to be.
+  SELECT
+    m.request_id, max(m.claim_expires_at),
+    max(max(coalesce(m.next_attempt_at, 0), coalesce(m.not_before, 0))),
     max(m.suspect = 1 OR coalesce(m.claim_expires_at <= :now, 0))
   FROM outbox m
-  WHERE m.relay_at IS NOT NULL AND m.request_id IN (
-    SELECT o.request_id FROM json_each(:ids) j JOIN outbox o ON o.id = j.value WHERE o.request_id IS NOT NULL)
-  GROUP BY m.request_id)
-SELECT o.id, o.status, o.cause, o.updated_at, o.provider_message_id, o.request_id, o.claim_token IS :token AS is_ours,
+  WHERE m.relay_at IS NOT NULL
+    AND m.request_id IN (
+      SELECT o.request_id
+      FROM json_each(:ids) j
+      JOIN outbox o ON o.id = j.value
+      WHERE o.request_id IS NOT NULL
+    )
+  GROUP BY m.request_id
+)
+SELECT
+  o.id, o.status, o.cause, o.updated_at, o.provider_message_id, o.request_id, o.claim_token IS :token AS is_ours,
   o.status = 'sent' AND o.first_copy_provider IS NOT NULL AS is_sent_twice,
   coalesce(max(o.claim_expires_at, r.claim_expires_at), o.claim_expires_at, r.claim_expires_at) AS claim_expires_at,
   max(coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0), coalesce(r.due_at, 0)) AS due_at,
   o.suspect = 1 OR coalesce(o.claim_expires_at <= :now, 0) OR coalesce(r.is_poison, 0) AS is_poison
-FROM outbox o LEFT JOIN requests r ON r.id = o.request_id
+FROM outbox o
+LEFT JOIN requests r ON r.id = o.request_id
 WHERE o.id IN (SELECT value FROM json_each(:ids))
 ORDER BY o.id

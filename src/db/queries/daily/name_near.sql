@@ -1,3 +1,4 @@
--- Names the apps that are near their limits in that alarm.
-UPDATE alarms SET apps = (SELECT group_concat(rule.value ->> '$.names[0]', ', ') FROM {near_limits})
+-- Stores in the alarm `app_limit_near` the names of the apps that have nearly used up their daily quota (`per_day`).
+UPDATE alarms
+SET apps = (SELECT group_concat(rule.value ->> '$.names[0]', ', ') FROM {near_limits})
 WHERE code = 'app_limit_near'

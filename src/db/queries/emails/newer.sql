@@ -1,8 +1,15 @@
--- This app's mails after the mail :id, the oldest first and without their HTML and text.
-SELECT {email},
-  iif(json_valid(l.body), json_remove(l.body, '$.content.html', '$.content.text'), '') AS content
-FROM outbox o CROSS JOIN outbox told ON told.seq = {in_its_place} CROSS JOIN letters l ON l.outbox_id = told.id
-WHERE o.app = :app AND o.via_emails = 1 AND o.pruned_at IS NULL
+-- Lists an app's mails after the mail :id, the oldest first, without HTML and text. This statement serves the
+-- Resend-compatible API (`/emails`).
+--
+-- - `letters` holds each mail's content.
+-- - `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
+SELECT {email}, iif(json_valid(l.body), json_remove(l.body, '$.content.html', '$.content.text'), '') AS content
+FROM outbox o
+CROSS JOIN outbox told ON told.seq = {in_its_place}
+CROSS JOIN letters l ON l.outbox_id = told.id
+WHERE o.app = :app
+  AND o.via_emails = 1
+  AND o.pruned_at IS NULL
   AND o.seq > (SELECT seq FROM outbox WHERE id = :id AND app = :app)
 ORDER BY o.seq
 LIMIT :rows_max

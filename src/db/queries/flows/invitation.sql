@@ -1,5 +1,10 @@
--- One invitation, for the page behind its link.
-SELECT i.seq, i.id, i.programme, i.email, i.name, i.inviter_name, i.invited_at, i.outbox_id, told.status,
-  told.delivery
-FROM invitations i JOIN outbox o ON o.id = i.outbox_id CROSS JOIN outbox told ON told.seq = {in_its_place}
+-- Reads one invitation, for the page behind its link. Unless :owner is JSON null, it must come from an app with one of
+-- those names.
+--
+-- `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
+SELECT
+  i.seq, i.id, i.programme, i.email, i.name, i.inviter_name, i.invited_at, i.outbox_id, told.status, told.delivery
+FROM invitations i
+JOIN outbox o ON o.id = i.outbox_id
+CROSS JOIN outbox told ON told.seq = {in_its_place}
 WHERE i.id = :id AND (:owner = 'null' OR o.app IN (SELECT value FROM json_each(:owner)))

@@ -1,9 +1,16 @@
--- Stores invitations. An invitation that exists is linked to its newest mail.
+-- Stores an invitation for each colleague in :invited, linked to the mail recorded under their key. An existing
+-- invitation only changes to point at a newer mail.
+--
+-- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 INSERT INTO invitations (id, programme_id, programme, email, name, inviter_name, invited_at, outbox_id)
-SELECT j.value ->> 'id', :programme_id, :programme, j.value ->> 'email', j.value ->> 'name', :inviter, :now,
+SELECT
+  j.value ->> 'id', :programme_id, :programme, j.value ->> 'email', j.value ->> 'name', :inviter, :now,
   known.outbox_id
-FROM json_each(:invited) j JOIN intent_keys known ON known.key = j.value ->> 'key'
+FROM json_each(:invited) j
+JOIN intent_keys known ON known.key = j.value ->> 'key'
 WHERE true
-ON CONFLICT (id) DO UPDATE SET outbox_id = excluded.outbox_id
+ON CONFLICT (id) DO UPDATE
+SET outbox_id = excluded.outbox_id
 WHERE (SELECT seq FROM outbox WHERE id = excluded.outbox_id) > (
-  SELECT seq FROM outbox WHERE id = invitations.outbox_id)
+  SELECT seq FROM outbox WHERE id = invitations.outbox_id
+)

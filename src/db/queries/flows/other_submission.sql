@@ -1,4 +1,6 @@
--- Guard: refuses a different form under a known id.
+-- Guard: refuses a form submission whose id is already stored with a different form or different fields.
+--
+-- Any row inserted into `guards` violates a constraint, which aborts the transaction.
 INSERT INTO guards (broken)
 SELECT 'submission'
 FROM form_submissions

@@ -1,3 +1,3 @@
--- Cancels the mails that a higher revision replaces.
-WITH RECURSIVE {replaced_mails}
-{cancel}
+-- Cancels the unsent mails for which a higher revision (a correction under the same key) exists. It runs after new
+-- mails are recorded.
+WITH RECURSIVE {replaced_mails} {cancel}

@@ -1,6 +1,11 @@
--- Gives the caller's open mails the names of their sends as they are hashed now, where they were recorded under another
--- owner.
+-- Updates the calling app's unfinished mails to the current hash of their collapse key, before :intents are recorded.
+-- The hash changes with the app's name or settings, and duplicates must still be recognised.
+--
+-- `send_id` is the hash of an intent's `id`, a collapse key: intents that share it result in one waiting mail.
 UPDATE outbox
-SET send_id = (SELECT j.value ->> 'send_id' FROM json_each(:intents) j, json_each(j.value, '$.former_send_ids') h
-  WHERE h.value = outbox.send_id)
+SET send_id = (
+  SELECT j.value ->> 'send_id'
+  FROM json_each(:intents) j, json_each(j.value, '$.former_send_ids') h
+  WHERE h.value = outbox.send_id
+)
 WHERE id IN (SELECT ({formerly_named}) FROM json_each(:intents) j)

@@ -1,4 +1,7 @@
--- Guard: refuses a batch of Resend's API of which only some mails are known. Its key was used with fewer mails.
+-- Guard: refuses a batch of the Resend-compatible API if only some of its mails are already recorded. That means that
+-- its idempotency key was used before, with fewer mails.
+--
+-- Any row inserted into `guards` violates a constraint, which aborts the transaction.
 INSERT INTO guards (broken)
 SELECT 'batch'
 FROM (SELECT count({known_mail}) AS known, count(*) AS mails FROM json_each(:intents) j)

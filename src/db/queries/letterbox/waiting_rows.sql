@@ -1,8 +1,18 @@
--- The oldest waiting letters, up to :rows_max rows and :bytes_max bytes. A text that is not JSON is returned empty.
+-- Reads the oldest letterbox rows that wait to be recorded as mails. The letterbox is a table into which apps write
+-- intents (requests for a mail) in their own transactions. Invalid JSON is returned empty.
+--
+-- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
 SELECT id, iif(json_valid(intent), CAST(intent AS BLOB), x'') AS intent, seq, edits, created_at
-FROM (SELECT seq, id, intent, edits, created_at, sum(length(CAST(intent AS BLOB))) OVER (ORDER BY seq) AS bytes
-  FROM letterbox INDEXED BY letterbox_waiting WHERE closed_at IS NULL AND seq > 0
+FROM (
+  SELECT seq, id, intent, edits, created_at, sum(length(CAST(intent AS BLOB))) OVER (ORDER BY seq) AS bytes
+  FROM letterbox INDEXED BY letterbox_waiting
+  WHERE closed_at IS NULL
+    AND seq > 0
+    -- Skips an id that contains a NUL, at which length() stops counting.
     AND length(CAST(id AS BLOB)) = length(id)
-  ORDER BY seq LIMIT :rows_max)
+  ORDER BY seq
+  LIMIT :rows_max
+)
+-- `bytes` is a running total. The first row is returned whatever its size.
 WHERE bytes <= :bytes_max OR bytes = length(CAST(intent AS BLOB))
 ORDER BY seq

@@ -1,38 +1,83 @@
--- What keeps mails from going out, by cause. Each part reads at most :rows_max rows of one index. A mail that met an
--- error of the provider counts under that error, whatever it waits for now; any other mail counts once it is late, or
--- at once if a sandbox has refused it.
--- A pause without strikes was lifted, and is left out. A Durable Object takes five terms in one compound SELECT.
+-- Lists the causes that keep mails from being sent, each with a count and an example, for the dashboard and `sealpost
+-- causes`. Each part reads at most :rows_max rows of one index.
+--
+-- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+-- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `window_anchor_at` is when the provider may first have seen the request.
+-- - `owed_since` is when a mail became due.
+-- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
+-- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
 WITH kept (category, cause, scope, reason, until, family, id, since, failed_at) AS (
-  SELECT iif(fails, 'failing', 'late'), iif(fails, last_error, cause), NULL, NULL, NULL, family, id,
-    iif(fails, coalesce(window_anchor_at, owed_since), owed_since), iif(cause = last_error, updated_at, NULL)
-  FROM (SELECT *, last_error IN (SELECT value FROM json_each(:provider_errors)) AS fails
-    FROM (SELECT * FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT :rows_max))
+  -- Due mails. A mail that hit a provider error counts under that error, whatever it is waiting for. Any other counts
+  -- once it is late, or at once if a provider's sandbox refused it ('testing_recipient').
+  SELECT
+    iif(fails, 'failing', 'late'), iif(fails, last_error, cause), NULL, NULL, NULL, family, id,
+    iif(fails, coalesce(window_anchor_at, owed_since), owed_since),
+    iif(cause = last_error, updated_at, NULL)
+  FROM (
+    SELECT *, last_error IN (SELECT value FROM json_each(:provider_errors)) AS fails
+    FROM (SELECT * FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT :rows_max)
+  )
   WHERE fails OR cause = 'testing_recipient' OR owed_since <= :late_since
-  UNION ALL SELECT 'paused', 'paused', p.scope, p.reason, p.until, mail.family, mail.id, p.created_at, NULL
+  UNION ALL
+  -- Pauses, with the mails that they hold.
+  SELECT 'paused', 'paused', p.scope, p.reason, p.until, mail.family, mail.id, p.created_at, NULL
   FROM pauses p
   LEFT JOIN (SELECT family, id FROM paused_mails WHERE family > '' ORDER BY family, seq LIMIT :rows_max) AS mail
     ON p.scope = '*' OR (p.scope = mail.family AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = '*'))
   WHERE p.strikes > 0 AND (p.until > :now OR mail.id IS NOT NULL OR p.scope LIKE 'provider:%')
-  UNION ALL SELECT 'held', cause, family, NULL, NULL, family, id, owed_since, NULL
+  UNION ALL
+  -- Mails of families that are not live.
+  SELECT 'held', cause, family, NULL, NULL, family, id, owed_since, NULL
   FROM (SELECT * FROM open_mails ORDER BY relay_at, seq LIMIT :rows_max)
   WHERE cause = 'held'
-  UNION ALL SELECT dead_class, cause, NULL, NULL, NULL, family, id, updated_at, NULL
+  UNION ALL
+  SELECT dead_class, cause, NULL, NULL, NULL, family, id, updated_at, NULL
   FROM (SELECT * FROM outbox WHERE status = 'dead_letter' AND seq > 0 ORDER BY seq LIMIT :rows_max)
-  UNION ALL SELECT * FROM (SELECT 'unknown', cause, NULL, NULL, NULL, family, id, updated_at, NULL
-  FROM (SELECT * FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 ORDER BY seq LIMIT :rows_max)
-  UNION ALL SELECT 'limited', 'app_limit', NULL, NULL, NULL, family, id, created_at, NULL
-  FROM (SELECT * FROM outbox_over_limit WHERE owner > '' LIMIT :rows_max)
-  UNION ALL SELECT 'webhook', 'webhook_fails', NULL, NULL, NULL, NULL, e.outbox_id, min(failing.since), NULL
-  FROM ({failing_deliveries} LIMIT :rows_max) AS failing CROSS JOIN events e ON e.seq = failing.event_seq
-  GROUP BY e.outbox_id))
-SELECT category, cause, scope, reason, until, count(id) AS mails, min(since) AS since, min(id) AS example,
+  UNION ALL
+  -- The remaining parts are nested, because a Durable Object allows only five terms in a compound SELECT.
+  SELECT *
+  FROM (
+    SELECT 'unknown', cause, NULL, NULL, NULL, family, id, updated_at, NULL
+    FROM (
+      SELECT *
+      FROM outbox
+      WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0
+      ORDER BY seq
+      LIMIT :rows_max
+    )
+    UNION ALL
+    -- Mails that wait for their app's daily quota.
+    SELECT 'limited', 'app_limit', NULL, NULL, NULL, family, id, created_at, NULL
+    FROM (SELECT * FROM outbox_over_limit WHERE owner > '' LIMIT :rows_max)
+    UNION ALL
+    SELECT 'webhook', 'webhook_fails', NULL, NULL, NULL, NULL, e.outbox_id, min(failing.since), NULL
+    FROM ({failing_deliveries} LIMIT :rows_max) AS failing
+    CROSS JOIN events e ON e.seq = failing.event_seq
+    GROUP BY e.outbox_id
+  )
+)
+SELECT
+  category, cause, scope, reason, until,
+  count(id) AS mails,
+  min(since) AS since,
+  min(id) AS example,
+  -- The family, if all the mails have the same.
   iif(min(family) = max(family), min(family), NULL) AS family,
-  (SELECT outbox_id FROM pauses p
-    WHERE category = 'paused' AND p.scope = kept.scope AND set_by = 'system') AS caused_by,
+  (
+    SELECT outbox_id
+    FROM pauses p
+    WHERE category = 'paused' AND p.scope = kept.scope AND set_by = 'system'
+  ) AS caused_by,
   coalesce(until <= :now, 0) AS has_run_out,
-  max(failed_at) < (SELECT at FROM events INDEXED BY events_settled
+  -- Whether a provider has responded to another mail since the last of these failed.
+  max(failed_at) < (
+    SELECT at
+    FROM events INDEXED BY events_settled
     WHERE from_status = 'processing' AND to_status IN ('sent', 'failed') AND seq > 0
-    ORDER BY seq DESC LIMIT 1) AS responds_again
+    ORDER BY seq DESC
+    LIMIT 1
+  ) AS responds_again
 FROM kept
 GROUP BY category, cause, scope
 ORDER BY since, cause, scope

@@ -1,9 +1,16 @@
--- Adds the new rows of `events` to the rates. move_rates follows in the same transaction.
+-- Adds the new rows of `events` to the daily delivery statistics. The relay runs this statement every minute.
+-- move_rates.sql advances the cursor in the same transaction. The `in_` columns are a histogram of the time until a
+-- provider accepted a mail.
+--
+-- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 INSERT INTO outbox_rates
-SELECT * FROM ({uncounted_rates}) AS uncounted
+SELECT *
+FROM ({uncounted_rates}) AS uncounted
 WHERE true
-ON CONFLICT (day, family) DO UPDATE SET sent = sent + excluded.sent, delivered = delivered + excluded.delivered,
-  bounced = bounced + excluded.bounced, complained = complained + excluded.complained, timed = timed + excluded.timed,
+ON CONFLICT (day, family) DO UPDATE
+SET
+  sent = sent + excluded.sent, delivered = delivered + excluded.delivered, bounced = bounced + excluded.bounced,
+  complained = complained + excluded.complained, timed = timed + excluded.timed,
   waited_ms = waited_ms + excluded.waited_ms, in_250ms = in_250ms + excluded.in_250ms,
   in_500ms = in_500ms + excluded.in_500ms, in_1s = in_1s + excluded.in_1s, in_2s = in_2s + excluded.in_2s,
   in_5s = in_5s + excluded.in_5s, in_15s = in_15s + excluded.in_15s, in_1m = in_1m + excluded.in_1m,

@@ -1,2 +1,4 @@
--- What is counted of each family since the beginning.
+-- Reads the all-time counters of each family, such as duplicates and expired mails.
+--
+-- `tallies` holds the counters for the metrics.
 SELECT name, family, value FROM tallies ORDER BY name, family LIMIT :rows_max

@@ -1,12 +1,28 @@
--- The figures for a monitoring system. Each reads at most :rows_max rows.
-WITH RECURSIVE waiting (family) AS (SELECT (SELECT min(family) FROM {bulk_by_domain})
-  UNION ALL SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > waiting.family) FROM waiting
-  WHERE waiting.family IS NOT NULL)
-SELECT coalesce((SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), 0) AS minted,
-  (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL
-      AND seq > 0 LIMIT :rows_max)) AS quarantine,
+-- Reads the gauges for a monitoring system. Each reads at most :rows_max rows.
+--
+-- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `owed_since` is when a mail became due.
+-- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
+WITH RECURSIVE waiting (family) AS (
+  -- The families with bulk mails waiting to be queued, found by stepping through the index.
+  SELECT (SELECT min(family) FROM {bulk_by_domain})
+  UNION ALL
+  SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > waiting.family)
+  FROM waiting
+  WHERE waiting.family IS NOT NULL
+)
+SELECT
+  -- The number of mails ever recorded.
+  coalesce((SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), 0) AS minted,
+  -- Despite its name, `quarantine` counts the unresolved mails with an unknown outcome.
+  (
+    SELECT count(*)
+    FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT :rows_max)
+  ) AS quarantine,
   (SELECT owed_since FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT 1) AS waiting_since,
-  (SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
+  -- When the longest-waiting bulk mail became due. Families that are not live (1 in :held_families) are ignored.
+  (
+    SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
     FROM waiting
-    WHERE NOT EXISTS (SELECT 1 FROM json_each(:held_families) h WHERE h.key = waiting.family
-      AND h.value = 1)) AS bulk_waiting_since
+    WHERE NOT EXISTS (SELECT 1 FROM json_each(:held_families) h WHERE h.key = waiting.family AND h.value = 1)
+  ) AS bulk_waiting_since

@@ -1,5 +1,7 @@
--- Moves past the rows of `events` that count_rates has counted. It writes nothing if there were none.
+-- Advances the cursor of the delivery statistics past the rows of `events` that count_rates.sql has just counted. It
+-- writes nothing if there were none.
 INSERT INTO outbox_rates_position (id, counted)
 SELECT 1, min({counted_events} + :window, (SELECT max(seq) FROM events))
 WHERE {counted_events} < (SELECT max(seq) FROM events)
-ON CONFLICT (id) DO UPDATE SET counted = excluded.counted
+ON CONFLICT (id) DO UPDATE
+SET counted = excluded.counted

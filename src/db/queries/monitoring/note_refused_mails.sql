@@ -1,7 +1,9 @@
--- Notes the recipients of refused mails. A repetition takes no further row, so an app in a loop pushes nobody out.
+-- Records the recipients of mails that the API refused, so that support can see why somebody got no mail. A repeated
+-- refusal only raises a count, so an app in a loop cannot push other rows out of this bounded table.
 INSERT INTO outbox_refused_mails (recipient_hash, app, family, code, count, last_at)
 SELECT hash.value, :app, mail.value ->> 'family', mail.value ->> 'code', count(DISTINCT mail.key), :now
-FROM json_each(:refusals) mail CROSS JOIN json_each(mail.value, '$.hashes') hash
+FROM json_each(:refusals) mail
+CROSS JOIN json_each(mail.value, '$.hashes') hash
 GROUP BY 1, 3, 4
-ON CONFLICT (recipient_hash, app, family, code) DO UPDATE SET count = count + excluded.count,
-  last_at = max(last_at, :now)
+ON CONFLICT (recipient_hash, app, family, code) DO UPDATE
+SET count = count + excluded.count, last_at = max(last_at, :now)

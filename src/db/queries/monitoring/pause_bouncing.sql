@@ -1,37 +1,94 @@
--- Pauses those of the :families whose own mails break one of the :rules. Only a family with a new bounce or complaint
--- is judged, and only by mails that were first tried after the last lift of such a pause. `outbox_rates` has whole days
--- and soft bounces, so it cannot decide, but it spares the reading of periods that cannot break their rule.
--- `mails_min` counts people here, so that one person cannot pause a family.
+-- Pauses those of :families (the families with `pause_on_bounces`) whose bounce or complaint rate is too high. The
+-- relay runs this statement every minute.
+--
+-- Each of :rules covers the period from `since`. It is broken if at least `sent_min` mails were sent, at least
+-- `per_10000` in 10000 were affected, and they concern at least `mails_min` different people, so that one person cannot
+-- pause a family.
+--
+-- - `receipts` holds the provider events.
+-- - `news` is the event type.
+-- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+-- - `window_anchor_at` is when the provider may first have seen the request.
+-- - 86400000 is a day in ms.
 WITH suspects (family, lifted_at) AS MATERIALIZED (
-  SELECT f.value, coalesce((SELECT l.at FROM operator_log l WHERE l.subject = f.value AND l.action = 'pause_lifted'
-    AND l.was IN {rate_reasons} ORDER BY l.seq DESC LIMIT 1), 0)
+  -- Step 1: the families with a bounce or complaint since the last run that are not paused for their rates yet, each
+  -- with the time when such a pause was last lifted.
+  SELECT
+    f.value,
+    coalesce(
+      (
+        SELECT l.at
+        FROM operator_log l
+        WHERE l.subject = f.value AND l.action = 'pause_lifted' AND l.was IN {rate_reasons}
+        ORDER BY l.seq DESC
+        LIMIT 1
+      ),
+      0
+    )
   FROM json_each(:families) f
   WHERE f.value NOT IN (SELECT scope FROM pauses WHERE reason IN {rate_reasons} AND strikes > 0)
-    AND f.value IN (SELECT o.family FROM receipts e INDEXED BY receipts_old CROSS JOIN outbox o ON o.id = e.outbox_id
+    AND f.value IN (
+      SELECT o.family
+      FROM receipts e INDEXED BY receipts_old
+      CROSS JOIN outbox o ON o.id = e.outbox_id
       WHERE e.received_at > coalesce((SELECT last_tick_at FROM relay_health WHERE id = 1), 0) - :overlap
-        AND e.news IN ('bounced', 'complained'))),
+        AND e.news IN ('bounced', 'complained')
+    )
+),
 periods AS MATERIALIZED (
-  SELECT family, lifted_at, max(lifted_at, rule.value ->> 'since') AS since, rule.value ->> 'code' AS code,
-    rule.value ->> 'sent_min' AS sent_min, rule.value ->> 'mails_min' AS mails_min,
+  -- Step 2: a period for each family and rule.
+  SELECT
+    family, lifted_at,
+    max(lifted_at, rule.value ->> 'since') AS since,
+    rule.value ->> 'code' AS code, rule.value ->> 'sent_min' AS sent_min, rule.value ->> 'mails_min' AS mails_min,
     rule.value ->> 'per_10000' AS per_10000
-  FROM suspects CROSS JOIN json_each(:rules) rule),
+  FROM suspects
+  CROSS JOIN json_each(:rules) rule
+),
 doubtful AS MATERIALIZED (
-  SELECT * FROM periods p WHERE (
-    SELECT sum(iif(p.code = 'bounces_high', r.bounced, r.complained)) * 10000
-      >= max(p.mails_min * 10000, sum(iif(r.day * 86400000 >= p.since, r.sent, 0)) * p.per_10000)
-    FROM outbox_rates r WHERE r.day >= p.since / 86400000 AND r.family = p.family))
+  -- Step 3: cheaply drop the periods that cannot break their rule. `outbox_rates` has whole days and includes soft
+  -- bounces, so it cannot make the final decision.
+  SELECT *
+  FROM periods p
+  WHERE (
+    SELECT sum(iif(p.code = 'bounces_high', r.bounced, r.complained)) * 10000 >= max(
+      p.mails_min * 10000, sum(iif(r.day * 86400000 >= p.since, r.sent, 0)) * p.per_10000
+    )
+    FROM outbox_rates r
+    WHERE r.day >= p.since / 86400000 AND r.family = p.family
+  )
+)
 INSERT INTO pauses (scope, reason, until, created_at)
-SELECT family, min(code), :until, :now FROM doubtful p
-WHERE (SELECT count(*) >= p.sent_min AND count(person) * 10000 >= count(*) * p.per_10000
+SELECT family, min(code), :until, :now
+FROM doubtful p
+-- Step 4: count exactly, among the mails first attempted after the lift. `person` is NULL for an unaffected mail.
+WHERE (
+  SELECT count(*) >= p.sent_min
+    AND count(person) * 10000 >= count(*) * p.per_10000
     AND count(DISTINCT person) >= p.mails_min
-  FROM (SELECT CASE WHEN iif(p.code = 'bounces_high', o.delivery = 'bounced' AND o.delivery_detail IS NOT 'transient',
-      o.delivery = 'complained')
-    THEN coalesce((SELECT min(e.recipient_hash) FROM receipts e WHERE e.outbox_id = o.id AND e.news = o.delivery),
-      o.recipient_hash) END AS person
+  FROM (
+    SELECT CASE
+      WHEN iif(
+        p.code = 'bounces_high',
+        o.delivery = 'bounced' AND o.delivery_detail IS NOT 'transient',
+        o.delivery = 'complained'
+      )
+        THEN coalesce(
+          (SELECT min(e.recipient_hash) FROM receipts e WHERE e.outbox_id = o.id AND e.news = o.delivery),
+          o.recipient_hash
+        )
+    END AS person
     FROM outbox o INDEXED BY outbox_sent
-    WHERE o.status = 'sent' AND o.settled_at >= p.since AND o.family = p.family
+    WHERE o.status = 'sent'
+      AND o.settled_at >= p.since
+      AND o.family = p.family
       AND coalesce(o.window_anchor_at, o.settled_at) > p.lifted_at
-    ORDER BY o.settled_at DESC LIMIT :mails_max) AS recent)
+    ORDER BY o.settled_at DESC
+    LIMIT :mails_max
+  ) AS recent
+)
 GROUP BY family
-ON CONFLICT (scope) DO UPDATE SET reason = excluded.reason, until = excluded.until, created_at = :now, strikes = 1,
-  set_by = 'system', probe_token = NULL, outbox_id = NULL, mail_probes_at = NULL
+ON CONFLICT (scope) DO UPDATE
+SET
+  reason = excluded.reason, until = excluded.until, created_at = :now, strikes = 1, set_by = 'system',
+  probe_token = NULL, outbox_id = NULL, mail_probes_at = NULL

@@ -1,41 +1,281 @@
--- Raises and updates alarms. `AlarmCheck::add` in src/db/monitoring/alarms.rs explains the rules. The terms are
--- nested, because a Durable Object takes at most five in one compound SELECT.
+-- Raises or updates every alarm whose condition holds. The relay runs this statement every minute. `found` computes a
+-- figure for each alarm, usually a count or a delay in ms; 0 or NULL means no alarm. Most counts stop at 1000 to bound
+-- their cost. The terms are nested only because a Durable Object allows five in one compound SELECT.
+--
+-- :late_since is the time before which anything still waiting is late, and :told_since is a day ago. `told_at` and
+-- `told_figure` are when the alarm was last reported, and its lowest figure since. `unheard` is 0 if nothing is left to
+-- post to ALARM_URL, 1 if the last post failed, and 2 if the alarm has not been posted yet.
+--
+-- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
+-- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+-- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
+-- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
+-- - 86400000 is a day in ms.
 WITH found (code, figure) AS MATERIALIZED (
+  -- How long the oldest due mail has waited.
   SELECT 'rows_late', :now - {oldest_owed}
-  UNION ALL SELECT 'letters_late', (SELECT :now - created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0
-    ORDER BY seq LIMIT 1) UNION ALL SELECT * FROM (SELECT 'queue_stuck', :stuck UNION ALL {app_alarms})
-  UNION ALL {high_rates} UNION ALL SELECT * FROM (SELECT 'database_large', :large_mb UNION ALL SELECT 'queue_refuses',
-    (SELECT 1 FROM relay_health WHERE broker_error IS NOT NULL AND EXISTS (
-    SELECT 1 FROM (SELECT status, cause, due_since FROM open_mails ORDER BY relay_at, seq LIMIT 1000) AS open
-    WHERE status IN ('pending', 'retry') AND cause <> 'held' AND due_since <= :now))
-  UNION ALL SELECT 'provider_fails', (SELECT count(*) FROM (SELECT 1 FROM outbox INDEXED BY outbox_failing
-      WHERE relay_at IS NOT NULL AND attempt_count >= 3
-        AND last_error IN (SELECT value FROM json_each(:provider_errors)) LIMIT 1000)
-    WHERE :several_providers OR coalesce((SELECT at FROM events INDEXED BY events_settled
-      WHERE from_status = 'processing' AND to_status IN ('sent', 'failed') AND seq > 0
-        ORDER BY seq DESC LIMIT 1), 0) < :now - 60000)
-  UNION ALL {alarming_pauses} UNION ALL SELECT * FROM (SELECT 'outcomes_unknown', (SELECT count(*)
-    FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT 1000))
-  UNION ALL SELECT 'input_parked', (SELECT count(*) FROM (SELECT 1 FROM parking
-    WHERE state = 'parked' AND source <> 'outbox' AND :quarantined_alarm_at > 0 LIMIT 1000))
-  UNION ALL SELECT 'dead_letters', (SELECT count(*) FROM (SELECT 1 FROM outbox
-    WHERE status = 'dead_letter' AND seq > 0 LIMIT 1000))
-  UNION ALL SELECT 'mails_dropped', (SELECT count(*) FROM (SELECT 1 FROM unreached_mails
-    WHERE delivery = 'failed' AND settled_at > :told_since LIMIT 1000))
-  UNION ALL SELECT * FROM (SELECT 'database_full', :is_full UNION ALL {limited_families}
-  UNION ALL SELECT 'webhook_fails', (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
-  UNION ALL SELECT * FROM (SELECT 'mails_expired', (SELECT count(*) FROM ({expired_after_error} LIMIT 1000))
-  UNION ALL SELECT 'mails_failing', (SELECT count(*) FROM ({failing_families})))
-  UNION ALL SELECT 'rows_missing', (SELECT max(0, recorded - counted - coalesce((SELECT accepted FROM reconciliations
-    WHERE accepted IS NOT NULL ORDER BY day DESC LIMIT 1), 0)) FROM reconciliations ORDER BY day DESC LIMIT 1)))))
+  UNION ALL
+  -- How long the oldest letterbox row has waited.
+  SELECT
+    'letters_late',
+    (SELECT :now - created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1)
+  UNION ALL
+  SELECT *
+  FROM (
+    SELECT 'queue_stuck', :stuck
+    UNION ALL
+    -- The two alarms about `per_day` count apps, not mails, so that a flood does not report them repeatedly.
+    SELECT 'app_limit_near', (SELECT count(*) FROM {near_limits})
+    WHERE :limits <> '[]'
+    UNION ALL
+    SELECT 'app_limit', (SELECT count(DISTINCT app) FROM {held_owners})
+    WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')
+  )
+  UNION ALL
+  -- High bounce and complaint rates. :rate_rules has the thresholds for each alarm and period.
+  SELECT code, max(mails)
+  FROM (
+    SELECT
+      rule.value ->> 'code' AS code, rule.value AS rule,
+      sum(r.sent) AS sent,
+      sum(iif(rule.value ->> 'code' = 'bounces_high', r.bounced, r.complained)) AS mails
+    FROM json_each(:rate_rules) rule
+    CROSS JOIN outbox_rates r ON r.day >= (rule.value ->> 'since') / 86400000
+    GROUP BY rule.key
+  ) AS period
+  WHERE sent >= rule ->> 'sent_min'
+    AND mails >= rule ->> 'mails_min'
+    AND mails * 10000 >= sent * (rule ->> 'per_10000')
+  GROUP BY code
+  UNION ALL
+  SELECT *
+  FROM (
+    SELECT 'database_large', :large_mb
+    UNION ALL
+    -- The queue's last response was an error, and a due mail is waiting for the queue.
+    SELECT
+      'queue_refuses',
+      (
+        SELECT 1
+        FROM relay_health
+        WHERE broker_error IS NOT NULL
+          AND EXISTS (
+            SELECT 1
+            FROM (SELECT status, cause, due_since FROM open_mails ORDER BY relay_at, seq LIMIT 1000) AS open
+            WHERE status IN ('pending', 'retry') AND cause <> 'held' AND due_since <= :now
+          )
+      )
+    UNION ALL
+    -- Mails have failed three times with provider errors, and no mail was sent or refused in the last minute. With
+    -- several providers the second test is skipped, because another provider may be responding.
+    SELECT
+      'provider_fails',
+      (
+        SELECT count(*)
+        FROM (
+          SELECT 1
+          FROM outbox INDEXED BY outbox_failing
+          WHERE relay_at IS NOT NULL
+            AND attempt_count >= 3
+            AND last_error IN (SELECT value FROM json_each(:provider_errors))
+          LIMIT 1000
+        )
+        WHERE :several_providers
+          OR coalesce(
+            (
+              SELECT at
+              FROM events INDEXED BY events_settled
+              WHERE from_status = 'processing' AND to_status IN ('sent', 'failed') AND seq > 0
+              ORDER BY seq DESC
+              LIMIT 1
+            ),
+            0
+          ) < :now - 60000
+      )
+    UNION ALL
+    -- The system's pauses. A provider's pause counts if it began by :down_since. Any other counts at once, unless its
+    -- fault is transient (:passing) and has not lasted long.
+    SELECT iif(scope LIKE 'provider:%', 'provider_down', 'sending_paused'), count(*)
+    FROM pauses
+    WHERE set_by = 'system'
+      AND strikes > 0
+      AND iif(
+        scope LIKE 'provider:%', created_at <= :down_since,
+        until > :late_since AND (created_at <= :late_since OR reason NOT IN (SELECT value FROM json_each(:passing)))
+      )
+    GROUP BY 1
+    UNION ALL
+    SELECT *
+    FROM (
+      SELECT
+        'outcomes_unknown',
+        (
+          SELECT count(*)
+          FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT 1000)
+        )
+      UNION ALL
+      SELECT
+        'input_parked',
+        (
+          SELECT count(*)
+          FROM (
+            SELECT 1
+            FROM parking
+            WHERE state = 'parked' AND source <> 'outbox' AND :quarantined_alarm_at > 0
+            LIMIT 1000
+          )
+        )
+      UNION ALL
+      SELECT
+        'dead_letters',
+        (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE status = 'dead_letter' AND seq > 0 LIMIT 1000))
+      UNION ALL
+      -- Mails that a provider accepted and then reported as failed.
+      SELECT
+        'mails_dropped',
+        (
+          SELECT count(*)
+          FROM (SELECT 1 FROM unreached_mails WHERE delivery = 'failed' AND settled_at > :told_since LIMIT 1000)
+        )
+      UNION ALL
+      SELECT *
+      FROM (
+        SELECT 'database_full', :is_full
+        UNION ALL
+        -- The families in which `max_per_recipient` has recently stopped a mail. Counting families keeps a looping app
+        -- from reporting this repeatedly. It steps through an index that is normally empty.
+        SELECT
+          'recipient_limit',
+          (
+            WITH RECURSIVE stopped (name) AS (
+              SELECT min(family)
+              FROM outbox_recipient_counts
+              WHERE stopped_at IS NOT NULL
+              UNION ALL
+              SELECT (
+                SELECT min(family)
+                FROM outbox_recipient_counts
+                WHERE stopped_at IS NOT NULL AND family > name
+              )
+              FROM stopped
+              WHERE name IS NOT NULL
+            )
+            SELECT count(*)
+            FROM stopped
+            WHERE EXISTS (SELECT 1 FROM outbox_recipient_counts WHERE family = name AND stopped_at > :limited_since)
+          )
+        WHERE EXISTS (SELECT 1 FROM outbox_recipient_counts WHERE stopped_at IS NOT NULL AND family > '')
+        UNION ALL
+        SELECT 'webhook_fails', (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
+        UNION ALL
+        SELECT *
+        FROM (
+          -- Mails that reached their deadline after a failed attempt.
+          SELECT
+            'mails_expired',
+            (
+              SELECT count(*)
+              FROM (
+                SELECT 1
+                FROM unreached_mails
+                WHERE status = 'expired'
+                  AND settled_at > :told_since
+                  AND EXISTS (
+                    SELECT 1
+                    FROM attempts a
+                    WHERE a.outbox_id = unreached_mails.id AND a.error <> 'window_missed'
+                  )
+                LIMIT 1000
+              )
+            )
+          UNION ALL
+          -- Families that have sent fewer than five mails (OFFSET 4) since their tenth-latest failure.
+          SELECT
+            'mails_failing',
+            (
+              SELECT count(*)
+              FROM (
+                SELECT 1
+                FROM (
+                  SELECT
+                    family, settled_at,
+                    row_number() OVER (PARTITION BY family ORDER BY settled_at DESC) AS place
+                  FROM (
+                    SELECT family, status, settled_at
+                    FROM unreached_mails
+                    WHERE settled_at > :told_since
+                    ORDER BY settled_at DESC
+                    LIMIT 200
+                  )
+                  WHERE status = 'failed'
+                ) AS failure
+                WHERE place = 10
+                  AND NOT EXISTS (
+                    SELECT 1
+                    FROM (
+                      SELECT family
+                      FROM outbox INDEXED BY outbox_sent
+                      WHERE status = 'sent' AND settled_at > failure.settled_at
+                      LIMIT 1000
+                    ) AS later
+                    WHERE later.family = failure.family
+                    LIMIT 1 OFFSET 4
+                  )
+              )
+            )
+        )
+        UNION ALL
+        -- Mails that the last reconciliation found missing, minus those that an operator has accounted for.
+        SELECT
+          'rows_missing',
+          (
+            SELECT max(
+              0,
+              recorded - counted - coalesce(
+                (SELECT accepted FROM reconciliations WHERE accepted IS NOT NULL ORDER BY day DESC LIMIT 1), 0
+              )
+            )
+            FROM reconciliations
+            ORDER BY day DESC
+            LIMIT 1
+          )
+      )
+    )
+  )
+)
 INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard)
 SELECT code, figure, :now, :now, iif(waits, NULL, :now), figure, iif(waits, 0, 2)
-FROM (SELECT *, code = 'queue_refuses' AND (SELECT broker_error FROM relay_health) IS NOT :no_queue AS waits FROM found)
-WHERE figure <> 0 AND (code NOT IN ('rows_late', 'letters_late') OR figure >= :now - :late_since)
+-- `waits` delays the report of a queue error until it has lasted, unless the queue is not configured (:no_queue).
+FROM (
+  SELECT *, code = 'queue_refuses' AND (SELECT broker_error FROM relay_health) IS NOT :no_queue AS waits
+  FROM found
+)
+WHERE figure <> 0
+  AND (code NOT IN ('rows_late', 'letters_late') OR figure >= :now - :late_since)
   AND (code <> 'input_parked' OR figure >= :quarantined_alarm_at)
-ON CONFLICT (code) DO UPDATE SET figure = excluded.figure, seen_at = :now,
-  (told_figure, told_at, unheard) = (SELECT iif(is_known, min(told_figure, excluded.figure), excluded.figure),
-    CASE WHEN is_known THEN told_at WHEN waits THEN NULL ELSE :now END,
-    CASE WHEN unheard IN (1, 2) THEN unheard WHEN is_known OR waits THEN 0 ELSE 2 END
-    FROM (SELECT excluded.told_at IS NULL AND since > :late_since AS waits, told_at > :told_since
-      AND (excluded.figure < 2 * told_figure OR code IN ('rows_late', 'letters_late')) AS is_known))
+ON CONFLICT (code) DO UPDATE
+SET
+  figure = excluded.figure, seen_at = :now,
+  -- An alarm `is_known`, and not reported again, until a day has passed or its figure has doubled. Delays grow by
+  -- themselves, so their doubling does not count.
+  (told_figure, told_at, unheard) = (
+    SELECT
+      iif(is_known, min(told_figure, excluded.figure), excluded.figure),
+      CASE
+        WHEN is_known THEN told_at
+        WHEN waits THEN NULL
+        ELSE :now
+      END,
+      CASE
+        WHEN unheard IN (1, 2) THEN unheard
+        WHEN is_known OR waits THEN 0
+        ELSE 2
+      END
+    FROM (
+      SELECT
+        excluded.told_at IS NULL AND since > :late_since AS waits,
+        told_at > :told_since
+        AND (excluded.figure < 2 * told_figure OR code IN ('rows_late', 'letters_late')) AS is_known
+    )
+  )

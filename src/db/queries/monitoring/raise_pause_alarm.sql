@@ -1,8 +1,15 @@
--- A pause that needs a person is an alarm at once. The ticks keep it up to date from then on.
--- The count is a subquery, because the server's parser refuses HAVING without GROUP BY.
+-- Raises the alarm 'sending_paused' as soon as a consumer begins a pause that needs an operator. The relay updates the
+-- alarm from then on. The `told_` columns record this report, and an `unheard` of 2 means that it still has to be
+-- posted to ALARM_URL.
+--
+-- `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
 INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard)
 SELECT 'sending_paused', paused, :now, :now, :now, paused, 2
-FROM (SELECT count(*) AS paused FROM pauses WHERE set_by = 'system' AND strikes > 0 AND until > :now
-  AND scope NOT LIKE 'provider:%')
+-- The count is a subquery, because the server's parser refuses HAVING without GROUP BY.
+FROM (
+  SELECT count(*) AS paused
+  FROM pauses
+  WHERE set_by = 'system' AND strikes > 0 AND until > :now AND scope NOT LIKE 'provider:%'
+)
 WHERE paused > 0
 ON CONFLICT (code) DO NOTHING

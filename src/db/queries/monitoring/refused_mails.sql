@@ -1,5 +1,6 @@
--- The refused mails of one recipient, the latest first.
-SELECT app, family, code, count, last_at FROM outbox_refused_mails
+-- Lists the mails to one recipient that the API refused and so never recorded, the latest first.
+SELECT app, family, code, count, last_at
+FROM outbox_refused_mails
 WHERE recipient_hash = :recipient_hash
 ORDER BY last_at DESC, app, family, code
 LIMIT :rows_max

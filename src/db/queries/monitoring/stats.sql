@@ -1,23 +1,57 @@
--- The queue's figures. Each part reads at most :rows_max or :others_max rows of one index.
-SELECT open.*, dead.*, suppressed.*,
+-- Reads the queue statistics for operators. Each count reads at most :rows_max or :others_max rows of one index. The
+-- dashboard passes 0 for :others_max, to skip counts that it does not show.
+--
+-- - `receipts` holds the provider events.
+-- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
+-- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `owed_since` is when a mail became due.
+-- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
+-- - 86400000 is a day in ms.
+SELECT
+  open.*, dead.*, suppressed.*,
   (SELECT owed_since FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT 1) AS oldest_owed_at,
-  (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL
-      AND seq > 0 LIMIT :rows_max)) AS unknown,
-  (SELECT count(*) FROM (SELECT 1 FROM parking WHERE state = 'parked'
-    AND source <> 'outbox' LIMIT :rows_max)) AS quarantined,
-  (SELECT count(*) FROM (SELECT 1 FROM unreached_mails
-    WHERE settled_at > :now - 86400000 LIMIT :rows_max)) AS unreached,
-  (SELECT count(*) FROM (SELECT 1 FROM receipts WHERE outbox_id IS NULL
-      AND received_at > 0 LIMIT :others_max)) AS provider_events_waiting
-FROM (SELECT count(*) AS open, count(*) FILTER (WHERE status <> 'processing' AND due_at <= :now) AS ready,
-    count(*) FILTER (WHERE status = 'processing') AS in_flight,
-    count(*) FILTER (WHERE status <> 'processing' AND due_at > :now) AS delayed
-  FROM (SELECT status, due_since AS due_at FROM open_mails ORDER BY relay_at, seq LIMIT :rows_max)) AS open,
-  (SELECT count(*) AS dead, count(*) FILTER (WHERE dead_class = 'pipeline') AS dead_pipeline,
+  (
+    SELECT count(*)
+    FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT :rows_max)
+  ) AS unknown,
+  -- Entries from the outbox are dead letters, which are counted separately.
+  (
+    SELECT count(*)
+    FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT :rows_max)
+  ) AS quarantined,
+  -- Mails of the last day that failed, bounced, expired or were suppressed.
+  (
+    SELECT count(*)
+    FROM (SELECT 1 FROM unreached_mails WHERE settled_at > :now - 86400000 LIMIT :rows_max)
+  ) AS unreached,
+  (
+    SELECT count(*)
+    FROM (SELECT 1 FROM receipts WHERE outbox_id IS NULL AND received_at > 0 LIMIT :others_max)
+  ) AS provider_events_waiting
+FROM
+  (
+    SELECT
+      count(*) AS open,
+      count(*) FILTER (WHERE status <> 'processing' AND due_at <= :now) AS ready,
+      count(*) FILTER (WHERE status = 'processing') AS in_flight,
+      count(*) FILTER (WHERE status <> 'processing' AND due_at > :now) AS delayed
+    FROM (SELECT status, due_since AS due_at FROM open_mails ORDER BY relay_at, seq LIMIT :rows_max)
+  ) AS open,
+  (
+    SELECT
+      count(*) AS dead,
+      count(*) FILTER (WHERE dead_class = 'pipeline') AS dead_pipeline,
       count(*) FILTER (WHERE dead_class = 'recipient') AS dead_recipient
-    FROM (SELECT dead_class FROM outbox WHERE status = 'dead_letter' AND seq > 0
-      ORDER BY seq LIMIT :rows_max)) AS dead,
-  (SELECT count(*) AS suppressions,
+    FROM (SELECT dead_class FROM outbox WHERE status = 'dead_letter' AND seq > 0 ORDER BY seq LIMIT :rows_max)
+  ) AS dead,
+  (
+    SELECT
+      count(*) AS suppressions,
       count(DISTINCT recipient_hash) FILTER (WHERE {suppression_in_force}) AS suppressed
-    FROM (SELECT recipient_hash, lifted_at, until FROM suppressions s
-      ORDER BY recipient_hash, family LIMIT :others_max)) AS suppressed
+    FROM (
+      SELECT recipient_hash, lifted_at, until
+      FROM suppressions s
+      ORDER BY recipient_hash, family
+      LIMIT :others_max
+    )
+  ) AS suppressed

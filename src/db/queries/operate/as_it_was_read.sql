@@ -1,2 +1,8 @@
--- Guard: refuses to send a mail again whose state has changed since it was read, as by the retry of a dead letter.
-INSERT INTO guards (broken) SELECT 'changed' FROM outbox WHERE id = :id AND status <> :status
+-- Guard: refuses to send a copy of the mail :id if its state has changed since it was read, for example because another
+-- operator retried the dead letter.
+--
+-- Any row inserted into `guards` violates a constraint, which aborts the transaction.
+INSERT INTO guards (broken)
+SELECT 'changed'
+FROM outbox
+WHERE id = :id AND status <> :status

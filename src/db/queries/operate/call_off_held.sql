@@ -1,3 +1,3 @@
--- Marks a mail and its resends if they cannot be canceled and might still go out.
-WITH {mail_and_resends}
-{call_off}
+-- Records the cancellation of the mail :id and its resends where cancel.sql could not cancel them and they might still
+-- be sent.
+WITH {mail_and_resends} {call_off}

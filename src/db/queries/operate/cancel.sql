@@ -1,3 +1,2 @@
--- Cancels a mail and its resends.
-WITH {mail_and_resends}
-{cancel}
+-- Cancels the mail :id, and the mails that operators sent in its place, for an app or an operator.
+WITH {mail_and_resends} {cancel}

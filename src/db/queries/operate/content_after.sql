@@ -1,2 +1,9 @@
--- The place of the letter that follows the next :rows_max, the newest first.
-SELECT rowid AS place FROM letters WHERE rowid <= :first ORDER BY rowid DESC LIMIT 1 OFFSET :rows_max
+-- Returns the rowid at which the next page of contents_to_search.sql begins, or no row after the last page. This is a
+-- step of `forget`, which erases one person's data.
+--
+-- `letters` holds each mail's content.
+SELECT rowid AS place
+FROM letters
+WHERE rowid <= :first
+ORDER BY rowid DESC
+LIMIT 1 OFFSET :rows_max

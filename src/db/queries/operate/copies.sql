@@ -1,7 +1,10 @@
--- The mails as which a mail was sent again, oldest first.
-SELECT id, seq, status, recipient_hash, idempotency_key, created_at,
-  CASE WHEN EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = :id AND position > 0)
-    THEN (SELECT count(*) FROM outbox_recipients WHERE outbox_id = outbox.id AND position > 0)
+-- Lists the copies and resends that operators made of the mail :id, the oldest first. `further_recipients` counts the
+-- recipients after the first, and is NULL if the original has only one.
+SELECT
+  id, seq, status, recipient_hash, idempotency_key, created_at,
+  CASE
+    WHEN EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = :id AND position > 0)
+      THEN (SELECT count(*) FROM outbox_recipients WHERE outbox_id = outbox.id AND position > 0)
   END AS further_recipients
 FROM outbox
 WHERE copy_of = :id OR resend_of = :id

@@ -1,3 +1,4 @@
--- How many of these recipients have a suppression in force.
-SELECT count(DISTINCT recipient_hash) FROM suppressions
+-- Counts how many of the recipients :hashes are still suppressed after an import has been undone.
+SELECT count(DISTINCT recipient_hash)
+FROM suppressions
 WHERE recipient_hash IN (SELECT value FROM json_each(:hashes)) AND {suppression_in_force}

@@ -1,2 +1,7 @@
--- The letter of a mail that is a dead letter.
-SELECT l.body FROM outbox o JOIN letters l ON l.outbox_id = o.id WHERE o.id = :id AND o.status = 'dead_letter'
+-- Reads the content of the mail :id if it is a dead letter, to explain why it could not be sent.
+--
+-- `letters` holds each mail's content.
+SELECT l.body
+FROM outbox o
+JOIN letters l ON l.outbox_id = o.id
+WHERE o.id = :id AND o.status = 'dead_letter'

@@ -1,4 +1,7 @@
--- Lets the pause expire now, even during a probe, which may have begun before the cause was fixed. Zero strikes means
--- lifted: the reason is not known to apply until a call fails again.
-UPDATE pauses SET until = :now, strikes = 0, probe_token = NULL
+-- Lifts a pause for an operator, by letting it expire now. A running probe (a test call) loses its token, because it
+-- may have begun before the cause was fixed.
+--
+-- `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+UPDATE pauses
+SET until = :now, strikes = 0, probe_token = NULL
 WHERE scope = :scope AND (until > :now OR strikes > 0 OR probe_token IS NOT NULL)

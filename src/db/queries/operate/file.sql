@@ -1,2 +1,2 @@
--- One file of a mail.
+-- Reads one attachment of a mail as JSON, for an operator.
 SELECT body FROM attachments WHERE outbox_id = :id AND position = :position

@@ -1,4 +1,5 @@
--- Deletes the attachments of this person's finished mails. It returns the keys of their objects in the store, and an
--- empty text for a file that was in the database.
-DELETE FROM attachments WHERE outbox_id IN {mails_to_forget}
+-- Deletes the attachments of a person's finished mails. This is a step of `forget`, which erases one person's data.
+-- Returns their keys in the file store, for the caller to delete, or '' for a file that was in the database.
+DELETE FROM attachments
+WHERE outbox_id IN {mails_to_forget}
 RETURNING coalesce(object, '')

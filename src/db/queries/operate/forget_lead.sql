@@ -1,2 +1,2 @@
--- Deletes this person's lead.
+-- Deletes a person's sales lead. This is a step of `forget`, which erases one person's data.
 DELETE FROM leads WHERE email = :email RETURNING 1

@@ -1,2 +1,5 @@
--- Forgets the id of an operation that changed nothing but this table, so that its repetition is evaluated anew.
+-- Deletes the id that operation_once.sql stored if the operation changed nothing, so that the operator can try again
+-- under that id. `changes` is total_changes() from before the operation, and the 1 is the insert of the id itself.
+--
+-- `operator_orders` holds the ids of completed operations and of ended sessions.
 DELETE FROM operator_orders WHERE id = :id AND total_changes() = changes + 1

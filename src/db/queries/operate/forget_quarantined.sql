@@ -1,4 +1,7 @@
--- Discards the unreadable input that names this person.
+-- Discards the quarantine entries :hashes, which mention a person. This is a step of `forget`, which erases one
+-- person's data.
+--
+-- `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
 UPDATE parking
 SET state = 'discarded', closed_at = :now, body = ''
 WHERE hash IN (SELECT value FROM json_each(:hashes)) AND state = 'parked'

@@ -1,27 +1,60 @@
--- The pipeline's health, read from indexes and single rows only.
-WITH RECURSIVE waiting (family) AS (SELECT (SELECT min(family) FROM {bulk_by_domain})
-  UNION ALL SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > waiting.family) FROM waiting
-  WHERE waiting.family IS NOT NULL)
-SELECT (SELECT max(version) FROM schema_migrations) AS schema_version,
+-- Reads the figures for `/health`. It uses only indexes and single rows, and its counts of mails and input stop at
+-- 1000.
+--
+-- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
+-- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+-- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
+-- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
+WITH RECURSIVE waiting (family) AS (
+  -- The families with bulk mails waiting to be queued, found by stepping through the index.
+  SELECT (SELECT min(family) FROM {bulk_by_domain})
+  UNION ALL
+  SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > waiting.family)
+  FROM waiting
+  WHERE waiting.family IS NOT NULL
+)
+SELECT
+  (SELECT max(version) FROM schema_migrations) AS schema_version,
   (SELECT max(serves_from) FROM schema_migrations) AS schema_serves_from,
   (SELECT last_tick_at FROM relay_health WHERE id = 1) AS last_tick_at,
-  (SELECT broker_error FROM relay_health
-    WHERE id = 1 AND broker_error IS NOT NULL
-      AND EXISTS (SELECT 1 FROM (SELECT status, cause, due_since FROM open_mails
-        ORDER BY relay_at, seq LIMIT 1000) AS open
-        WHERE status IN ('pending', 'retry') AND cause <> 'held' AND due_since <= :now)) AS broker_error,
+  -- The queue's last error, but only while a due mail is waiting for the queue.
+  (
+    SELECT broker_error
+    FROM relay_health
+    WHERE id = 1
+      AND broker_error IS NOT NULL
+      AND EXISTS (
+        SELECT 1
+        FROM (SELECT status, cause, due_since FROM open_mails ORDER BY relay_at, seq LIMIT 1000) AS open
+        WHERE status IN ('pending', 'retry') AND cause <> 'held' AND due_since <= :now
+      )
+  ) AS broker_error,
   {oldest_owed} AS oldest_due_at,
-  (SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
-      FROM waiting) AS bulk_due_at,
+  (
+    SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
+    FROM waiting
+  ) AS bulk_due_at,
   (SELECT count(*) FROM (SELECT 1 FROM {bulk_by_domain} WHERE family > '' LIMIT 1000)) AS bulk_waiting,
   (SELECT reason FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_reason,
   (SELECT until FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_until,
-  EXISTS (SELECT 1 FROM outbox WHERE status = 'retry' AND cause IN (SELECT value FROM json_each(:causes))
-    AND family IN (SELECT value FROM json_each(:urgent))
-    AND next_attempt_at > max(created_at, coalesce(not_before, 0)) + :held_ms_max) AS holds_urgent_mail,
+  -- Whether one of :causes delays a mail of an :urgent family by more than :held_ms_max.
+  EXISTS (
+    SELECT 1
+    FROM outbox
+    WHERE status = 'retry'
+      AND cause IN (SELECT value FROM json_each(:causes))
+      AND family IN (SELECT value FROM json_each(:urgent))
+      AND next_attempt_at > max(created_at, coalesce(not_before, 0)) + :held_ms_max
+  ) AS holds_urgent_mail,
+  -- The alarms whose last post to ALARM_URL failed.
   (SELECT count(*) FROM alarms WHERE unheard = 1) AS alarms_unheard,
   (SELECT created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1) AS letterbox_at,
-  (SELECT count(*) FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT 1000))
-    AS quarantined,
-  (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL
-      AND seq > 0 LIMIT 1000)) AS unknown
+  (
+    SELECT count(*)
+    FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT 1000)
+  ) AS quarantined,
+  (
+    SELECT count(*)
+    FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT 1000)
+  ) AS unknown

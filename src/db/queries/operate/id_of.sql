@@ -1,2 +1,2 @@
--- The mail with this number.
+-- Returns the id of the mail with the sequence number :seq.
 SELECT id FROM outbox WHERE seq = :seq

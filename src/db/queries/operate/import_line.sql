@@ -1,6 +1,10 @@
--- Logs an import in one line, unless it changes nothing. The result is the number of recipients.
+-- Writes one line into the operator log for the import of a suppression list, unless the import changes nothing. The
+-- result is the number of recipients. `selection` holds at most 1000 characters.
 INSERT INTO operator_log (at, operator, action, subject, result, selection, note)
-SELECT :now, :operator, 'suppressions_imported', :reason, CAST(people AS TEXT),
-  substr(json_object('families', json(:families)), 1, 1000), :note
+SELECT
+  :now, :operator, 'suppressions_imported', :reason,
+  CAST(people AS TEXT),
+  substr(json_object('families', json(:families)), 1, 1000),
+  :note
 FROM (SELECT sum(is_new) AS people FROM {imported})
 WHERE people > 0

@@ -1,18 +1,41 @@
--- One mail, without personal data.
-SELECT id, seq, family, revision, status, cause, dead_class, delivery, delivery_at, delivery_detail, resend,
-  coalesce(resend_of, copy_of) AS resend_of, replay_batch, resolved_at, attempt_count, publish_count,
-  iif(request_id <> idempotency_key, request_id, NULL) AS batch_id, claim_count,
-  iif(cause = 'app_limit', NULL, next_attempt_at) AS next_attempt_at, not_before,
-  not_after, provider, provider_message_id, last_error, created_at, updated_at, settled_at, app, app_tokens,
+-- Reads the details of the mail :id for display, without personal data.
+--
+-- - `doubts` counts the attempts that the provider may have accepted.
+-- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
+-- - `request_id` differs from `idempotency_key` only for a mail in a batch request.
+-- - `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
+-- - `left_out` lists the positions of the recipients who are excluded from the mail.
+SELECT
+  id, seq, family, revision, status, cause, dead_class, delivery, delivery_at, delivery_detail, resend,
+  coalesce(resend_of, copy_of) AS resend_of,
+  replay_batch, resolved_at, attempt_count, publish_count,
+  iif(request_id <> idempotency_key, request_id, NULL) AS batch_id,
+  claim_count,
+  -- A mail that waits for its app's daily quota has only a placeholder here.
+  iif(cause = 'app_limit', NULL, next_attempt_at) AS next_attempt_at,
+  not_before, not_after, provider, provider_message_id, last_error, created_at, updated_at, settled_at, app,
+  app_tokens,
   max(1, (SELECT count(*) FROM outbox_recipients r WHERE r.outbox_id = o.id)) AS recipients,
-  coalesce(json_array_length(left_out), 0) AS recipients_left_out, pruned_at,
+  coalesce(json_array_length(left_out), 0) AS recipients_left_out,
+  pruned_at,
   coalesce(json_array_length({limited_people}), 0) AS recipients_limited,
   (SELECT told.id FROM outbox told WHERE told.seq = nullif({in_its_place}, o.seq)) AS state_of,
   {state} AS state, doubts, first_copy_provider,
-  iif(first_copy_provider IS NULL, NULL, coalesce(
-    (SELECT a.provider FROM possible_attempts a WHERE a.outbox_id = o.id AND a.request_id = o.request_id),
-    iif(status = 'sent', nullif(provider, first_copy_provider), NULL))) AS second_copy_provider,
-  (SELECT min(h.at) FROM suppression_history h WHERE h.recipient_hash = o.recipient_hash AND h.outbox_id = o.id
-    AND h.change = 'suppressed' AND h.reason = 'unsubscribed') AS unsubscribed_at
+  -- The provider that has, or may have, accepted the second copy.
+  iif(
+    first_copy_provider IS NULL, NULL,
+    coalesce(
+      (SELECT a.provider FROM possible_attempts a WHERE a.outbox_id = o.id AND a.request_id = o.request_id),
+      iif(status = 'sent', nullif(provider, first_copy_provider), NULL)
+    )
+  ) AS second_copy_provider,
+  (
+    SELECT min(h.at)
+    FROM suppression_history h
+    WHERE h.recipient_hash = o.recipient_hash
+      AND h.outbox_id = o.id
+      AND h.change = 'suppressed'
+      AND h.reason = 'unsubscribed'
+  ) AS unsubscribed_at
 FROM outbox o
 WHERE id = :id

@@ -1,4 +1,8 @@
--- Gives mails their search text, unless their letter has been removed since it was read.
-UPDATE outbox SET search_text = j.value ->> 1
+-- Stores the search texts that an operator's search had to build. :texts lists [seq, text] for each mail. A mail whose
+-- content has been deleted meanwhile is skipped, because the text is personal data.
+--
+-- `letters` holds each mail's content.
+UPDATE outbox
+SET search_text = j.value ->> 1
 FROM json_each(:texts) j
 WHERE outbox.seq = j.value ->> 0 AND EXISTS (SELECT 1 FROM letters WHERE outbox_id = outbox.id)

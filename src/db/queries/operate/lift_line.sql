@@ -1,4 +1,6 @@
--- Logs the lifting of a pause, if end_pause, which runs just before, has changed it.
+-- Logs that an operator lifted a pause, if end_pause.sql, which runs just before, has changed it.
+--
+-- `was` records the state before the operation.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, :action, :scope, (SELECT reason FROM pauses WHERE scope = :scope), :result, :note
 WHERE changes() > 0

@@ -1,6 +1,11 @@
--- Logs the lifting of a suppression, if there is one to lift.
+-- Logs that an operator lifts a suppression, if there is one to lift. It runs before lift_suppression.sql, and stores
+-- the family as the result.
+--
+-- `was` records the state before the operation.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, 'suppression_lifted', recipient_hash, reason, family, :note
 FROM suppressions
-WHERE recipient_hash = :recipient_hash AND family = :family AND {suppression_in_force}
+WHERE recipient_hash = :recipient_hash
+  AND family = :family
+  AND {suppression_in_force}
   AND (:created_at IS NULL OR created_at = :created_at)

@@ -1,4 +1,5 @@
--- Stores the hash chain of these lines. A line's hash is never overwritten.
+-- Stores the operator log's hash chain, which reveals tampering. :links maps each line's `seq` to the hash that the
+-- relay has computed. A hash is never overwritten.
 UPDATE operator_log
 SET chain = links.value
 FROM json_each(:links) links

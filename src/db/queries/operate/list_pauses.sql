@@ -1,8 +1,13 @@
--- All pauses, including those that wait behind a longer one.
-SELECT scope, reason, until, strikes, set_by, probe_token IS NOT NULL AS probing, created_at, 0 AS behind,
+-- Lists all pauses for an operator. `strikes` counts consecutive failures, `probing` means that a test call is running,
+-- and `caused_by` is the mail that hit the fault.
+--
+-- `pauses_behind` holds operators' pauses that take over when the pause in force is lifted.
+SELECT
+  scope, reason, until, strikes, set_by, probe_token IS NOT NULL AS probing, created_at, 0 AS behind,
   iif(set_by = 'system', outbox_id, NULL) AS caused_by
 FROM pauses
-UNION ALL SELECT scope, reason, until, 1, 'operator', 0, created_at, 1, NULL
+UNION ALL
+SELECT scope, reason, until, 1, 'operator', 0, created_at, 1, NULL
 FROM pauses_behind
 ORDER BY scope, behind, until DESC
 LIMIT 1000

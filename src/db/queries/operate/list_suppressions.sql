@@ -1,4 +1,4 @@
--- One page of suppressions, the newest first: those in force, or all.
+-- Lists a page of suppressions, the newest first. With :all, it includes those that have expired or were lifted.
 SELECT recipient_hash, family, reason, until, lifted_at, created_at, outbox_id
 FROM suppressions
 WHERE (created_at, recipient_hash, family) < (:after_at, :after_hash, :after_family)

@@ -1,5 +1,7 @@
--- The pause of this scope.
-SELECT scope, reason, until, strikes, set_by, probe_token IS NOT NULL AS probing, created_at, 0 AS behind,
+-- Reads the pause of :scope after an operator has set or lifted it, in the columns of list_pauses.sql. A scope is a
+-- family, a provider, or '*' for all mail. `strikes` counts consecutive failures.
+SELECT
+  scope, reason, until, strikes, set_by, probe_token IS NOT NULL AS probing, created_at, 0 AS behind,
   iif(set_by = 'system', outbox_id, NULL) AS caused_by
 FROM pauses
 WHERE scope = :scope

@@ -1,5 +1,6 @@
--- Logs the setting of a pause, with the reason of the pause in force. It runs before the change.
+-- Logs that an operator sets a pause. It runs before the change, so `was` is the reason of the previous pause in force.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note, selection)
-SELECT :now, :operator, :action, :scope, (SELECT reason FROM pauses WHERE scope = :scope AND until > :now),
-  :result, :note,
-  :selection
+SELECT
+  :now, :operator, :action, :scope,
+  (SELECT reason FROM pauses WHERE scope = :scope AND until > :now),
+  :result, :note, :selection

@@ -1,10 +1,23 @@
--- pending, enqueued, retry, dead_letter -> canceled, for the mails that purge_lines has logged. Nothing changes in
--- between, so both select the same ones.
+-- Cancels those of the mails :ids that can still be purged. A purge is an operator's cancellation of many mails.
+-- :waiting and :dead select waiting mails and dead letters. purge_lines.sql has just logged them with the same
+-- selection.
+--
+-- - `doubts` counts the attempts that the provider may have accepted.
+-- - `suspect` marks a mail that may have crashed a Worker.
 UPDATE outbox
-SET status = 'canceled', cause = 'purged', last_error = NULL, dead_class = NULL, settled_at = :now, suspect = 0,
+SET
+  status = 'canceled', cause = 'purged', last_error = NULL, dead_class = NULL, settled_at = :now, suspect = 0,
   next_attempt_at = NULL, relay_at = NULL, updated_at = :now
-WHERE id IN (SELECT id
-  FROM (SELECT o.id, o.status, o.family FROM json_each(:ids) j CROSS JOIN outbox o ON o.id = j.value
-    WHERE status IN ('pending', 'enqueued', 'retry', 'dead_letter') AND doubts = 0
-      AND {may_end_alone} AND iif(status = 'dead_letter', :dead, :waiting)))
+WHERE id IN (
+  SELECT id
+  FROM (
+    SELECT o.id, o.status, o.family
+    FROM json_each(:ids) j
+    CROSS JOIN outbox o ON o.id = j.value
+    WHERE status IN ('pending', 'enqueued', 'retry', 'dead_letter')
+      AND doubts = 0
+      AND {may_end_alone}
+      AND iif(status = 'dead_letter', :dead, :waiting)
+  )
+)
 RETURNING id

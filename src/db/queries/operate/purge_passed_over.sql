@@ -1,8 +1,18 @@
--- Counts the open mails of the selection that a purge may not cancel: they are being sent, or may have been accepted.
+-- Counts the unfinished mails that match a purge (an operator's cancellation of many mails) but cannot be canceled,
+-- because they are being sent or may have been accepted. :waiting is false if the purge covers only dead letters.
+--
+-- - `doubts` counts the attempts that the provider may have accepted.
+-- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
 SELECT count(*) AS passed_over
-FROM (SELECT 1 FROM outbox o INDEXED BY outbox_due_single
-  WHERE relay_at IS NOT NULL AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing')) AND :waiting
-    AND (:family IS NULL OR family = :family) AND created_at BETWEEN :recorded_from AND :recorded_until
-    AND NOT (status IN ('pending', 'enqueued', 'retry', 'dead_letter') AND doubts = 0
-        AND {may_end_alone}) AND {is_of_app}
-  LIMIT :counted_max)
+FROM (
+  SELECT 1
+  FROM outbox o INDEXED BY outbox_due_single
+  WHERE relay_at IS NOT NULL
+    AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing'))
+    AND :waiting
+    AND (:family IS NULL OR family = :family)
+    AND created_at BETWEEN :recorded_from AND :recorded_until
+    AND NOT (status IN ('pending', 'enqueued', 'retry', 'dead_letter') AND doubts = 0 AND {may_end_alone})
+    AND {is_of_app}
+  LIMIT :counted_max
+)

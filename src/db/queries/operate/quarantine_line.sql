@@ -1,4 +1,7 @@
--- Logs an operation on a parking entry, if the entry exists.
+-- Logs an operator's operation on a quarantine entry, if the entry exists.
+--
+-- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
+-- - `was` records the state before the operation.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, :action, hash, iif(closed_at = :now, 'parked', state), :result, :note
 FROM parking

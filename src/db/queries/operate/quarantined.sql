@@ -1,5 +1,8 @@
--- Input that waits for a person, the oldest first.
-SELECT hash, source, reason, origin, body_bytes, body = '' AND body_bytes > 0 AS body_gone, times, first_seen_at,
+-- Lists a page of the open quarantine entries, without their bodies, the oldest first.
+--
+-- `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
+SELECT
+  hash, source, reason, origin, body_bytes, body = '' AND body_bytes > 0 AS body_gone, times, first_seen_at,
   last_seen_at, state, closed_at
 FROM parking
 WHERE state = 'parked' AND (first_seen_at, hash) > (:after, :hash)

@@ -1,5 +1,8 @@
--- dead_letter -> canceled: its copy takes its place, so nothing may bring it back.
+-- Cancels a dead letter in the transaction in which an operator sends a copy of it, so that only the copy can be sent.
+--
+-- `suspect` marks a mail that may have crashed a Worker.
 UPDATE outbox
-SET status = 'canceled', cause = 'replaced_by_copy', last_error = NULL, dead_class = NULL, settled_at = :now,
+SET
+  status = 'canceled', cause = 'replaced_by_copy', last_error = NULL, dead_class = NULL, settled_at = :now,
   suspect = 0, updated_at = :now
 WHERE id = :id AND status = 'dead_letter'

@@ -1,4 +1,7 @@
--- Logs the replay of an open entry, if the mail that it points to exists.
+-- Logs an operator's replay of a quarantined queue message, if the entry is open and the message's mail :id exists.
+--
+-- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
+-- - `was` records the state before the operation.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, :action, hash, iif(closed_at = :now, 'parked', state), :result, :note
 FROM parking

@@ -1,10 +1,18 @@
--- The newest texts of providers and mail servers about a mail: replies to its attempts, and the details of its
--- bad news. A bounce by SMTP repeats a line of its reply.
+-- Lists for an operator the newest texts from providers and mail servers about a mail: the responses to its attempts,
+-- and the details of events such as bounces. SMTP bounces are left out, because they only repeat a line of the
+-- response.
+--
+-- - `receipts` holds the provider events.
+-- - `news` is the event type.
 SELECT at, kind, provider, reply, details
-FROM (SELECT closed_at AS at, 'attempt' AS kind, provider, reply, NULL AS details FROM attempts
-    WHERE outbox_id = :id AND reply IS NOT NULL
-  UNION ALL SELECT min(at, received_at), news, provider, NULL, details FROM receipts
-    WHERE outbox_id = :id AND details IS NOT NULL AND news NOT IN ('opened', 'clicked')
-      AND provider <> 'smtp') AS report
+FROM (
+  SELECT closed_at AS at, 'attempt' AS kind, provider, reply, NULL AS details
+  FROM attempts
+  WHERE outbox_id = :id AND reply IS NOT NULL
+  UNION ALL
+  SELECT min(at, received_at), news, provider, NULL, details
+  FROM receipts
+  WHERE outbox_id = :id AND details IS NOT NULL AND news NOT IN ('opened', 'clicked') AND provider <> 'smtp'
+) AS report
 ORDER BY at DESC
 LIMIT :rows_max

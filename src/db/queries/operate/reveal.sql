@@ -1,2 +1,7 @@
--- A mail with its letter as it is stored.
-SELECT {stored_mail}, l.body AS content FROM outbox o JOIN letters l ON l.outbox_id = o.id WHERE o.id = :id
+-- Reads a mail with its content for an operator. reveal_line.sql logs the access in the same transaction.
+--
+-- `letters` holds each mail's content.
+SELECT {stored_mail}, l.body AS content
+FROM outbox o
+JOIN letters l ON l.outbox_id = o.id
+WHERE o.id = :id

@@ -1,4 +1,9 @@
--- These mails with as much of their letters as a list needs.
+-- Reads the mails :ids with enough content to show their recipients and subjects in an operator's list. `is_cut` means
+-- that any template data was left out for its size.
+--
+-- `letters` holds each mail's content.
 SELECT {stored_mail}, {content_size} > :data_bytes_max AS is_cut, {listed_content} AS content
-FROM json_each(:ids) j CROSS JOIN outbox o ON o.id = j.value LEFT JOIN letters l ON l.outbox_id = o.id
+FROM json_each(:ids) j
+CROSS JOIN outbox o ON o.id = j.value
+LEFT JOIN letters l ON l.outbox_id = o.id
 ORDER BY j.key

@@ -1,7 +1,10 @@
--- The mails that the provider accepted in a period, the newest first.
+-- Lists a page of the mails that a provider accepted between :from and :until, the newest first. `place` and `seq` are
+-- the cursor for the next page.
 SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, settled_at AS place
 FROM outbox
-WHERE status = 'sent' AND (settled_at, seq) < (:after, :after_seq) AND settled_at BETWEEN :from AND :until
+WHERE status = 'sent'
+  AND (settled_at, seq) < (:after, :after_seq)
+  AND settled_at BETWEEN :from AND :until
   AND (:family IS NULL OR family = :family)
 ORDER BY settled_at DESC, seq DESC
 LIMIT :rows_max

@@ -1,7 +1,7 @@
--- The page of suppressions that follows a cursor of a release up to 0.5.0, which listed them by hash and family.
+-- Lists a page of suppressions by hash and family. It only serves cursors from releases up to 0.5.0, which used that
+-- order. With :all, it includes those that have expired or were lifted.
 SELECT recipient_hash, family, reason, until, lifted_at, created_at, outbox_id
 FROM suppressions
-WHERE (recipient_hash, family) > (:after_hash, :after_family)
-  AND (:all = 1 OR {suppression_in_force})
+WHERE (recipient_hash, family) > (:after_hash, :after_family) AND (:all = 1 OR {suppression_in_force})
 ORDER BY recipient_hash, family
 LIMIT :rows_max

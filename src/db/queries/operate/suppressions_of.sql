@@ -1,4 +1,4 @@
--- Every suppression that a recipient has or had; at most one for each family.
+-- Lists every suppression that a recipient has or had. There is at most one for each family.
 SELECT recipient_hash, family, reason, until, lifted_at, created_at, outbox_id
 FROM suppressions
 WHERE recipient_hash = :recipient_hash

@@ -1,4 +1,4 @@
--- Logs the operation if try_now, which runs just before, has woken a mail.
+-- Writes a line into the operator log if try_now.sql, which runs just before, has made a mail due.
 INSERT INTO operator_log (at, operator, action, subject, result, note, selection)
 SELECT :now, :operator, 'tried_now', :subject, 'due', :note, :selection
 WHERE changes() > 0

@@ -1,4 +1,7 @@
--- Logs the replay of an entry, if it is an event and still open.
+-- Logs an operator's replay of a quarantined provider event (source 'receipts'), if the entry is still open.
+--
+-- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
+-- - `was` records the state before the operation.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, :action, hash, iif(closed_at = :now, 'parked', state), :result, :note
 FROM parking

@@ -1,2 +1,4 @@
--- Deletes the suppressions that rest on this import alone. A lifted row would keep a corrected import out.
-DELETE FROM suppressions AS s WHERE {rests_on_import} AND NOT EXISTS {other_grounds}
+-- Undoes an import for the suppressions that are based on nothing else. They are deleted rather than lifted, because a
+-- corrected import would skip lifted ones.
+DELETE FROM suppressions AS s
+WHERE {rests_on_import} AND NOT EXISTS {other_grounds}

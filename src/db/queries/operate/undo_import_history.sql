@@ -1,4 +1,6 @@
--- Writes the end of the suppressions that rest on this import alone into their history.
+-- Records in the history that the suppressions based only on an undone import have ended. It runs before
+-- undo_import_alone.sql deletes them, because no trigger records a deletion.
 INSERT INTO suppression_history (recipient_hash, family, change, reason, at)
-SELECT recipient_hash, family, 'lifted', reason, :now FROM suppressions s
+SELECT recipient_hash, family, 'lifted', reason, :now
+FROM suppressions s
 WHERE {rests_on_import} AND NOT EXISTS {other_grounds}

@@ -1,4 +1,5 @@
--- Logs that an import is taken back, unless that changes nothing. The result is the number of recipients.
+-- Logs that an operator undoes the import of a suppression list, unless that changes nothing. The result is the number
+-- of recipients.
 INSERT INTO operator_log (at, operator, action, subject, result, note)
 SELECT :now, :operator, 'import_undone', 'suppressions', CAST(people AS TEXT), :note
 FROM (SELECT count(DISTINCT recipient_hash) AS people FROM suppressions s WHERE {rests_on_import})

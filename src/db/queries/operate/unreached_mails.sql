@@ -1,9 +1,11 @@
--- The mails that ended in a period and failed for at least one recipient, the newest first. One that another
--- has replaced for the same person is left out.
+-- Lists a page of the mails that ended between :from and :until and failed to reach at least one recipient, the newest
+-- first. `place` and `seq` are the cursor for the next page.
 SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, settled_at AS place
 FROM unreached_mails o
-WHERE (settled_at, seq) < (:after, :after_seq) AND settled_at BETWEEN :from AND :until
+WHERE (settled_at, seq) < (:after, :after_seq)
+  AND settled_at BETWEEN :from AND :until
   AND (:family IS NULL OR family = :family)
+  -- A mail is left out if another (`told`) has replaced it for the same person.
   AND NOT EXISTS (SELECT 1 {state_for_recipient} AND told.seq <> o.seq)
 ORDER BY settled_at DESC, seq DESC
 LIMIT :rows_max

@@ -1,23 +1,58 @@
--- retry -> retry, due now, for paused mails that no pause holds back any more. The statement goes by families, not
--- mails: a family that is still paused costs one lookup however many mails it has, and does not delay the others. If an
--- expired pause is still there, one mail probes it first (pause_ran_out). Otherwise a probe or, just now, an operator
--- has lifted it (pause_lifted). A quota's pause runs out many times, so each time only a few mails are woken to probe.
+-- Makes paused mails due once no pause holds them any more. It runs every minute, and in each transaction that can end
+-- a pause. :lifted is the scope that an operator has just lifted, or NULL. A probe is a single call that tests whether
+-- a pause can end.
+--
+-- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+-- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
 WITH RECURSIVE aside (family) AS (
-  SELECT min(family) FROM paused_mails
-  UNION ALL SELECT (SELECT min(family) FROM paused_mails WHERE family > aside.family) FROM aside
-    WHERE family IS NOT NULL),
+  -- The families that have paused mails. Stepping through the index costs one lookup for each family, however many
+  -- mails it has.
+  SELECT min(family)
+  FROM paused_mails
+  UNION ALL
+  SELECT (SELECT min(family) FROM paused_mails WHERE family > aside.family)
+  FROM aside
+  WHERE family IS NOT NULL
+),
 freed (family) AS MATERIALIZED (
-  SELECT family FROM aside
-  WHERE family IS NOT NULL AND coalesce(:lifted, '*') IN ('*', family)
-    AND NOT EXISTS (SELECT 1 FROM pauses p WHERE p.scope IN ('*', aside.family) AND p.until > :now AND NOT {is_partial})
-  ORDER BY (SELECT priority FROM paused_mails WHERE family = aside.family ORDER BY seq LIMIT 1), family LIMIT 1000)
-UPDATE outbox SET
-  cause = CASE WHEN EXISTS (SELECT 1 FROM pauses p WHERE p.scope = :lifted AND p.until = :now) THEN 'pause_lifted'
+  -- The families among them that no full pause holds, the most urgent first.
+  SELECT family
+  FROM aside
+  WHERE family IS NOT NULL
+    AND coalesce(:lifted, '*') IN ('*', family)
+    AND NOT EXISTS (
+      SELECT 1
+      FROM pauses p
+      WHERE p.scope IN ('*', aside.family) AND p.until > :now AND NOT {is_partial}
+    )
+  ORDER BY (SELECT priority FROM paused_mails WHERE family = aside.family ORDER BY seq LIMIT 1), family
+  LIMIT 1000
+)
+UPDATE outbox
+SET
+  -- 'pause_ran_out' means that an expired pause still needs a probe. Otherwise an operator or a probe lifted it.
+  cause = CASE
+    WHEN EXISTS (SELECT 1 FROM pauses p WHERE p.scope = :lifted AND p.until = :now) THEN 'pause_lifted'
     WHEN EXISTS (SELECT 1 FROM pauses p WHERE p.scope IN ('*', outbox.family)) THEN 'pause_ran_out'
-    ELSE 'pause_lifted' END,
-  next_attempt_at = :now, relay_at = min(relay_at, :now), updated_at = :now
-WHERE seq IN (SELECT o.seq FROM freed CROSS JOIN outbox o INDEXED BY outbox_paused
-  ON o.status = 'retry' AND o.cause = 'paused' AND o.family = freed.family
-  LIMIT iif(:lifted IS NULL AND EXISTS (SELECT 1 FROM pauses p, freed WHERE p.scope IN ('*', freed.family)
-    AND p.reason LIKE '%quota' AND p.strikes > 0), :probes_max, :rows_max))
+    ELSE 'pause_lifted'
+  END,
+  next_attempt_at = :now,
+  relay_at = min(relay_at, :now),
+  updated_at = :now
+WHERE seq IN (
+  SELECT o.seq
+  FROM freed
+  CROSS JOIN outbox o INDEXED BY outbox_paused
+    ON o.status = 'retry' AND o.cause = 'paused' AND o.family = freed.family
+  -- A pause for a provider's quota expires many times, so only a few mails are woken to probe it.
+  LIMIT iif(
+    :lifted IS NULL
+    AND EXISTS (
+      SELECT 1
+      FROM pauses p, freed
+      WHERE p.scope IN ('*', freed.family) AND p.reason LIKE '%quota' AND p.strikes > 0
+    ),
+    :probes_max, :rows_max
+  )
+)
 RETURNING id

@@ -1,3 +1,5 @@
--- The lowest seq that newest_mails has covered. The numbers of deleted mails right before its window are passed over.
-SELECT coalesce(max(seq), 0) + 1 AS seq FROM outbox
+-- Returns the lowest `seq` that a search page covers when it scans :window sequence numbers below the cursor :before.
+-- That is the next cursor. It skips a gap of deleted mails just below the window.
+SELECT coalesce(max(seq), 0) + 1 AS seq
+FROM outbox
 WHERE seq < min(:before, (SELECT max(seq) + 1 FROM outbox)) - :window

@@ -1,4 +1,5 @@
--- Records that an operator has accounted for the rows that were missing on a day.
+-- Records that an operator has accounted for the mails that a day's reconciliation found missing, so that they raise no
+-- alarm. `recorded` counts the mails ever recorded, and `counted` those that exist or were deleted on purpose.
 UPDATE reconciliations
 SET accepted = recorded - counted
 WHERE day = :day AND recorded - counted > coalesce(accepted, 0)

@@ -1,26 +1,54 @@
--- Mails to a recipient that a provider may have accepted without telling us their id; none where a mail to
--- this recipient has the id. The account does not matter: two versions may name it differently.
--- A body may have megabytes, so only its start is returned, from which the provider reads the subject.
--- A mail that was sent twice on purpose has one id in its row, so its attempts and receipts tell of the other copy.
--- It is left out once events have named another id for each of its unclear calls.
-SELECT {sent_twice}, o.status,
-  iif(o.first_copy_provider IS NULL, o.window_anchor_at,
-    (SELECT min(opened_at) FROM attempts WHERE outbox_id = o.id)) AS first_call_at,
-  (SELECT substr(r.body, 1, :body_chars_max) FROM provider_requests r
-    WHERE r.id = o.request_id AND o.provider = :provider) AS body_start,
+-- Finds the mails that a provider event with the unrecognised :message_id may be about: mails to its recipient that
+-- :provider may have accepted without our learning their message id. Rust compares them with the event. The account is
+-- ignored, because two versions may name it differently.
+--
+-- - `receipts` holds the provider events.
+-- - `doubts` counts the attempts that the provider may have accepted.
+-- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
+-- - `window_anchor_at` is when the provider may first have seen the request.
+SELECT
+  {sent_twice}, o.status,
+  iif(
+    o.first_copy_provider IS NULL, o.window_anchor_at, (SELECT min(opened_at) FROM attempts WHERE outbox_id = o.id)
+  ) AS first_call_at,
+  -- A body may have megabytes, and its start is enough to read the subject.
+  (
+    SELECT substr(r.body, 1, :body_chars_max)
+    FROM provider_requests r
+    WHERE r.id = o.request_id AND o.provider = :provider
+  ) AS body_start,
+  -- A mail that was sent twice has only one id in its row. The other may be in its attempts or events.
   o.first_copy_provider IS NOT NULL
-    AND (EXISTS (SELECT 1 FROM attempts WHERE outbox_id = o.id AND provider_message_id = :message_id)
-      OR EXISTS (SELECT 1 FROM receipts WHERE outbox_id = o.id AND message_id = :message_id)) AS has_the_id
+  AND (
+    EXISTS (SELECT 1 FROM attempts WHERE outbox_id = o.id AND provider_message_id = :message_id)
+    OR EXISTS (SELECT 1 FROM receipts WHERE outbox_id = o.id AND message_id = :message_id)
+  ) AS has_the_id
 FROM outbox o
-WHERE o.id IN {mails_to_recipient} AND iif(o.first_copy_provider IS NULL,
+WHERE o.id IN {mails_to_recipient}
+  AND iif(
+    o.first_copy_provider IS NULL,
     o.provider = :provider AND (o.doubts > 0 OR o.cause = 'verdict_not_sent') AND o.provider_message_id IS NULL,
-    (SELECT count(*) FROM attempts a WHERE a.outbox_id = o.id
-      AND coalesce(a.provider, o.first_copy_provider) = :provider
-      AND (coalesce(a.outcome, 'ambiguous') = 'ambiguous' OR a.provider_message_id = :message_id))
-    > (SELECT count(DISTINCT r.message_id) FROM receipts r
-      WHERE r.outbox_id = o.id AND r.provider = :provider AND r.message_id <> :message_id
-        AND NOT EXISTS (SELECT 1 FROM attempts WHERE outbox_id = o.id AND provider_message_id = r.message_id)))
-  AND NOT EXISTS (SELECT 1 FROM outbox known
-    WHERE known.id IN {mails_to_recipient} AND known.provider_message_id = :message_id)
+    -- A mail that was sent twice is a candidate until events have supplied another id for each ambiguous attempt.
+    (
+      SELECT count(*)
+      FROM attempts a
+      WHERE a.outbox_id = o.id
+        AND coalesce(a.provider, o.first_copy_provider) = :provider
+        AND (coalesce(a.outcome, 'ambiguous') = 'ambiguous' OR a.provider_message_id = :message_id)
+    ) > (
+      SELECT count(DISTINCT r.message_id)
+      FROM receipts r
+      WHERE r.outbox_id = o.id
+        AND r.provider = :provider
+        AND r.message_id <> :message_id
+        AND NOT EXISTS (SELECT 1 FROM attempts WHERE outbox_id = o.id AND provider_message_id = r.message_id)
+    )
+  )
+  -- There are no candidates if a mail to this recipient already has the id.
+  AND NOT EXISTS (
+    SELECT 1
+    FROM outbox known
+    WHERE known.id IN {mails_to_recipient} AND known.provider_message_id = :message_id
+  )
 ORDER BY o.seq DESC
 LIMIT :rows_max

@@ -1,14 +1,42 @@
--- The figures of a day's reconciliation. It is the only regular statement that reads every row, by the narrowest index.
-SELECT :day AS day, :now AS at, coalesce((SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), 0) AS recorded,
+-- Computes the reconciliation of the day from :day to :end. The daily reconciliation checks that no recorded mail is
+-- missing, and that sent mails have provider events. It is the only regular statement that reads every mail, through
+-- the narrowest index.
+--
+-- `recorded` counts the mails ever recorded, and `counted` those that exist or were deleted on purpose. `heard` counts
+-- the day's sent mails that have an event or expect none, `strays` its events without a mail, and `owed` the due mails
+-- that were still unsent or unknown. :without_reports lists the providers that send no events.
+--
+-- - `receipts` holds the provider events.
+-- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
+SELECT
+  :day AS day, :now AS at,
+  coalesce((SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), 0) AS recorded,
   (SELECT count(*) FROM outbox) + coalesce((SELECT deleted FROM outbox_deletion WHERE id = 1), 0) AS counted,
-  (SELECT count(*) FROM outbox WHERE settled_at >= :day AND settled_at < :end AND pruned_at IS NULL
-    AND status = 'sent') AS sent,
-  (SELECT count(*) FROM outbox
+  (
+    SELECT count(*)
+    FROM outbox
     WHERE settled_at >= :day AND settled_at < :end AND pruned_at IS NULL AND status = 'sent'
-    AND (delivery IS NOT NULL OR provider IN (SELECT value FROM json_each(:without_reports)))) AS heard,
+  ) AS sent,
+  (
+    SELECT count(*)
+    FROM outbox
+    WHERE settled_at >= :day
+      AND settled_at < :end
+      AND pruned_at IS NULL
+      AND status = 'sent'
+      AND (delivery IS NOT NULL OR provider IN (SELECT value FROM json_each(:without_reports)))
+  ) AS heard,
   (SELECT count(*) FROM receipts WHERE outbox_id IS NULL AND received_at >= :day AND received_at < :end) AS strays,
-  (SELECT count(*)
-    FROM (SELECT 1 FROM outbox INDEXED BY outbox_due
+  (
+    SELECT count(*)
+    FROM (
+      SELECT 1
+      FROM outbox INDEXED BY outbox_due
       WHERE relay_at IS NOT NULL AND created_at < :end AND coalesce(not_before, 0) < :end
-      UNION ALL SELECT 1 FROM outbox INDEXED BY outbox_unknown
-      WHERE seq > 0 AND status = 'unknown' AND resolved_at IS NULL AND created_at < :end)) AS owed
+      UNION ALL
+      SELECT 1
+      FROM outbox INDEXED BY outbox_unknown
+      WHERE seq > 0 AND status = 'unknown' AND resolved_at IS NULL AND created_at < :end
+    )
+  ) AS owed

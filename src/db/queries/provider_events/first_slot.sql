@@ -1,3 +1,17 @@
--- When the provider of these mails has room in its pace.
-SELECT max(:now, coalesce((SELECT p.next_free_at FROM json_each(:ids) j
-    JOIN outbox o ON o.id = j.value JOIN pace p ON p.name = {asked_provider} LIMIT 1), 0)) AS first_slot_at
+-- Returns the earliest time at which the provider's rate limit allows a look-up of the mails :ids. A look-up queries
+-- the provider about a mail whose outcome is `unknown`.
+--
+-- `pace` holds each rate limit bucket with the time of its next free slot.
+SELECT max(
+  :now,
+  coalesce(
+    (
+      SELECT p.next_free_at
+      FROM json_each(:ids) j
+      JOIN outbox o ON o.id = j.value
+      JOIN pace p ON p.name = {asked_provider}
+      LIMIT 1
+    ),
+    0
+  )
+) AS first_slot_at

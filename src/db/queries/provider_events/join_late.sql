@@ -1,6 +1,14 @@
--- Links the newest receipts without a mail to their mail, if it can be found by now.
+-- Tries again to link the newest unmatched provider events to their mails, which may have got their message ids since.
+-- The relay runs this statement every minute.
+--
+-- `receipts` holds the provider events.
 WITH RECURSIVE event AS MATERIALIZED (
-  SELECT * FROM receipts WHERE outbox_id IS NULL AND received_at > :since ORDER BY received_at DESC LIMIT :rows_max),
+  SELECT *
+  FROM receipts
+  WHERE outbox_id IS NULL AND received_at > :since
+  ORDER BY received_at DESC
+  LIMIT :rows_max
+),
 {accounts}
 UPDATE receipts
 SET outbox_id = found.outbox_id

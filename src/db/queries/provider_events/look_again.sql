@@ -1,4 +1,5 @@
--- Schedules the next look-up of mails that are still unknown.
+-- Schedules the next look-up of the mails in :findings that were not found. A look-up queries the provider about a mail
+-- whose outcome is `unknown`.
 UPDATE outbox
 SET look_ups = max(look_ups, j.value ->> 'look_ups'), look_up_at = j.value ->> 'look_up_at'
 FROM json_each(:findings) j

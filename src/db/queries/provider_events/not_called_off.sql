@@ -1,5 +1,11 @@
--- Guard: refuses to send a canceled mail again. Whoever canceled it was told that it would not be.
+-- Guard: refuses to resend an `unknown` mail that somebody has canceled, because the cancellation promised that it
+-- would not be sent again. `called_off_at` marks a cancellation that could not take effect at once.
+--
+-- Any row inserted into `guards` violates a constraint, which aborts the transaction.
 INSERT INTO guards (broken)
 SELECT 'called off'
-WHERE EXISTS (SELECT 1 FROM outbox
-  WHERE id = :id AND (called_off_at IS NOT NULL OR cause IN ('canceled_by_producer', 'canceled_by_operator')))
+WHERE EXISTS (
+  SELECT 1
+  FROM outbox
+  WHERE id = :id AND (called_off_at IS NOT NULL OR cause IN ('canceled_by_producer', 'canceled_by_operator'))
+)

@@ -1,12 +1,25 @@
--- open, dead_letter, failed, ... -> unknown: the mail was accepted, but under a message id that belongs to another
--- mail. A mail that is unknown already, and not resolved, gets this cause too.
+-- Marks a mail as `unknown` if a new provider event shows that it was accepted under a message id that belongs to
+-- another mail. Those are the mails that prove.sql has just left without a message id. An unresolved mail that is
+-- already `unknown` gets this cause too.
+--
+-- - `receipts` holds the provider events.
+-- - A linked event without `processed_at` is one that this transaction is processing.
+-- - `suspect` and the `lone_` columns track whether a mail crashes Workers.
 UPDATE outbox
-SET status = 'unknown', cause = 'message_id_conflict', last_error = 'message_id_conflict', settled_at = NULL,
+SET
+  status = 'unknown', cause = 'message_id_conflict', last_error = 'message_id_conflict', settled_at = NULL,
   pruned_at = NULL, dead_class = NULL, claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0,
   next_attempt_at = NULL, relay_at = NULL, updated_at = :now
-FROM (SELECT r.outbox_id AS id, min(r.message_id) AS message_id, min(r.provider) AS provider,
+FROM (
+  SELECT
+    r.outbox_id AS id,
+    min(r.message_id) AS message_id,
+    min(r.provider) AS provider,
     min(r.provider_scope) AS provider_scope
-  FROM receipts r WHERE r.outbox_id IS NOT NULL AND r.processed_at IS NULL AND r.message_id IS NOT NULL
-  GROUP BY r.outbox_id) AS proof
-WHERE outbox.id = proof.id AND outbox.provider_message_id IS NULL
+  FROM receipts r
+  WHERE r.outbox_id IS NOT NULL AND r.processed_at IS NULL AND r.message_id IS NOT NULL
+  GROUP BY r.outbox_id
+) AS proof
+WHERE outbox.id = proof.id
+  AND outbox.provider_message_id IS NULL
   AND (outbox.status <> 'unknown' OR (outbox.cause <> 'message_id_conflict' AND outbox.resolved_at IS NULL))

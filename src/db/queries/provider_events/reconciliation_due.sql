@@ -1,4 +1,7 @@
--- Returns a row if the day is due for reconciliation. A day before the first mail is not.
+-- Returns a row if the day from :day to :end still has to be reconciled. A day before the first mail does not. The
+-- daily reconciliation checks that no recorded mail is missing, and that sent mails have provider events.
+--
+-- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
 SELECT 1 AS due
 FROM (SELECT created_at FROM outbox WHERE seq > 0 ORDER BY seq LIMIT 1) AS page
 WHERE created_at < :end AND NOT EXISTS (SELECT 1 FROM reconciliations WHERE day >= :day)

@@ -1,5 +1,8 @@
--- Rules out the mail's ambiguous attempts. The triggers then set their count (`doubts`) to 0.
+-- Marks the ambiguous attempts of a mail as not accepted, for the verdict `not_sent`. A verdict is an operator's
+-- decision about a mail whose outcome is `unknown`. A trigger then resets the mail's count of such attempts (`doubts`),
+-- which must be 0 before it can become `failed`.
 UPDATE attempts
 SET ruled_out_at = :now
-WHERE outbox_id = :id AND ruled_out_at IS NULL
+WHERE outbox_id = :id
+  AND ruled_out_at IS NULL
   AND (outcome IS NULL OR outcome IN ('ambiguous', 'in_progress', 'payload_conflict'))

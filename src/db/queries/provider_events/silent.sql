@@ -1,7 +1,12 @@
--- Mails that the provider accepted on a day, and about which no event has arrived.
+-- Lists, for the details of a day's reconciliation, the mails accepted between :day and :end for which no provider
+-- event has arrived. :without_reports lists the providers that send no events.
 SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, seq AS place
 FROM outbox INDEXED BY outbox_undelivered
-WHERE status = 'sent' AND pruned_at IS NULL AND delivery IS NULL AND settled_at >= :day AND settled_at < :end
+WHERE status = 'sent'
+  AND pruned_at IS NULL
+  AND delivery IS NULL
+  AND settled_at >= :day
+  AND settled_at < :end
   AND coalesce(provider, '') NOT IN (SELECT value FROM json_each(:without_reports))
 ORDER BY settled_at, seq
 LIMIT :rows_max

@@ -1,38 +1,80 @@
--- A permanent bounce or a complaint suppresses its recipient permanently. An event that is newer than those the
--- suppression knows (`news_at`) renews one that was lifted or given an end. A repeated or older event does not.
--- Complaints alone spare requested families (`spares_from`), from the end of an operator's suppression on.
--- Once mails are gone, a new complaint without a mail counts too if it has our tag, or its provider always names the
--- recipient. A bounce needs both: it might be that of somebody in `cc`, and would stop even sign-in codes.
-INSERT INTO suppressions (recipient_hash, family, reason, until, created_at, fact_at, news_at, outbox_id,
-  spares_from, complained_about)
-SELECT news.recipient_hash, '*', iif(max(news.complained), 'complained', 'bounced'), NULL, :now,
-  max(news.at), max(news.at), min(news.outbox_id),
-  iif(min(news.complained), 0, NULL), iif(min(news.complained), group_concat(DISTINCT news.family), NULL)
-FROM (SELECT coalesce(r.recipient_hash, iif(r.of_the_row AND o.left_out IS NULL, o.recipient_hash, NULL))
-      AS recipient_hash,
+-- Permanently suppresses, for all families ('*'), the recipients of new complaints and permanent bounces.
+--
+-- - `receipts` holds the provider events.
+-- - `news` is the event type.
+-- - A linked event without `processed_at` is one that this transaction is processing.
+-- - `left_out` lists the positions of the recipients who are excluded from the mail.
+-- - From `spares_from` on, a suppression lets `requested` families, such as password resets, through.
+INSERT INTO suppressions (
+  recipient_hash, family, reason, until, created_at, fact_at, news_at, outbox_id, spares_from, complained_about
+)
+SELECT
+  news.recipient_hash, '*',
+  iif(max(news.complained), 'complained', 'bounced'),
+  NULL, :now, max(news.at), max(news.at), min(news.outbox_id),
+  -- If there are only complaints, `requested` families are exempt, except those complained about.
+  iif(min(news.complained), 0, NULL),
+  iif(min(news.complained), group_concat(DISTINCT news.family), NULL)
+FROM (
+  -- Events with a mail. An event that names nobody (`of_the_row`) is about the mail's only recipient.
+  SELECT
+    coalesce(r.recipient_hash, iif(r.of_the_row AND o.left_out IS NULL, o.recipient_hash, NULL)) AS recipient_hash,
     r.news = 'complained' AS complained, r.at, r.outbox_id, o.family
-  FROM receipts r JOIN outbox o ON o.id = r.outbox_id
-  WHERE r.outbox_id IS NOT NULL AND r.processed_at IS NULL AND {event_is_about_one}
+  FROM receipts r
+  JOIN outbox o ON o.id = r.outbox_id
+  WHERE r.outbox_id IS NOT NULL
+    AND r.processed_at IS NULL
+    AND {event_is_about_one}
     AND (r.news = 'complained' OR (r.news = 'bounced' AND r.detail = 'permanent'))
-  UNION ALL SELECT recipient_hash, news = 'complained', at, tagged_id, '' FROM receipts
-  WHERE outbox_id IS NULL AND received_at = :now
-    AND iif(iif(news = 'complained', tagged_id NOT NULL OR is_exact,
-      tagged_id NOT NULL AND is_exact AND detail = 'permanent'), {lacks_mails}, 0)) AS news
+  UNION ALL
+  -- New events without a mail. A complaint counts if it has our tag or reliably names its recipient (`is_exact`). A
+  -- bounce needs both: it might be about somebody in `cc`, and would block even sign-in codes.
+  SELECT recipient_hash, news = 'complained', at, tagged_id, ''
+  FROM receipts
+  WHERE outbox_id IS NULL
+    AND received_at = :now
+    AND iif(
+      iif(
+        news = 'complained', tagged_id NOT NULL OR is_exact,
+        tagged_id NOT NULL AND is_exact AND detail = 'permanent'
+      ),
+      -- They count only if mails have been deleted, or a restore may have dropped some. The range matches the backup
+      -- ids ('bkp_...') in the operator log, which outlasts later moves and restores.
+      (
+        (SELECT deleted FROM outbox_deletion WHERE id = 1)
+        OR EXISTS (
+          SELECT 1
+          FROM operator_log
+          WHERE subject > 'bkp_' AND subject < 'bkq' AND action = 'restored' AND result = 'paused'
+        )
+      ),
+      0
+    )
+) AS news
 WHERE news.recipient_hash IS NOT NULL
 GROUP BY news.recipient_hash
-ON CONFLICT (recipient_hash, family) DO UPDATE SET
-  reason = CASE WHEN lifted_at IS NULL AND reason = 'complained' THEN reason
-    WHEN excluded.news_at > coalesce(news_at, 0)
-      OR (lifted_at IS NULL AND excluded.reason = 'complained') THEN excluded.reason
-    ELSE reason END,
-  created_at = iif(excluded.news_at > coalesce(news_at, 0)
-    AND (lifted_at IS NOT NULL OR until IS NOT NULL), :now, created_at),
+-- `news_at` is the time of the latest event applied. Only a newer event renews a suppression that was lifted or given
+-- an end, so a repeated or older event cannot undo an operator's change.
+ON CONFLICT (recipient_hash, family) DO UPDATE
+SET
+  reason = CASE
+    WHEN lifted_at IS NULL AND reason = 'complained' THEN reason
+    WHEN excluded.news_at > coalesce(news_at, 0) OR (lifted_at IS NULL AND excluded.reason = 'complained')
+      THEN excluded.reason
+    ELSE reason
+  END,
+  created_at = iif(
+    excluded.news_at > coalesce(news_at, 0) AND (lifted_at IS NOT NULL OR until IS NOT NULL), :now, created_at
+  ),
   outbox_id = iif(excluded.news_at > coalesce(news_at, 0), excluded.outbox_id, outbox_id),
   until = iif(excluded.news_at > coalesce(news_at, 0), NULL, until),
   lifted_at = iif(excluded.news_at > coalesce(news_at, 0), NULL, lifted_at),
   fact_at = iif(excluded.news_at > coalesce(news_at, 0), excluded.fact_at, fact_at),
-  spares_from = iif({suppression_in_force} AND excluded.spares_from IS NOT NULL,
-    coalesce(spares_from, until), excluded.spares_from),
-  complained_about = iif({suppression_in_force}, coalesce(complained_about || ',', ''), '')
-    || excluded.complained_about,
+  -- The exemption begins only when a stricter suppression in force would have ended.
+  spares_from = iif(
+    {suppression_in_force} AND excluded.spares_from IS NOT NULL, coalesce(spares_from, until), excluded.spares_from
+  ),
+  complained_about = iif(
+    {suppression_in_force}, coalesce(complained_about || ',', ''), ''
+  ) || excluded.complained_about,
   news_at = max(coalesce(news_at, 0), excluded.news_at)

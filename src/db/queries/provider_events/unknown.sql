@@ -1,7 +1,14 @@
--- Unresolved mails with an unknown outcome, in the order of their recording.
-SELECT id, seq, family, cause, updated_at, attempt_count, doubts, look_ups, look_up_at, resend_of,
-  iif(first_copy_provider IS NULL, window_anchor_at,
-    (SELECT min(opened_at) FROM possible_attempts WHERE outbox_id = outbox.id)) AS window_anchor_at
+-- Lists a page of the mails whose outcome is `unknown` and that wait for an operator's decision, the oldest first.
+--
+-- - `doubts` counts the attempts that the provider may have accepted.
+-- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
+-- - `window_anchor_at` is when the provider may first have seen the request.
+SELECT
+  id, seq, family, cause, updated_at, attempt_count, doubts, look_ups, look_up_at, resend_of,
+  iif(
+    first_copy_provider IS NULL, window_anchor_at,
+    (SELECT min(opened_at) FROM possible_attempts WHERE outbox_id = outbox.id)
+  ) AS window_anchor_at
 FROM outbox
 WHERE status = 'unknown' AND resolved_at IS NULL AND seq > :after
 ORDER BY seq

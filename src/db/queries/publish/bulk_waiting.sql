@@ -1,22 +1,67 @@
--- The bulk mails that may be admitted next: the first of each family, and the first of up to :domains_max domains. The
--- caller starts at another domain each time, so a busy domain cannot hide the others.
+-- Selects the due bulk mails from which the relay chooses the next to queue, as the rate limits allow.
+--
+-- `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
 WITH RECURSIVE families (family) AS (
-  SELECT min(family) FROM {bulk_by_domain}
-  UNION ALL SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > families.family) FROM families
-    WHERE family IS NOT NULL),
+  -- Step 1: the families with waiting bulk mails, found by stepping through the index.
+  SELECT min(family)
+  FROM {bulk_by_domain}
+  UNION ALL
+  SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > families.family)
+  FROM families
+  WHERE family IS NOT NULL
+),
 domains (family, domain) AS (
-  SELECT family, :first_domain FROM families WHERE family IS NOT NULL
-  UNION SELECT family, coalesce(
+  -- Step 2: up to :domains_max of their recipient domains, wrapping around at the end. :first_domain changes every
+  -- minute, so a busy domain cannot hide the others.
+  SELECT family, :first_domain
+  FROM families
+  WHERE family IS NOT NULL
+  UNION
+  SELECT
+    family,
+    coalesce(
       (SELECT min(domain_hash) FROM bulk_waiting WHERE family = domains.family AND domain_hash > domains.domain),
-      (SELECT min(domain_hash) FROM bulk_waiting WHERE family = domains.family))
-    FROM domains WHERE domain IS NOT NULL LIMIT :domains_max),
+      (SELECT min(domain_hash) FROM bulk_waiting WHERE family = domains.family)
+    )
+  FROM domains
+  WHERE domain IS NOT NULL
+  LIMIT :domains_max
+),
 next (seq) AS (
-  SELECT one.value FROM families JOIN json_each((SELECT json_group_array(seq) FROM (SELECT seq FROM bulk_waiting
-    WHERE family = families.family AND relay_at <= :now ORDER BY relay_at, seq LIMIT :rows_max))) one
-  UNION SELECT one.value FROM domains JOIN json_each((SELECT json_group_array(seq)
-    FROM (SELECT seq FROM {bulk_by_domain} WHERE family = domains.family AND domain_hash = domains.domain
-      AND relay_at <= :now ORDER BY relay_at, seq LIMIT :rows_max / :domains_max))) one)
-SELECT o.id, o.seq, o.priority, o.family, o.domain_hash, o.goes_alone, o.publish_count, o.claim_count,
+  -- Step 3: the first mails of each family and of each domain. The JSON array allows a LIMIT for each of them.
+  SELECT one.value
+  FROM families
+  JOIN json_each(
+    (
+      SELECT json_group_array(seq)
+      FROM (
+        SELECT seq
+        FROM bulk_waiting
+        WHERE family = families.family AND relay_at <= :now
+        ORDER BY relay_at, seq
+        LIMIT :rows_max
+      )
+    )
+  ) one
+  UNION
+  SELECT one.value
+  FROM domains
+  JOIN json_each(
+    (
+      SELECT json_group_array(seq)
+      FROM (
+        SELECT seq
+        FROM {bulk_by_domain}
+        WHERE family = domains.family AND domain_hash = domains.domain AND relay_at <= :now
+        ORDER BY relay_at, seq
+        LIMIT :rows_max / :domains_max
+      )
+    )
+  ) one
+)
+SELECT
+  o.id, o.seq, o.priority, o.family, o.domain_hash, o.goes_alone, o.publish_count, o.claim_count,
   max(coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0)) AS due_at
-FROM next JOIN outbox o ON o.seq = next.seq
+FROM next
+JOIN outbox o ON o.seq = next.seq
 ORDER BY o.priority, o.relay_at, o.seq

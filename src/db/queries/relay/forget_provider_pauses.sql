@@ -1,4 +1,9 @@
--- Removes the pauses of providers that an operator has lifted or that are no longer in use, and all of them once there
--- is no fallback. A tick that runs late leaves newer pauses alone: they may be those of a version with other providers.
-DELETE FROM pauses WHERE scope LIKE 'provider:%' AND created_at <= :now
+-- Deletes the pauses of providers that an operator has lifted, or that are not among :scopes any more. :scopes is empty
+-- if there is no fallback provider. The relay runs this statement every minute. A delayed run leaves pauses newer than
+-- :now alone, because they may come from a version with other providers.
+--
+-- `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+DELETE FROM pauses
+WHERE scope LIKE 'provider:%'
+  AND created_at <= :now
   AND ((strikes = 0 AND until <= :now) OR scope NOT IN (SELECT value FROM json_each(:scopes)))

@@ -1,4 +1,10 @@
--- Deletes the attachments of mails that are past their retention.
+-- Deletes the attachments of old mails. This is a step of pruning, which removes the personal data of mails that ended
+-- by :settled_until.
 DELETE FROM attachments
 WHERE outbox_id IN (
-  SELECT id FROM outbox WHERE settled_at <= :settled_until AND pruned_at IS NULL ORDER BY settled_at LIMIT :rows_max)
+  SELECT id
+  FROM outbox
+  WHERE settled_at <= :settled_until AND pruned_at IS NULL
+  ORDER BY settled_at
+  LIMIT :rows_max
+)

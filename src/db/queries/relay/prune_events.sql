@@ -1,9 +1,31 @@
--- Deletes the events of mails that are past their retention, except the last one, which gives the mail's final state,
--- those that the rates have still to count, and those that the app has still to hear of.
+-- Deletes the events of old mails. This is a step of pruning, which removes the personal data of mails that ended by
+-- :settled_until.
+--
+-- - In `events`, `news` is the type of a provider event or unsubscription, and NULL for a change of state.
+-- - The apps' event feed begins after the event `kept_after`.
 DELETE FROM events
-WHERE outbox_id IN (
-  SELECT id FROM outbox WHERE settled_at <= :settled_until AND pruned_at IS NULL ORDER BY settled_at LIMIT :rows_max)
-  AND seq < (SELECT max(later.seq) FROM events later WHERE later.outbox_id = events.outbox_id AND later.news IS NULL)
+WHERE
+  outbox_id IN (
+    SELECT id
+    FROM outbox
+    WHERE settled_at <= :settled_until AND pruned_at IS NULL
+    ORDER BY settled_at
+    LIMIT :rows_max
+  )
+  -- The last change of state stays, because it records the final state.
+  AND seq < (
+    SELECT max(later.seq)
+    FROM events later
+    WHERE later.outbox_id = events.outbox_id AND later.news IS NULL
+  )
+  -- Events that the delivery statistics have not counted stay.
   AND seq <= {counted_events}
-  AND NOT EXISTS (SELECT 1 FROM events e, outbox_feed feed WHERE e.seq = events.seq AND feed.id = 1 AND {is_for_app}
-    AND (e.seq > feed.kept_after OR EXISTS (SELECT 1 FROM outbox_deliveries WHERE event_seq = e.seq)))
+  -- Events that are still in the feed or wait for the webhook stay.
+  AND NOT EXISTS (
+    SELECT 1
+    FROM events e, outbox_feed feed
+    WHERE e.seq = events.seq
+      AND feed.id = 1
+      AND {is_for_app}
+      AND (e.seq > feed.kept_after OR EXISTS (SELECT 1 FROM outbox_deliveries WHERE event_seq = e.seq))
+  )

@@ -1,5 +1,13 @@
--- Deletes the letters of mails that an operator has resolved and that stay unknown, after the same retention.
+-- Deletes the content of resolved mails. This statement applies the retention to `unknown` mails that an operator
+-- resolved by :settled_until, by sending them again.
+--
+-- - `letters` holds each mail's content.
+-- - `letter_gone` is 1 once the content of a resolved mail has been deleted.
 DELETE FROM letters
-WHERE outbox_id IN (SELECT id FROM outbox WHERE resolved_at <= :settled_until AND resolved_at IS NOT NULL
-  AND letter_gone = 0
-  ORDER BY resolved_at LIMIT :rows_max)
+WHERE outbox_id IN (
+  SELECT id
+  FROM outbox
+  WHERE resolved_at <= :settled_until AND resolved_at IS NOT NULL AND letter_gone = 0
+  ORDER BY resolved_at
+  LIMIT :rows_max
+)

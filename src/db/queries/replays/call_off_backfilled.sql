@@ -1,3 +1,2 @@
--- Keeps operators from bringing back the mails that another system has sent.
-WITH RECURSIVE {known_mails}
-{call_off}
+-- Keeps operators from retrying failed or purged mails that a backfill (:intents) reports as sent by another system.
+WITH RECURSIVE {known_mails} {call_off}

@@ -1,6 +1,14 @@
--- The latest replays, the newest first.
-SELECT batch, mode, count(*) AS requests, sum(fresh) AS fresh, sum(known) AS known, sum(changed) AS changed,
-  min(at) AS first_at, max(at) AS last_at
+-- Lists the totals of the replays in the last :requests_max requests, the newest first. A replay submits a backlog of
+-- intents (requests for a mail) under one name, its `batch`. `fresh` counts new intents, `known` duplicates, and
+-- `changed` those that reuse a key with different content.
+SELECT
+  batch, mode,
+  count(*) AS requests,
+  sum(fresh) AS fresh,
+  sum(known) AS known,
+  sum(changed) AS changed,
+  min(at) AS first_at,
+  max(at) AS last_at
 FROM replays
 WHERE seq > (SELECT max(seq) FROM replays) - :requests_max
 GROUP BY batch, mode

@@ -1,2 +1,2 @@
--- The family that an unsubscribe link is for. There is no row if its mail is not known.
+-- Returns the family that an unsubscribe link is for, or no row if the link's mail cannot be found.
 SELECT family FROM {subscriber}
