@@ -158,6 +158,6 @@ fn what_is_not_a_content_is_told_apart_from_a_newer_one() {
 fn debug_shows_nothing_of_the_content() {
     assert_eq!(
         format!("{:?} {:?}", with_data(json!({})), with_content()),
-        "MailContent(Data(..)) Letter(Content(..))"
+        "MailContent(Data(..)) MailContent(Content(..))"
     );
 }
