@@ -1,5 +1,7 @@
-//! Reads a request's body within a limit that depends on endpoint and caller. An upload without a token then cannot
-//! take memory from other requests in the same instance.
+//! Reads a request's body, up to a size limit that depends on the endpoint and the caller. A caller without a token
+//! gets a small limit, so that it cannot use up the memory that all requests of an isolate share.
+//!
+//! Attached files are decoded while the body arrives, and are kept apart from the remaining JSON, called the text here.
 
 use super::backup;
 use super::emails::{self, Emails};
@@ -16,24 +18,27 @@ use crate::ports::file_store::FileStore;
 /// The limit for a form, an operation or a provider's event (256 KiB), far more than any of them needs.
 const SMALL_BYTES_MAX: usize = 256 * 1024;
 
-/// Bytes of a body that are read at most, kept or not (16 MiB). What is too long is read on and dropped, because a client that is
-/// still sending sees the response only after that.
+/// The most bytes that are read of a body, including discarded ones (16 MiB).
+///
+/// The rest of an oversized body is read and discarded, because a client sees the response only after it has finished
+/// sending.
 const SEEN_BYTES_MAX: usize = 16 * 1024 * 1024;
 
-/// The same where the body may have files (128 MiB): 20 MiB as a list of numbers have 100 MB.
+/// The same limit for a body that may contain files (128 MiB). Some SDKs write each byte as a JSON number, which turns
+/// 20 MiB of files into 100 MB.
 const SEEN_WITH_FILES_BYTES_MAX: usize = 128 * 1024 * 1024;
 
 /// A body that was read.
 #[derive(Debug, Default)]
 pub struct Body {
-    /// All but its files; `None` where that is too long, or broke off.
+    /// The body without its files. `None` if that exceeds the limit, or if the upload was interrupted.
     pub text: Option<Vec<u8>>,
-    /// Its files.
+    /// The decoded files.
     pub uploads: Vec<Upload>,
 }
 
 impl Body {
-    /// How many of its bytes may go into the database: its text, and the files that no store takes.
+    /// Returns how many bytes may be written to the database: the text, and the files that do not go to the file store.
     pub(super) fn database_bytes(&self, store: Option<&impl FileStore>) -> usize {
         let sizes = self.uploads.iter().filter_map(Upload::bytes).map(Bytes::len);
         let sizes = sizes.filter(|size| store.is_none() || *size <= SMALL_FILE_BYTES_MAX);
@@ -42,7 +47,7 @@ impl Body {
     }
 }
 
-/// Takes a body in the parts in which it arrives.
+/// Collects a body chunk by chunk, and enforces its size limits.
 #[derive(Debug)]
 pub struct BodyReader {
     text: Option<Vec<u8>>,
@@ -52,7 +57,7 @@ pub struct BodyReader {
 }
 
 impl BodyReader {
-    /// A reader for the body of this request, which has none yet.
+    /// Creates a reader with the limits for this request's endpoint and caller.
     pub fn new(config: &Config, request: &Request<'_>) -> Self {
         let found = endpoint(request.method, request.path)
             .filter(|_| matches!(request.method, "POST" | "PATCH" | "PUT" | "DELETE"));
@@ -60,6 +65,8 @@ impl BodyReader {
         let text_bytes_max = endpoint
             .as_ref()
             .map_or(0, |endpoint| text_bytes_max(config, request, endpoint));
+        // The number is the depth in the JSON at which a mail's members are found: 1 for a single mail, 2 for a list of
+        // mails, and 3 for `{"intents": [...]}`.
         let extractor = match endpoint.filter(|_| text_bytes_max > 0) {
             Some(Endpoint::Emails(Emails::Send)) => Some(Extractor::new(1, FileForms::Lenient)),
             Some(Endpoint::Emails(Emails::SendBatch)) => Some(Extractor::new(2, FileForms::Lenient)),
@@ -78,18 +85,18 @@ impl BodyReader {
         }
     }
 
-    /// How many bytes it keeps at most, beside files.
+    /// The size limit of the body without its files.
     pub const fn text_bytes_max(&self) -> usize {
         self.text_bytes_max
     }
 
-    /// The bytes of text and of files that it has now; `None` if it has dropped them, because the body is too long.
+    /// Returns the bytes of text and of files kept so far, or `None` if the body was too long and has been discarded.
     pub(super) fn kept_bytes(&self) -> Option<(usize, usize)> {
         let files = self.extractor.as_ref().map_or(0, Extractor::file_bytes);
         Some((self.text.as_ref()?.len(), files))
     }
 
-    /// Takes the next part. Returns whether it is worth reading on.
+    /// Adds the next chunk. Returns `false` if the caller should stop reading.
     pub fn push(&mut self, part: &[u8]) -> bool {
         match (&mut self.text, &mut self.extractor) {
             (Some(text), Some(extractor)) => extractor.push(part, text),
@@ -114,7 +121,8 @@ impl BodyReader {
     }
 }
 
-/// How many bytes of the body are kept, beside its files; 0 where no handler would use it.
+/// Returns the size limit of the body without its files. It is 0 if the endpoint ignores the body or will refuse the
+/// caller.
 fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_>) -> usize {
     let is_producer = auth::app(&config.producers, request).is_ok();
     let is_operator = auth::operator(&config.operators, request).is_ok();

@@ -1,5 +1,5 @@
-//! The routes that are no operations. The router and `docs/openapi.json` follow from [`ROUTES`], as they follow from the catalogue
-//! for operations.
+//! The table of HTTP routes, and the lookup of a request's endpoint. Both the router and `docs/openapi.json` are built
+//! from [`ROUTES`]. The operators' operations are listed separately, in `operate::catalogue`.
 
 use super::emails::Emails;
 use crate::operate::catalogue::Method::{self, Get, Patch, Post};
@@ -8,9 +8,9 @@ use crate::provider::resend::areas::Target;
 use crate::provider::{self, Provider};
 use Access::{ByHandler, Form, Operator, Producer};
 
-/// The method of a browser's CORS preflight, which every public form takes.
+/// The method of a browser's CORS preflight, which every public form accepts.
 const OPTIONS: &str = "OPTIONS";
-/// The methods that an endpoint may take, in the order in which an `Allow` header names them. HEAD is taken wherever GET is.
+/// The possible methods, in the order of an `Allow` header. HEAD is accepted wherever GET is.
 const METHODS: [&str; 4] = ["GET", "POST", "PATCH", OPTIONS];
 
 /// The handler that a request goes to, with the value of the path's placeholder.
@@ -26,7 +26,7 @@ pub(super) enum Endpoint<'a> {
     Health,
     Mcp,
     Metrics,
-    /// A request for another part of Resend's API than sending.
+    /// A request that is proxied to Resend, for example one about contacts or domains.
     PassOn(Target<'a>),
     Preflight,
     /// Signed events of this provider.
@@ -40,7 +40,7 @@ pub(super) enum Endpoint<'a> {
 }
 
 impl Endpoint<'_> {
-    /// Whether an app may call it through its binding.
+    /// Whether an app may call this endpoint through its Cloudflare service binding.
     pub(super) const fn is_for_apps(&self, access: Access) -> bool {
         matches!(access, Producer | Form)
             || matches!(self, Self::Health)
@@ -66,11 +66,11 @@ pub(super) enum Flow<'a> {
 /// Who may call a route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Access {
-    /// The router requires a producer token.
+    /// The router requires an app's token.
     Producer,
     /// The router requires an operator token.
     Operator,
-    /// A public form: pages of an allowed origin, or a producer. The path also answers `OPTIONS`.
+    /// A public form, sent by a page of an allowed origin or by an app. The path also accepts `OPTIONS`.
     Form,
     /// The router requires nothing. The handler checks what it needs, such as a signature or a cookie.
     ByHandler,
@@ -84,7 +84,7 @@ pub struct Route {
     pub path: &'static str,
     /// Who may call it.
     pub access: Access,
-    /// The status of its usual answer.
+    /// The HTTP status of its usual response.
     pub status: u16,
     /// Its summary in the OpenAPI document. A route with an empty summary is not listed there.
     pub about: &'static str,
@@ -95,10 +95,10 @@ pub struct Route {
     endpoint: ToEndpoint,
 }
 
-/// Makes the endpoint of the placeholder's value; `None` where the value names nothing.
+/// Builds the endpoint from the placeholder's value. Returns `None` for an invalid value, such as an unknown provider.
 type ToEndpoint = fn(&str) -> Option<Endpoint<'_>>;
 
-/// Every route that is no operation. They are searched in order, so the busiest is first.
+/// All routes except the operations. They are searched in order, so the busiest is first.
 #[rustfmt::skip]
 pub const ROUTES: &[Route] = &[
     route(Post, "/v1/intents", Producer, 202, |_| Some(Endpoint::RecordIntents),
@@ -207,7 +207,7 @@ impl Route {
         }
     }
 
-    /// The value of the placeholder in `path`; `None` where the route has another path.
+    /// Returns the value of the placeholder in `path`, or `None` if `path` does not match this route.
     fn value_in<'a>(&self, path: &'a str) -> Option<&'a str> {
         if self.takes_subpaths {
             path.strip_prefix(self.path.split_once('{')?.0)
@@ -246,7 +246,7 @@ pub(super) fn is_public_form(path: &str) -> bool {
     ROUTES.iter().any(|route| route.access == Form && route.path == path)
 }
 
-/// The methods that a path takes; none for an unknown path.
+/// Returns the methods that a path accepts. The list is empty for an unknown path.
 pub(super) fn methods(path: &str) -> Vec<&'static str> {
     let taken = METHODS.into_iter().filter(|method| endpoint(method, path).is_some());
     taken.collect()

@@ -1,4 +1,5 @@
-//! `GET /v1/events`: the feed of events, for apps without an endpoint.
+//! `GET /v1/events`: the feed of events about an app's mails, such as sent or bounced. An app that has no webhook polls
+//! it with a cursor, which is an event's sequence number.
 
 use crate::config::{App, Config};
 use crate::db::app_events::feed::{self, Feed, FeedRequest};

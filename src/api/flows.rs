@@ -1,4 +1,5 @@
-//! `/v1/flows/...`: the endpoints of the flows, for an app's pages and its server.
+//! The handlers of `/v1/flows/...`. A flow is a ready-made endpoint that stores a record, such as an invitation,
+//! together with its mails. This file converts between HTTP and the logic in `crate::flows`.
 
 use serde_json::Value;
 
@@ -24,11 +25,12 @@ use crate::pipeline::intake::{AcceptedIntent, IntakeError};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// Answers a page, or the app behind it. The router has checked the producer token of every flow that is no public form.
+/// Handles a request for a flow. Unless the flow is a public form, the router has already checked the app's token.
 pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, flow: Flow<'_>) -> Response {
     let may_use = |family| config.caller.as_ref().is_none_or(|app| app.may_use(family));
     let done = match flow {
-        // Applications come from public forms, and belong to no app.
+        // Applications come from public forms and belong to no app. An isolated app (`owner` is set) sees only its own
+        // data, so it may not access them.
         Flow::ListApplications | Flow::ShowApplication(_) | Flow::Decide(_)
             if config.owner().is_some() || !may_use("application_decision") =>
         {
@@ -150,7 +152,8 @@ async fn decide<W: World>(world: &W, config: &Config, id: &str, body: &Value) ->
     })
 }
 
-/// Returns the sequence number before which this page begins, in a list with the newest first.
+/// Returns the sequence number below which this page begins, since the newest row comes first. `None` if the cursor is
+/// invalid.
 fn before(page: &Page) -> Option<i64> {
     page.after
         .as_deref()
@@ -189,7 +192,7 @@ async fn show_application<W: World>(world: &W, id: &str) -> Result<Response, Int
     Ok(found.map_or_else(no_such_application, |row| Response::json(200, application(&row))))
 }
 
-/// Holds personal data, so only the app may get it, with its producer token.
+/// Builds the response for an application. It contains personal data, so it is only for an authenticated app.
 fn application(row: &Application) -> ShownApplication<'_> {
     ShownApplication {
         id: &row.id,
@@ -256,7 +259,7 @@ async fn show_invitation<W: World>(world: &W, config: &Config, id: &str) -> Resu
 }
 
 responses! {
-    /// What became of each colleague, in the order of the request.
+    /// The result for each colleague, in the order of the request.
     struct Invited<'a> {
         invited: usize,
         already_invited: usize,
@@ -264,7 +267,7 @@ responses! {
         colleagues: &'a [Item],
     }
 
-    /// What became of each notice, in the order of the request.
+    /// The result for each notice, in the order of the request.
     struct NoticesRecorded<'a> {
         /// As for intents.
         notices: &'a [AcceptedIntent],
@@ -277,7 +280,7 @@ responses! {
         mail: OwedMail,
     }
 
-    /// The mail that tells a decision.
+    /// The mail that announces a decision.
     struct DecisionMail<'a> {
         id: &'a str,
         status: Option<Status>,

@@ -1,4 +1,5 @@
-//! The pages shown to a browser that submits a form without a script.
+//! The HTML pages for a visitor who submits a public form without JavaScript: a confirmation, and a page for each kind
+//! of refusal.
 
 use maud::html;
 

@@ -1,4 +1,5 @@
-//! Checks the sender of a public form: the rate limit and Turnstile.
+//! Protects the public forms against abuse, with a rate limit for each IP address and with Turnstile, Cloudflare's
+//! CAPTCHA.
 
 use core::net::Ipv6Addr;
 
@@ -15,8 +16,8 @@ const TOKEN_BYTES_MAX: usize = 2048;
 /// `Retry-After` for a sender over the rate limit, in seconds: the longest period of the platform's counter.
 const ROOM_SECONDS: &str = "60";
 
-/// Returns the refusal for this sender, if there is one. `form` is the form's id: a token that was used for this form may be
-/// checked for it again.
+/// Returns a refusal, or `None` if the sender may submit the form. `visitor` is the sender's IP address, `form` the id
+/// of this submission, and `token` the Turnstile token.
 pub(crate) async fn check_sender<W: World>(
     world: &W,
     config: &Config,
@@ -31,10 +32,12 @@ pub(crate) async fn check_sender<W: World>(
         return Some(refusal.with_header("retry-after", ROOM_SECONDS));
     }
     let secret = config.forms.turnstile_secret.as_deref()?;
+    // `passed` is `None` if the check itself failed, for example because Turnstile did not respond.
     let passed = match token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
         None => Some(false),
         Some(token) => {
-            // Turnstile accepts a token again under the idempotency key of its first check. A new token gets a key of its own.
+            // A token is single-use, except under the idempotency key of its first check. Deriving the key from the
+            // form and the token lets the visitor retry this submission, but not use the token for another.
             let key = uuid_of(&format!("{form} {token}"));
             let proof = Proof {
                 url: &config.forms.turnstile_url,
@@ -47,8 +50,8 @@ pub(crate) async fn check_sender<W: World>(
         }
     };
     let passed = match passed {
-        // A token lives for five minutes, and then the widget empties its field. Repeating a recorded form after a lost response
-        // needs no token, because it records nothing.
+        // A token expires after five minutes. If the form is already recorded, the visitor is repeating it after a lost
+        // response. That records nothing, so it needs no valid token.
         Some(false) => is_recorded(world.database(), form).await.ok(),
         Some(true) | None => passed,
     };
@@ -85,6 +88,7 @@ fn uuid_of(text: &str) -> String {
     let hash = Sha256::digest(text.as_bytes());
     let mut uuid = String::with_capacity(36);
     for (position, byte) in hash.iter().take(16).enumerate() {
+        // Bytes 6 and 8 carry the UUID's version and variant.
         let byte = match position {
             6 => byte & 0x0f | 0x80,
             8 => byte & 0x3f | 0x80,

@@ -1,10 +1,11 @@
-//! The public side of the forms: who may send one, in which shape, and how the response gets back to the page.
+//! Receives public forms, such as a demo request: checks the sender, parses the fields, and builds the response.
 //!
 //! A page with a script sends and reads JSON. A page without one submits the form and is redirected to `redirectTo`, with
 //! `submitted` or `problem` in the query. Without `redirectTo`, the response is a plain page.
 //!
-//! An app's own server sends its producer token with the form. It checks its users itself, so origin, rate limit and Turnstile
-//! are skipped. The limit of mails to one address still applies, because its users can also name any address.
+//! An app's server may also send a form, with its token. The app checks its users itself, so the checks of origin, rate
+//! limit and Turnstile are skipped. The limit on mails to one address still applies, because the app's users can enter
+//! any address.
 
 use serde_json::{Map, Value, json};
 
@@ -23,7 +24,7 @@ use crate::operate::failure::database_failed;
 use crate::pipeline::intake::IntakeError;
 use crate::ports::{Field, Level, Log as _, World};
 
-/// Bytes of a form: the longest message and the longest names fit several times.
+/// The size limit of a form. The longest allowed fields fit into it several times.
 const FORM_BYTES_MAX: usize = 64 * 1024;
 /// The query parameters that a redirect adds.
 const RESPONSES: [&str; 3] = ["submitted", "problem", "fields"];
@@ -39,11 +40,11 @@ pub(crate) struct Form {
 
 /// How the response goes back.
 enum Reply {
-    /// As JSON. Only an app gets the whole response; a form user gets it without the mails.
+    /// As JSON. `whole` is true for an app, whose response also lists the mails.
     Data { whole: bool },
-    /// To a page of the app.
+    /// As a redirect to this page of the app.
     Redirect(String),
-    /// As a page of ours.
+    /// As one of Sealpost's own HTML pages.
     Page,
 }
 
@@ -70,7 +71,7 @@ fn allowed<'a>(origins: &'a [String], request: &Request<'_>) -> Option<&'a str> 
     found.map(String::as_str)
 }
 
-/// Answers a CORS preflight.
+/// Responds to a CORS preflight.
 pub(crate) fn preflight(config: &Config, request: &Request<'_>) -> Response {
     if allowed(&config.forms.origins, request).is_none() {
         return origin_refused();
@@ -91,7 +92,7 @@ fn origin_refused() -> Response {
 /// Parses a form and checks its sender.
 ///
 /// # Errors
-/// The response to give.
+/// Returns the refusal to send if the form or its sender is not accepted.
 pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Form, Response> {
     let trusted = auth::app(&config.producers, request).is_ok();
     if !trusted {
@@ -128,7 +129,8 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
     };
     let form = Form { fields, reply };
     let refused = match page.leave_empty {
-        // The refusal is explicit, because a browser's autofill may have filled the field for a real person.
+        // This hidden field is a honeypot for bots. The form is refused openly instead of being dropped, because a
+        // browser's autofill may have filled the field for a real person.
         Some(_) => Some(Response::problem(
             RefusalCode::HiddenFieldFilled,
             "Leave the hidden field empty: only programs fill it in.",
@@ -162,7 +164,7 @@ fn read_json(body: &[u8]) -> Result<Map<String, Value>, Response> {
     }
 }
 
-/// Parses a URL-encoded form. Of a repeated name, the first value counts.
+/// Parses a URL-encoded form. If a name is repeated, its first value is used.
 fn read_form(request: &Request<'_>, body: &[u8]) -> Result<Map<String, Value>, Response> {
     let media = request.content_type.and_then(|text| text.split(';').next());
     if !media.is_some_and(|media| media.trim().eq_ignore_ascii_case("application/x-www-form-urlencoded")) {
@@ -191,7 +193,7 @@ fn is_within_origins(origins: &[String], url: &str) -> bool {
 }
 
 impl Form {
-    /// Answers with what became of the form.
+    /// Builds the response from the result of recording the form.
     pub(crate) fn respond<W: World>(self, world: &W, done: Result<Done, IntakeError>) -> Response {
         let done = match done {
             Ok(done) => done,
@@ -258,7 +260,7 @@ impl Form {
 fn back_to(url: &str, parameters: &[(&str, &str)]) -> Response {
     // The fragment stays at the end of the URL.
     let (page, place) = url.find('#').map_or((url, ""), |at| url.split_at(at));
-    // A page that names its own URL still has the parameters of our previous redirect in it.
+    // If `redirectTo` is the form's own URL, it may still contain the parameters of an earlier redirect. Remove them.
     let (path, query) = page.split_once('?').unwrap_or((page, ""));
     let is_response = |pair: &str| pair.split_once('=').is_some_and(|(name, _)| RESPONSES.contains(&name));
     let mut location = path.to_owned();
@@ -281,7 +283,7 @@ responses! {
     struct FormRecorded<'a> {
         id: &'a str,
         duplicate: bool,
-        /// Only for a producer.
+        /// Only for an app.
         #[serde(skip_serializing_if = "Option::is_none")]
         mails: Option<&'a [OwedMail]>,
     }

@@ -1,8 +1,10 @@
-//! `POST /v1/wake` adopts letters from the letterbox without waiting for the relay. `GET /v1/intents` returns the states of many
-//! intents at once.
+//! Two endpoints that return the states of up to 100 mails: `GET /v1/intents` and `POST /v1/wake`.
 //!
-//! The IO steps of a wake are those of an adoption (see [`crate::pipeline::letterbox`]), then one read for the response. A crash
-//! after that read loses nothing.
+//! The letterbox is a table into which an app writes requests for mail in its own transaction. The relay *adopts* these
+//! rows once a minute, which means that it records them as mails. With `/v1/wake`, the app has them adopted at once.
+//!
+//! A wake runs the adoption (see [`crate::pipeline::letterbox`]) and then only reads, so a crash after the adoption
+//! loses nothing.
 
 use serde::Deserialize;
 
@@ -19,10 +21,11 @@ use crate::pipeline::letterbox::{LETTERBOX_ROWS_MAX, RowSelection, adopt_letterb
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// Rounds of adoption in one wake. Letters are read in parts, and a letter that repeats a fact is adopted in a later round than the first.
+/// The most rounds of adoption in one wake. Several may be needed, because rows are read in batches, and a row with the
+/// same key as an earlier row waits for the next round.
 const PARTS_MAX: usize = 8;
 
-/// The letters to adopt.
+/// The letterbox rows to record as mails.
 #[derive(Deserialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
@@ -31,7 +34,7 @@ pub(super) struct WakeRequest {
     ids: Vec<String>,
 }
 
-/// Adopts the letters that the app names and returns their states.
+/// Adopts the letterbox rows with the given ids, and returns their states.
 pub(crate) async fn wake<W: World>(
     world: &W,
     config: &Config,
@@ -105,12 +108,12 @@ fn shown(rows: &[KnownStatus]) -> Response {
 }
 
 responses! {
-    /// What became of each intent, in the order of the request.
+    /// The result for each intent, in the order of the request.
     struct Recorded<'a> {
         intents: &'a [AcceptedIntent],
     }
 
-    /// Where an intent or a letter stands.
+    /// The state of an intent or a letterbox row.
     #[serde(rename = "Standing")]
     struct IntentState<'a> {
         asked: &'a str,
@@ -125,7 +128,7 @@ responses! {
         secret: Option<&'a str>,
     }
 
-    /// Where the intents and letters stand.
+    /// The states of the intents and letterbox rows.
     #[serde(rename = "Standings")]
     struct IntentStates<'a> {
         intents: Vec<IntentState<'a>>,

@@ -1,4 +1,5 @@
-//! The HTTP API: the router, and the handlers of all routes that are no operations.
+//! The HTTP API: the router (`routes`), the table of routes (`endpoints`), and the handlers that apps, recipients and
+//! providers call. The handlers of the operators' operations, such as `cancel`, are in `crate::operate`.
 
 mod backup;
 pub(crate) mod bodies;

@@ -1,6 +1,7 @@
-//! Pages for people who followed a link or submitted a form. They are constant, so no input can get into them.
+//! The layout of the HTML pages that a visitor sees after submitting a public form. It accepts only literals, so
+//! nothing needs escaping.
 
-/// A whole page with this title and these parts.
+/// Expands to a complete HTML document with this title and these pieces of HTML.
 macro_rules! page {
     ($title:literal, $($part:literal),+) => {
         concat!(

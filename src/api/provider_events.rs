@@ -1,4 +1,4 @@
-//! `POST /v1/receipts/{provider}`: the webhook for a provider's events.
+//! `POST /v1/receipts/{provider}`: the webhook at which a provider reports events such as deliveries and bounces.
 
 use crate::config::Config;
 use crate::http::message::{Request, Response};
@@ -11,7 +11,7 @@ use crate::ports::{CallResult, Clock as _, Field, Level, Log as _, Mailer as _, 
 use crate::provider::Provider;
 use crate::provider::webhook::{Trust, Verified, Webhook, WebhookRefusal};
 
-/// Bytes of an event that are read; a real one has a few thousand.
+/// The size limit of an event. Real events have a few thousand bytes.
 const EVENT_BYTES_MAX: usize = 256 * 1024;
 
 const NOT_REACHED: WebhookRefusal = WebhookRefusal {
@@ -19,8 +19,8 @@ const NOT_REACHED: WebhookRefusal = WebhookRefusal {
     detail: "The provider's certificate or its address for the confirmation could not be reached. Send the event again later.",
 };
 
-/// Answers a webhook. The provider checks it before its event is read. A refused sender is told
-/// why, and nothing is written.
+/// Verifies the request's signature, and then records its event. If the verification fails, nothing is written, and the
+/// response gives the reason.
 pub(crate) async fn respond<W: World>(
     world: &W,
     config: &Config,
@@ -47,6 +47,8 @@ pub(crate) async fn respond<W: World>(
         Ok(outcome) => outcome,
         Err(error) => return database_failed(world, &error),
     };
+    // An event that concerns none of Sealpost's mails may still matter to the app. If forwarding it fails, the error
+    // makes the provider send it again.
     if outcome.is_without_mail() {
         match forward(world, config, provider, event.event_id(), body).await {
             Ok(true) => {}
@@ -57,7 +59,8 @@ pub(crate) async fn respond<W: World>(
     Response::json(200, Received { result: outcome.code() })
 }
 
-/// Checks a webhook. `None` if it asks whether we want the events, which is confirmed then.
+/// Verifies a webhook request, and returns its event. If the request only asks to confirm a subscription, as Amazon SNS
+/// does, this confirms it and returns `None`.
 async fn verify<'a, W: World>(
     world: &W,
     config: &Config,
@@ -90,7 +93,7 @@ async fn verify<'a, W: World>(
 }
 
 responses! {
-    /// What became of a provider's event.
+    /// The result of processing a provider's event.
     struct Received {
         result: &'static str,
     }

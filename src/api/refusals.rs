@@ -1,4 +1,5 @@
-//! Tells the operators what an app was refused, since many apps ignore the error.
+//! Logs and counts the mails and requests of an app that Sealpost refused. Many apps ignore error responses, so without
+//! these counters the operators would not notice that mail is missing.
 
 use core::pin::pin;
 use core::time::Duration;
@@ -16,12 +17,14 @@ use crate::mail::problem::FieldError;
 use crate::mail::proof::keys::recipient_hash;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// How long a response waits for the count. A batch's other mails are recorded, and an app that gives up might send them again.
+/// The longest time for which counting may delay the response. Other mails of the batch may be recorded, and an app
+/// that times out might send them again.
 const PATIENCE: Duration = Duration::from_secs(1);
-/// The most recipients of one request under which its refusal is noted.
+/// The most recipients of one request for whom the refusal is stored.
 const NOTED_RECIPIENTS_MAX: usize = 10 * INTENTS_MAX;
 
-/// The code under which a refusal is counted: that of its first wrong field, if it has one.
+/// Returns the code under which a refusal is counted: the code of its first invalid field, or else its own. A conflict
+/// of keys is always counted under its own code.
 pub(super) fn code_of(code: RefusalCode, errors: &[FieldError]) -> &'static str {
     match errors.first() {
         Some(error) if code != RefusalCode::KeyKnownWithOtherFingerprint => error.code.as_str(),
@@ -29,7 +32,7 @@ pub(super) fn code_of(code: RefusalCode, errors: &[FieldError]) -> &'static str 
     }
 }
 
-/// Where an API has its mails in a body, and their families.
+/// Describes how to find the mails and their families in a body, which differs between `/v1/intents` and `/emails`.
 pub(super) struct Shape {
     pub(super) body_bytes_max: usize,
     /// The JSON pointer of the mail, or of the list of mails.
@@ -37,8 +40,10 @@ pub(super) struct Shape {
     pub(super) family_of: fn(&Value) -> String,
 }
 
-/// Counts the mails that a request did not record: all if `answer` refuses it, or else those `left_out`, each with its position
-/// and code. The body is read again for this, so that an accepted request pays nothing.
+/// Counts the mails that a request did not record.
+///
+/// If `response` is a refusal, these are all its mails. Otherwise they are the mails in `left_out`, given by position
+/// and code. The body is parsed a second time here, so that accepted requests need no extra work.
 pub(super) async fn count_refused_mails<W: World>(
     world: &W,
     config: &Config,
@@ -47,7 +52,7 @@ pub(super) async fn count_refused_mails<W: World>(
     response: &Response,
     left_out: &[(usize, &'static str)],
 ) {
-    // After a 503 the mails may be recorded, or come again.
+    // A server error is not counted: the mails may have been recorded, or the app may retry.
     let of_all = response
         .code()
         .filter(|code| code.status() < 500)
@@ -76,7 +81,7 @@ pub(super) async fn count_refused_mails<W: World>(
     count_refusals(world, config, &refused).await;
 }
 
-/// Counts the caller's refused mails or requests. If that fails, only the log has them.
+/// Logs these refusals, and counts them for the calling app. A database error is logged and otherwise ignored.
 pub(super) async fn count_refusals<W: World>(world: &W, config: &Config, refused: &[Refusal]) {
     let (Some(app), Some(first)) = (&config.caller, refused.first()) else {
         return;

@@ -1,4 +1,5 @@
-//! `POST /v1/replays`: records a backlog again without repeating its known mails.
+//! `POST /v1/replays`: an app submits a backlog of mails again, for example after an outage. Mails whose keys are
+//! already known are skipped. A dry run only counts how many are new.
 
 use crate::config::Config;
 use crate::http::message::{Request, Response, is_json};
@@ -10,7 +11,7 @@ use crate::pipeline::intake::IntakeError;
 use crate::pipeline::replay::{Forecast, Item, Outcome, Responded, replay};
 use crate::ports::World;
 
-/// Answers a producer.
+/// Runs the replay or its dry run for an authenticated app.
 pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     if !is_json(request.content_type) {
         return Response::problem(RefusalCode::JsonExpected, "Send the replay as application/json.");
@@ -69,7 +70,7 @@ pub(crate) enum ReplayResponse<'a> {
 }
 
 responses! {
-    /// What a replay would come to.
+    /// The predicted result of a replay.
     struct ReplayForecast<'a> {
         batch: &'a str,
         mode: &'static str,
@@ -77,7 +78,7 @@ responses! {
         forecast: &'a Forecast,
     }
 
-    /// What one request of a replay came to.
+    /// The result of one request of a replay.
     struct ReplayRecorded<'a> {
         batch: &'a str,
         mode: &'static str,

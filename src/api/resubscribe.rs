@@ -13,7 +13,7 @@ use crate::mail::proof::keys::recipient_hash;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
-/// Who wants the mails of which family again.
+/// The recipient, and the family to resubscribe them to.
 #[derive(Deserialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
@@ -22,7 +22,7 @@ pub(super) struct ResubscribeRequest {
     family: String,
 }
 
-/// Subscribes somebody again.
+/// Undoes the unsubscription. Any other suppression, such as one after a bounce, stays and is named in the response.
 pub(crate) async fn respond<W: World>(
     world: &W,
     config: &Config,

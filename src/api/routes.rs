@@ -1,4 +1,5 @@
-//! Checks a request's caller and calls the handler of its endpoint.
+//! The router, through which every HTTP request passes. It finds the endpoint, authenticates the caller, and calls the
+//! handler.
 
 use serde_json::Value;
 
@@ -21,13 +22,13 @@ use crate::pipeline::intake::{IntakeError, record_intents};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// The longest body of intents, without its files.
+/// The size limit of a body of intents, without its files.
 pub use crate::mail::intent::BODY_BYTES_MAX;
 
-/// Every endpoint that takes GET also takes HEAD.
+/// Every endpoint that accepts GET also accepts HEAD.
 const HEAD: &str = "HEAD";
 
-/// Answers a request. Every failure becomes a response.
+/// Handles a request. Every failure becomes a response.
 pub async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let is_head = request.method == HEAD;
     let asked = Request {
@@ -39,7 +40,7 @@ pub async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>
     forms::for_page(&config.forms.origins, request, for_caller(request, response))
 }
 
-/// The response in the form that the caller expects.
+/// Adapts a response to the caller: Resend's clients get errors in Resend's format, and a HEAD request gets no body.
 pub(super) fn for_caller(request: &Request<'_>, response: Response) -> Response {
     let response = if emails::is_resends(request) {
         emails::in_resends_shape(request, response)
@@ -68,6 +69,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
     };
     let producer = || auth::app(&config.producers, request).map(drop);
     let operator = || auth::operator(&config.operators, request);
+    // `bound_app` is set if the request came through a service binding, which offers only the apps' endpoints.
     if request.bound_app.is_some() {
         producer()?;
         if !endpoint.is_for_apps(access) {
@@ -80,15 +82,18 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         Access::Operator => drop(operator()?),
         Access::Form | Access::ByHandler => {}
     }
-    // The mails are still on their way here, so even a read would tell something wrong.
+    // This database is waiting for a backup to be restored into it. Until then it lacks the mails, so even a read would
+    // give a wrong result.
     if config.awaited_backup.is_some() && !matches!(endpoint, Endpoint::Backup(_) | Endpoint::Health) {
         return Err(DatabaseError::Closed.into());
     }
-    // What an app asks for is done under its name and its rules.
+    // An app's request is handled with a configuration that carries the app's name and rules.
     let app = auth::app(&config.producers, request).ok();
     let of_app = app.map(|name| config.for_app(name));
     let of_app = of_app.as_ref().unwrap_or(config);
     Ok(match endpoint {
+        // Both apps and operators may call these operations. If the caller is neither, the app's refusal is returned,
+        // unless the operators' tokens are misconfigured.
         Endpoint::Operation(operation, id) if operation.for_producers => match (producer(), operator()) {
             (Err(_), Err(refusal)) if refusal.code() == Some(RefusalCode::SettingInvalid) => refusal,
             (Err(refusal), Err(_)) => refusal,
@@ -124,13 +129,14 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
             RefusalCode::NoLetterbox,
             "The letterbox needs Turso: no app can write into a Durable Object. Send the intents to /v1/intents.",
         ),
-        // The letterbox is shared, and its mails name no app.
+        // The letterbox table is shared by all apps, so an isolated app, which sees only its own mails, may not use it.
         Endpoint::Wake if of_app.owner().is_some() => Response::not_allowed(),
         Endpoint::Wake => letterbox::wake(world, config, request).await?,
     })
 }
 
-/// The response of every endpoint while the configuration is invalid. Pages that sent a form can read it too.
+/// The response of every endpoint while the configuration is invalid. For public forms it has CORS headers, so that the
+/// page can read it.
 pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Request<'_>) -> Response {
     let mut response = Response::problem(
         error.refusal(),
@@ -148,6 +154,7 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
     )
 }
 
+/// `POST /v1/intents`: records the mails, and counts a refusal for the operators.
 async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let response = record(world, config, request).await;
     let shape = Shape {

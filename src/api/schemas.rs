@@ -1,5 +1,5 @@
-//! The types that each route and operation takes and answers. `tests/docs/openapi.rs` writes their schemas into
-//! `docs/openapi.json`, and the contract tests check the Worker's responses against that.
+//! The request and response types of each route and operation. `tests/docs/openapi.rs` writes their schemas into
+//! `docs/openapi.json`, and the contract tests check the Worker's responses against that file.
 
 pub use schemars;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
@@ -13,7 +13,8 @@ use crate::mail::intent;
 use crate::operate::catalogue::{Operation, response_schema};
 use crate::operate::health;
 
-/// The bodies of a route or an operation, by its method and path. Those of an operation follow from its entry in the catalogue.
+/// Returns the body types for a method and path, such as `GET /health`. An operation's types come from its entry in the
+/// catalogue.
 #[rustfmt::skip]
 pub fn bodies(name: &str) -> Option<Bodies> {
     Some(match name {
@@ -69,10 +70,10 @@ pub const RESEND_ERROR: ToSchema = SchemaGenerator::subschema_for::<errors::Rese
 /// An object that another specification describes: a provider's event, or a message of JSON-RPC.
 type Foreign = Map<String, Value>;
 
-/// Makes the schema of a type, and leaves those of its parts with the generator.
+/// Generates the schema of a type, and registers the schemas of its nested types with the generator.
 pub type ToSchema = fn(&mut SchemaGenerator) -> Schema;
 
-/// What a route or an operation takes and answers.
+/// The request and response bodies of a route or an operation.
 pub struct Bodies {
     /// Its JSON request, if it takes one.
     pub request: Option<ToSchema>,

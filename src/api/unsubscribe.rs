@@ -1,4 +1,5 @@
-//! `/v1/unsubscribe/{token}`: the recipient's own endpoint. The token authorises the request; there is no cookie, sign-in or redirect.
+//! `/v1/unsubscribe/{token}`: the target of a mail's unsubscribe link. The signed token names the mail and authorises
+//! the request, so there is no cookie, sign-in or redirect.
 //!
 //! GET changes nothing, because scanners open every link of a mail. POST unsubscribes whatever its body is: a mail program sends
 //! `List-Unsubscribe=One-Click` in either form encoding (RFC 8058, section 3.2), and our page sends an empty form. The one
@@ -17,15 +18,18 @@ use crate::mail::message::unsubscribe::{SUBJECT_PARAMETER, verify, verify_subjec
 use crate::operate::failure::database_failed;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// Answers a recipient or their mail program. Every response is a page without personal data.
+/// Handles a request of a recipient or their mail program. Every response is a page without personal data.
 pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, token: &str) -> Response {
     let outbox_id = verify(&config.recipient_secret, token);
+    // The subject is not the mail's subject line. It is the signed family and recipient hash, with which the link still
+    // works after the mail has been deleted.
     let subject = request.parameter(SUBJECT_PARAMETER).unwrap_or_default();
     let subject = outbox_id.and_then(|id| verify_subject(&config.recipient_secret, id, &subject));
     let subject = subject.map(|(family, recipient_hash)| Subject { recipient_hash, family });
     let subscriber = Subscriber { outbox_id, subject };
     let family = match outbox_id {
-        // A UUID does not name its family. If the read fails, the page lacks only the family's title.
+        // An ordinary id has its family's prefix, but a UUID needs a lookup. If that fails, the page only lacks the
+        // family's title.
         Some(id) if is_uuid(id) => {
             let name = family_of(world.database(), subscriber).await;
             name.ok().flatten().and_then(|name| family::find(&name))
@@ -57,6 +61,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
                 LogCode::RecipientUnsubscribed,
                 &[("outboxId", Field::Id(outbox_id)), ("rows", ended)],
             );
+            // These mails were stopped after an attempt that the provider may have accepted.
             for id in &done.unknown {
                 world
                     .log()
@@ -66,7 +71,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         }
         Ok(None) => page(Step::Invalid),
         Err(error) => {
-            // The caller of this endpoint is a person or their mail program: they get the same advice for every failure.
+            // This call only logs the error. A recipient gets the same page for every kind of failure.
             database_failed(world, &error);
             page(Step::Failed).with_header("retry-after", RETRY_AFTER_SECONDS)
         }

@@ -1,4 +1,5 @@
-//! The pages behind an unsubscribe link, in the reader's language. They name the sender and the kind of mail, and no person.
+//! Renders the pages behind an unsubscribe link, in the reader's language. They name the sender and the kind of mail,
+//! but never the recipient.
 
 use maud::{DOCTYPE, PreEscaped, html};
 use serde_json::Value;
@@ -8,17 +9,23 @@ use crate::mail::family::Family;
 use crate::mail::message::{address, locale};
 use crate::render::{Sender, template};
 
-/// Languages of `Accept-Language` that are looked at.
+/// The most preferred languages that are considered.
 const LANGUAGES_MAX: usize = 10;
 
-/// Where the reader stands.
+/// The page to show.
 #[derive(Clone, Copy)]
 pub(super) enum Step {
+    /// Asks whether to unsubscribe.
     Ask,
+    /// The recipient is unsubscribed.
     Done,
+    /// The recipient is subscribed again.
     Back,
+    /// The recipient wanted to resubscribe, but another suppression still blocks their mail.
     Blocked,
+    /// The link is not valid.
     Invalid,
+    /// A database error prevented unsubscribing.
     Failed,
     ResubscribingFailed,
 }
@@ -29,6 +36,8 @@ enum Button {
     Resubscribe,
 }
 
+/// Renders a step's page. Its translated texts are looked up by the step's name: `ask`, `ask_heading` and `ask_button`,
+/// for example.
 pub(super) fn page(step: Step, family: Option<&Family>, sender: &Sender, request: &Request<'_>) -> Response {
     let (status, name, button) = match step {
         Step::Ask => (200, "ask", Button::Unsubscribe),
@@ -80,7 +89,7 @@ pub(super) fn page(step: Step, family: Option<&Family>, sender: &Sender, request
     Response::json(status, Value::Null).with_page(page.into_string())
 }
 
-/// The mail's language, from its link, and then the browser's, which it lists in the order of preference.
+/// Returns the preferred languages: first the mail's language, which is in the link, and then the browser's.
 fn languages(request: &Request<'_>) -> Vec<String> {
     let of_mail = request.parameter("lang").and_then(|tag| locale::parse(&tag));
     let accepted = request.header("accept-language").unwrap_or_default().split(',');

@@ -1,5 +1,8 @@
-//! Receives a request's body. A large one needs shares of the instance's memory, waits for them in turn, and loses them if it
-//! arrives too slowly. Nothing is recorded before the whole body is there, so a request that is refused here can be repeated.
+//! Receives a request's body without exhausting the memory that all requests of an isolate share.
+//!
+//! Once a body grows large, it must reserve memory, called a *share*, from one of three budgets: for text, for files,
+//! and for the copies made while writing to the database. The request is refused if it gets no share in time, or if it
+//! holds one and uploads too slowly. Nothing is recorded until the whole body has arrived, so the app can safely retry.
 
 use core::pin::pin;
 use core::time::Duration;
@@ -16,19 +19,22 @@ use crate::mail::codes::{LogCode, RefusalCode};
 use crate::ports::memory::{Budget, Holder, Memory, Waiter, holding};
 use crate::ports::{BodyParts, BrokeOff, Clock as _, Field, Level, Log as _, World};
 
-/// Bytes of text, and of files, that a body may have without a share (256 KiB).
+/// A body needs no share as long as neither its text nor its files exceed this size (256 KiB).
 const UNSHARED_BYTES_MAX: usize = 256 * 1024;
 /// How often text is copied on its way into the database.
 const COPIES: usize = 5;
 /// How long a body waits for a share.
 const PATIENCE: Duration = Duration::from_secs(60);
-/// How often a waiting body asks again.
+/// The interval at which a waiting request checks for a free share.
 const POLL: Duration = Duration::from_millis(50);
-/// How often the progress of a body is looked at. Time is counted in these steps and not read from the clock, so that an upload is
-/// not blamed for the time in which other invocations kept the instance busy.
+/// The interval at which an upload's speed is checked.
+///
+/// Elapsed time is counted in these steps instead of being read from the clock, so that an upload is not blamed for
+/// time in which other requests kept the isolate busy.
 const STEP: Duration = Duration::from_millis(250);
-/// What a body with a share must bring at least, by who waits for that share: so many bytes in so much time. At the last of these
-/// speeds, the largest request arrives within a waiter's patience.
+/// The minimum speeds of an upload that holds a share, as (who is waiting for the share, bytes, period).
+///
+/// At the last of these speeds, the largest request arrives before a waiting request times out.
 const SPEEDS_MIN: [(Waiter, usize, Duration); 3] = [
     (Waiter::Nobody, 16 * 1024, Duration::from_secs(10)),
     (Waiter::SameApp, 16 * 1024, Duration::from_secs(2)),
@@ -38,13 +44,14 @@ const SPEEDS_MIN: [(Waiter, usize, Duration); 3] = [
 /// Why a body was not received.
 #[derive(Clone, Copy)]
 enum Refusal {
-    /// It got no share in time.
+    /// No share became free in time.
     Busy,
-    /// It lost its share.
+    /// The upload held a share, and fell below the minimum speed.
     TooSlow,
 }
 
-/// Receives the body of `request`, which has none yet, and lets `handle` answer while the body has its memory.
+/// Receives the body of `request` from `parts`, and passes it to `handle`. The body's memory stays reserved until
+/// `handle` returns.
 pub async fn with_body<W: World>(
     world: &W,
     config: &Config,
@@ -69,8 +76,9 @@ struct Upload<'a, W> {
     world: &'a W,
     config: &'a Config,
     request: &'a Request<'a>,
+    /// This request's shares. Dropping the holder releases them.
     holder: Option<Holder>,
-    /// The budget whose share covers what is still to arrive.
+    /// The budget in which memory is reserved for the rest of the body.
     budget: Option<Budget>,
 }
 
@@ -79,7 +87,7 @@ impl<W: World> Upload<'_, W> {
         let clock = self.world.clock();
         let mut reader = BodyReader::new(self.config, self.request);
         let mut progress = Progress::default();
-        // It starts when it is first polled, so a small body needs no timer.
+        // The timer starts only when it is first polled, so a small body never starts it.
         let mut step = pin!(clock.sleep(STEP));
         loop {
             let mut next = pin!(parts.next());
@@ -107,7 +115,8 @@ impl<W: World> Upload<'_, W> {
         let bytes = body.database_bytes(self.world.file_store());
         if bytes > UNSHARED_BYTES_MAX {
             let bytes = bytes.saturating_mul(COPIES);
-            // The copies of the largest batches do not fit into an isolate beside the largest files.
+            // The copies of the largest batches do not fit into an isolate together with the largest files. Reserving
+            // the excess from the files' budget keeps the two from running at the same time.
             let excess = bytes.saturating_sub(Budget::Copies.share_bytes_max());
             if excess > 0 && self.budget != Some(Budget::Files) {
                 self.wait_for(Budget::Files, excess, None).await?;
@@ -117,7 +126,8 @@ impl<W: World> Upload<'_, W> {
         Ok(body)
     }
 
-    /// Takes a share for the whole body once it has grown large: of the files' budget if its files have, or else of that for text.
+    /// Reserves memory for the whole body once it has grown large: from the files' budget if its files are large, and
+    /// otherwise from the text budget.
     async fn reserve_for_rest(&mut self, reader: &BodyReader) -> Result<(), Refusal> {
         let Some((text_bytes, file_bytes)) = reader.kept_bytes() else {
             (self.holder, self.budget) = (None, None);
@@ -127,7 +137,8 @@ impl<W: World> Upload<'_, W> {
         let length = length.and_then(|length| length.parse().ok()).unwrap_or(usize::MAX);
         if file_bytes > UNSHARED_BYTES_MAX && self.budget != Some(Budget::Files) {
             self.holder.iter().for_each(|own| own.shrink(Budget::Text, text_bytes));
-            // Otherwise a mail without files could wait for files through this one.
+            // Give up if another request needs our text share. Otherwise a mail without files would indirectly wait for
+            // the files' budget.
             self.wait_for(Budget::Files, length, Some(Budget::Text)).await?;
             self.holder.iter().for_each(|own| own.shrink(Budget::Text, 0));
         } else if text_bytes > UNSHARED_BYTES_MAX && self.budget.is_none() {
@@ -137,7 +148,8 @@ impl<W: World> Upload<'_, W> {
         Ok(())
     }
 
-    /// Waits for a share. It gives up at once if somebody needs the share that it has of `needed_by_others`.
+    /// Waits for a share of `budget`. Gives up at once if another request is waiting for the budget `needed_by_others`,
+    /// of which this request holds a share.
     async fn wait_for(
         &mut self,
         budget: Budget,
@@ -165,7 +177,7 @@ impl<W: World> Upload<'_, W> {
         auth::app(&self.config.producers, self.request).unwrap_or_default()
     }
 
-    /// Gives the shares back, tells the operators, and answers.
+    /// Releases the shares, logs and counts the refusal, and builds the response.
     async fn refuse(mut self, refusal: Refusal) -> Response {
         self.holder = None;
         let memory = self.world.memory().map_or_else(Memory::default, Memory::clone);
@@ -193,7 +205,8 @@ impl<W: World> Upload<'_, W> {
     }
 }
 
-/// For each of [`SPEEDS_MIN`]: the bytes and the time since the body last met it.
+/// For each entry of [`SPEEDS_MIN`], the bytes received and the time elapsed since the upload last reached the entry's
+/// number of bytes.
 #[derive(Default)]
 struct Progress([(usize, Duration); SPEEDS_MIN.len()]);
 

@@ -1,6 +1,8 @@
-//! Checks the token with which Cloudflare Access says who has signed in: a JWT (RFC 7519) that is signed with RS256.
+//! Verifies the token that Cloudflare Access adds to a signed-in person's requests to the dashboard. It is a JWT (RFC
+//! 7519), signed with RS256.
 //!
-//! The keys are kept for some minutes. A token that names another key has them fetched again, so a new key works at once.
+//! The public keys are cached for some minutes. They are fetched again if a token names an unknown key, so a rotated
+//! key works at once.
 //!
 //! Source: <https://developers.cloudflare.com/cloudflare-one/access-controls/applications/http-apps/authorization-cookie/validating-json/>.
 
@@ -21,12 +23,12 @@ use crate::ports::{CallResult, Clock as _, Mailer as _, World};
 pub(super) const HEADER: &str = "cf-access-jwt-assertion";
 /// Signing out happens at Access.
 pub(super) const SIGN_OUT: &str = "/cdn-cgi/access/logout";
-/// Bytes of a token. Those of Access have about a thousand.
+/// The size limit of a token. Real ones have about a thousand bytes.
 const TOKEN_BYTES_MAX: usize = 16 * 1024;
 /// How far the clock of Access may be ahead of ours.
 const SKEW: Duration = Duration::from_secs(60);
 
-/// Why a token signs nobody in.
+/// Why a token was not accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum NotSignedIn {
     /// It is forged, has expired, is for another application, or names no person.
@@ -35,14 +37,14 @@ pub(super) enum NotSignedIn {
     NoKeys,
 }
 
-/// Returns the address of the person whom a token names.
+/// Verifies a token, and returns the person's email address.
 pub(super) async fn person<W: World>(
     world: &W,
     application: &AccessApplication,
     token: &str,
 ) -> Result<String, NotSignedIn> {
     let token = Token::read(token).ok_or(NotSignedIn::Invalid)?;
-    // The claims come first, so that a stray token costs no request.
+    // Check the claims before the signature, so that an expired or unrelated token causes no request for keys.
     let email = token
         .email(application, world.clock().now())
         .ok_or(NotSignedIn::Invalid)?;
@@ -72,11 +74,11 @@ async fn published<W: World>(world: &W, url: &str) -> Option<Vec<Value>> {
     json::read(&body).ok()?.get("keys")?.as_array().cloned()
 }
 
-/// A token of which nothing is checked yet.
+/// A parsed JWT that has not been verified yet.
 struct Token<'a> {
     header: Value,
     claims: Value,
-    /// What the signature covers.
+    /// The encoded header and claims, which the signature covers.
     signed: &'a str,
     signature: Vec<u8>,
 }
@@ -94,7 +96,7 @@ impl<'a> Token<'a> {
         })
     }
 
-    /// The address in it, if it is for this application and this moment. A service token has none.
+    /// Returns the `email` claim if issuer, audience and validity period are right. A service token has no such claim.
     fn email(&self, application: &AccessApplication, now: Millis) -> Option<&str> {
         let claim = |name| self.claims.get(name);
         let time = |claim: &Value| Some(Millis::new(claim.as_i64()?.saturating_mul(1_000)));
@@ -109,7 +111,7 @@ impl<'a> Token<'a> {
         claim("email")?.as_str().filter(|email| is_valid && !email.is_empty())
     }
 
-    /// `key` is a JSON Web Key (RFC 7517).
+    /// Returns `Some` if the signature is valid for `key`, a JSON Web Key (RFC 7517).
     fn is_signed_by(&self, key: &Value) -> Option<()> {
         let number = |name| {
             Some(BoxedUint::from_be_slice_vartime(

@@ -1,20 +1,21 @@
-//! The operations that change something, in the words of their pages: what each is called, what it asks, and its button.
+//! The table of the dashboard's actions. An action presents an operation that changes something, such as `cancel`, with
+//! a title, an introduction and form fields. `forms.rs` renders and runs it.
 
 use super::attention::SOURCES;
 use super::fields::Fields;
 use crate::operate::catalogue::Need;
 
-/// One thing that a person can do.
+/// The page of one action. One operation can have several, such as "Retry the mail" and "Retry dead letters".
 pub(super) struct Action {
     /// The operation, whose name is the page's path.
     pub(super) name: &'static str,
     /// A field, and the value that selects this action among those of the operation. `*` stands for any value.
     pub(super) only: Option<(&'static str, &'static str)>,
-    /// The page of the menu that it belongs to.
+    /// The path of the menu tab under which the page appears.
     pub(super) tab: &'static str,
     /// The heading, and the text of the button that carries it out.
     pub(super) title: &'static str,
-    /// What a person should know before.
+    /// The introduction above the form.
     pub(super) about: &'static str,
     pub(super) fields: &'static [Field],
 }
@@ -29,16 +30,16 @@ pub(super) struct Field {
 
 #[derive(Clone, Copy)]
 pub(super) enum Input {
-    /// What a link fills in. It is asked for only if the URL lacks it.
+    /// An id that the link to the page normally supplies. The field is shown only if the URL lacks it.
     Reference,
-    /// An input of this type.
+    /// An HTML input with this `type`.
     Typed(&'static str),
     Checkbox,
-    /// One of these values.
+    /// A drop-down list of these (value, label) pairs.
     Choice(&'static [(&'static str, &'static str)]),
-    /// One of these values, or a family.
+    /// The same, followed by all families.
     Family(&'static [(&'static str, &'static str)]),
-    /// One of several times from now, after a first choice with this text.
+    /// A drop-down list of durations, each submitted as an end time. The string labels the empty first choice.
     End(&'static str),
 }
 
@@ -193,6 +194,7 @@ const ACTIONS: [Action; 29] = [
 ];
 
 impl Action {
+    /// Returns the first action of this operation that matches the request's fields.
     pub(super) fn of(name: &str, given: &Fields) -> Option<&'static Self> {
         let is_meant = |action: &&Self| {
             let is_given = |(field, value)| given.get(field) == value || (value == "*" && given.has(field));

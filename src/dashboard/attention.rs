@@ -1,4 +1,5 @@
-//! What needs a person: the summary, and each of its views.
+//! Renders the dashboard's "Needs attention" summary and the lists behind it: mails that wait, have an unknown outcome,
+//! are stuck or did not arrive, quarantined input, and events that the app has not accepted.
 
 use az::SaturatingAs;
 use futures_util::future::join3;
@@ -28,7 +29,7 @@ use crate::operate::unreadable::{Quarantined, QuarantinedWithBody};
 use crate::operate::webhook::UndeliveredEvent;
 use crate::ports::World;
 
-/// Shows the troubles, and the count of each view.
+/// Shows the summary page: the current problems, and the size of each list.
 pub(super) async fn summary<W: World>(context: &PageContext<'_, W>) -> Response {
     let none = Fields::default();
     let (troubles, undelivered, events) =
@@ -37,7 +38,7 @@ pub(super) async fn summary<W: World>(context: &PageContext<'_, W>) -> Response 
     context.visit.page(200, "/attention", &plain("Needs attention"), &body)
 }
 
-/// Shows a tile for each thing that a person does next, as far as its count is known.
+/// Renders a tile with a count for each kind of task. An argument is `None` if it was not read, and is then left out.
 pub(super) fn tiles(
     stats: Option<&QueueStats>,
     undelivered: Option<Paged<UndeliveredMail>>,
@@ -49,6 +50,8 @@ pub(super) fn tiles(
     };
     let has_more = undelivered.iter().any(|page| page.next.is_some()) || events.iter().any(|page| page.next.is_some());
     let more = if has_more { "+" } else { "" };
+    // Three lists share the tile "Check the set-up", which links to the first that has entries. Each is given as (path,
+    // count, description).
     let set_up = [
         stats.map(|stats| ("parking", stats.quarantined, "unreadable input")),
         events.map(|page| {
@@ -91,7 +94,7 @@ pub(super) fn tiles(
     }
 }
 
-/// Shows a list's mails below the step that reveals their recipients.
+/// Renders a table of mails, below the form that reveals their recipients. `time` is the heading of the time column.
 fn mails(listed: &Listed<'_>, time: &str, rows: &[MailRow<'_>]) -> Markup {
     html! {
         @if !rows.is_empty() {
@@ -101,8 +104,8 @@ fn mails(listed: &Listed<'_>, time: &str, rows: &[MailRow<'_>]) -> Markup {
     }
 }
 
-/// The filter of a list by family and by `more`, beside the actions on all that it shows. It is left out where nothing can be
-/// filtered.
+/// Renders a list's toolbar: the family filter, the extra filters in `more`, and the buttons that act on the whole
+/// list. An empty, unfiltered list has no toolbar.
 fn filters(listed: &Listed<'_>, rows: &[MailRow<'_>], page: &str, more: &Markup, actions: &[Markup]) -> Markup {
     let (config, given) = (listed.visit.config, &listed.visit.given);
     let is_set = ["family", "settledFrom", "settledUntil"]
@@ -152,7 +155,7 @@ pub(super) fn waiting(listed: &Listed<'_>, items: &[Mail]) -> Markup {
     }
 }
 
-/// Mails that were sent, or that reached nobody.
+/// Renders the list of sent mails, or of mails that did not arrive.
 pub(super) fn ended(listed: &Listed<'_>, items: &[Mail]) -> Markup {
     let rows = items.iter().map(|mail| MailRow {
         time: mail.settled_at,
@@ -237,7 +240,7 @@ pub(super) fn undelivered(listed: &Listed<'_>, items: &[UndeliveredMail]) -> Mar
     }
 }
 
-/// Names where an unreadable input came from.
+/// The sources of quarantined input, each with its label.
 pub(super) const SOURCES: [(&str, &str); 6] = [
     ("", "Choose"),
     ("queue", "Queue message"),
@@ -252,7 +255,8 @@ fn source(entry: &Quarantined) -> &str {
     known.map_or(&entry.source, |(_, name)| name)
 }
 
-/// The buttons of an unreadable input. A dead letter has its own on its page.
+/// Renders the buttons of a quarantined input. A dead letter (source `outbox`) only links to its mail's page, which has
+/// the actions.
 fn quarantined_actions(listed: &Listed<'_>, entry: &Quarantined) -> Markup {
     let hash = [("hash", entry.hash.as_str())];
     html! {

@@ -1,4 +1,4 @@
-//! Bar charts as inline SVG. The caption serves readers who cannot see them.
+//! Draws the dashboard's bar charts as inline SVG. The caption gives the highest value as text, for screen readers.
 
 use maud::{Markup, html};
 
@@ -7,7 +7,7 @@ const STEP: usize = 10;
 const HEIGHT: f64 = 100.0;
 /// The height of the smallest bar: a value above zero stays visible beside the largest.
 const HEIGHT_MIN: f64 = 2.0;
-/// The most bars that each get a label. Longer charts name only their ends.
+/// Up to this many bars, each gets a label. Longer charts label only the first and the last.
 const LABELS_MAX: usize = 7;
 
 pub(super) struct Chart<'a> {
@@ -23,6 +23,7 @@ impl Chart<'_> {
     pub(super) fn draw(&self) -> Markup {
         let (bars, format) = (&self.bars, self.format);
         let most = bars.iter().fold(0.0_f64, |most, (_, value)| most.max(*value));
+        // The scale leaves 15% of headroom above the limit line, and is never zero, because it is a divisor.
         let top = most.max(self.limit.unwrap_or_default() * 1.15).max(f64::MIN_POSITIVE);
         let height = |value: f64| (value / top * HEIGHT).round().max(HEIGHT_MIN);
         let width = bars.len().saturating_mul(STEP);

@@ -1,4 +1,5 @@
-//! What decides whether mails go out: suppressions, pauses, the families' settings, and the tokens.
+//! Renders the dashboard's "Controls" pages: suppressions (recipients who must get no mail), pauses of sending, the
+//! families' settings, and the tokens.
 
 use az::SaturatingAs;
 use maud::{Markup, html};
@@ -23,7 +24,8 @@ use crate::operate::reveal::RevealedMail;
 use crate::operate::suppressions::{Recipient, Suppression, SuppressionChange};
 use crate::operate::tokens::{ListedToken, Tokens};
 
-/// Finds the address with this hash among the recipients of revealed mails.
+/// Returns the address with this hash, if it is a recipient of one of the `revealed` mails. A suppression itself stores
+/// only the hash.
 pub(super) fn address_of(visit: &Visit<'_>, revealed: &[RevealedMail], hash: &str) -> Option<Markup> {
     let mailboxes = revealed.iter().flat_map(|mail| mail.to.iter().chain(&mail.left_out));
     let mut addresses = mailboxes.map(|mailbox| split_mailbox(mailbox).1);
@@ -105,8 +107,10 @@ pub(super) fn suppressions_of(visit: &Visit<'_>, recipient: &Result<Recipient, R
     }
 }
 
-/// Shows the history of one recipient's suppressions, and what can be done about the recipient. `stored_as` is their hash
-/// if a stored mail tells their address, and otherwise empty.
+/// Renders a recipient's suppression history, and the buttons to suppress them or erase their data.
+///
+/// `stored_as` is their hash if a stored mail still contains their address. Otherwise it is empty, and the erasure form
+/// asks for the address.
 pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored_as: &str) -> Markup {
     let is_stopped = |entry: &Suppression| entry.in_force && entry.family == "*";
     let cells = |change: &SuppressionChange| {
@@ -135,6 +139,7 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored
 pub(super) fn pauses(listed: &Listed<'_>, items: &[ShownPause]) -> Markup {
     let (visit, now) = (listed.visit, listed.visit.now);
     let cells = |pause: &ShownPause| {
+        // `holds` is true if the pause still has an effect, and can therefore be lifted.
         let (state, tone, holds) = match pause.state {
             "in_force" => ("Paused", Tone::Warn, true),
             "probing" => ("Being tested", Tone::Info, true),

@@ -1,4 +1,5 @@
-//! Who gets a mail that is sent again, and who does not.
+//! Part of the dashboard's preview of "Send the mail again": lists which of the original mail's recipients will get the
+//! copy, and why the others will not.
 
 use maud::{Markup, html};
 
@@ -11,7 +12,8 @@ use crate::operate::catalogue::OperationResponse;
 use crate::operate::send_again::NewCopy;
 use crate::ports::World;
 
-/// Lists the recipients of the first mail after a dry run, each with a way to reach them alone. It is empty if there is only one.
+/// Renders the list from the dry run's result, with a button to send to one recipient alone. It is empty if the mail
+/// has one recipient, or if the copy goes to another address.
 pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &NewCopy) -> Markup {
     let (visit, mail) = (&context.visit, Fields::of(&[("id", &copy.resend_of)]));
     let mut each = match context.run("timeline", &mail).await {
@@ -20,6 +22,7 @@ pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &Ne
         }
         _ => return html! {},
     };
+    // Only the operation `message` returns the addresses. It is used if the operator has chosen to see personal data.
     if let Some(note) = &visit.reveals
         && let Ok(OperationResponse::Message(message)) = context.run("message", &mail.with("note", note)).await
     {

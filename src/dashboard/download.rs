@@ -1,4 +1,5 @@
-//! The link to a mail's file.
+//! `/dashboard/file`: downloads an attachment of a mail. Attachments count as personal data, so the operator must first
+//! have chosen to see such data, and the download is logged.
 
 use super::frame::{PageContext, redirect};
 use super::parts::{alert, mail_url, plain};
@@ -8,7 +9,7 @@ use crate::mail::id::is_outbox_id;
 use crate::operate::download::download;
 use crate::ports::World;
 
-/// Answers with the file, or leads to its mail while personal data is hidden.
+/// Responds with the attachment at `position`. While personal data is hidden, it redirects to the mail's page instead.
 pub(super) async fn respond<W: World>(context: &PageContext<'_, W>) -> Response {
     let (visit, id) = (&context.visit, context.visit.given.get("id"));
     let Some(note) = visit

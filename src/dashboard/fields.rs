@@ -1,11 +1,12 @@
-//! The fields of a posted form or of a URL's query, and the arguments of an operation that they stand for.
+//! Parses the fields of a dashboard request, from a posted form or a URL's query. It also turns fields into URLs, and
+//! into the arguments of an operation.
 
 use serde_json::{Map, Value};
 
 use crate::http::message::Request;
 use crate::operate::catalogue::{ArgumentType, Operation};
 
-/// Bytes of a form: a hundred ids fit several times.
+/// The size limit of a form. A hundred ids fit into it several times.
 const FORM_BYTES_MAX: usize = 64 * 1024;
 
 /// Names with their values. An empty value counts as absent.
@@ -65,7 +66,8 @@ impl Fields {
         format!("/dashboard{slash}{page}{mark}{query}")
     }
 
-    /// The page that posted the form; the overview if the form names anything but a page of the dashboard.
+    /// Returns the URL to go back to after a form. To prevent an open redirect, anything but a dashboard page is
+    /// replaced by the overview.
     pub(super) fn back(&self) -> &str {
         let back = self.get("back");
         let is_plain = back.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'@');
@@ -76,7 +78,7 @@ impl Fields {
         }
     }
 
-    /// Converts the fields that the operation knows to its arguments.
+    /// Builds an operation's JSON arguments from the fields of the same names.
     pub(super) fn arguments(&self, operation: &Operation) -> Map<String, Value> {
         let mut arguments = Map::new();
         for argument in operation.arguments.iter().filter(|argument| self.has(argument.name)) {
@@ -84,7 +86,7 @@ impl Fields {
             let value = match argument.kind {
                 ArgumentType::Text | ArgumentType::Word(_) => Value::from(text),
                 ArgumentType::Time => Value::from(rfc3339(text, argument.name)),
-                // Text that is no number is passed on, and the operation refuses it.
+                // An invalid number is passed on as text, so that the operation refuses it.
                 ArgumentType::Number(_, _) => text.parse::<i64>().map_or_else(|_| Value::from(text), Value::from),
                 ArgumentType::Flag => Value::from(text != "false"),
                 ArgumentType::Texts(_) => text
@@ -104,7 +106,8 @@ pub(super) fn url(page: &str, pairs: &[(&str, &str)]) -> String {
     Fields::of(pairs).url(page)
 }
 
-/// Completes what a browser's date and time fields send. The end of a period includes its last day or minute.
+/// Extends a browser's date (10 characters) or date and time (16) to RFC 3339, in UTC. The end of a period includes its
+/// last day or minute.
 fn rfc3339(text: &str, name: &str) -> String {
     let rest = match (text.len(), name.ends_with("Until")) {
         (10, false) => "T00:00:00Z",

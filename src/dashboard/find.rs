@@ -1,4 +1,6 @@
-//! The results of a search by parts of an address, a name or a subject.
+//! The dashboard's results page for a search by part of an address, a name or a subject.
+//!
+//! The search words may be personal data, so they are kept in a cookie. The URL has only their number, in `search`.
 
 use maud::html;
 
@@ -14,7 +16,7 @@ use crate::http::responses::Time;
 use crate::operate::find::FoundByParts;
 use crate::ports::World;
 
-/// Shows a page of the mails that have the words of a search. Once those have expired, it leads to all mails.
+/// Shows a page of matching mails. If the search words have expired, it redirects to the list of all mails.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let (visit, given) = (&context.visit, &context.visit.given.with("q", ""));
     let words = visit

@@ -1,4 +1,8 @@
-//! Runs an action: asks for what is missing, shows what the dry run comes to, and runs the operation once that is confirmed.
+//! Runs a dashboard action, such as canceling a mail, in three steps: a form asks for missing fields, a preview shows
+//! the result of a dry run, and the operator's confirmation runs the operation.
+//!
+//! The preview carries a signed token (`proof`). If the token has expired or the result would differ, the confirmation
+//! changes nothing and leads to a new preview. A *note* is the operator's reason, for the operator log.
 
 use core::time::Duration;
 
@@ -24,9 +28,9 @@ use crate::ports::World;
 
 const NOTE: &str = "note";
 const KEEP_PLEDGES: &str = "keepPledges";
-/// The note of a dry run. The person gives the real one with the confirmation.
+/// A placeholder for dry runs of operations that require a note. The operator enters the real note when confirming.
 pub(super) const TRIAL_NOTE: &str = "dry run";
-/// The most dead letters that one retry takes.
+/// The most dead letters that are retried in one step.
 const RETRIES_MAX: &str = "100";
 /// The durations of a pause or a suppression that are offered, in hours.
 const DURATIONS: [(u64, &str); 6] = [
@@ -38,14 +42,14 @@ const DURATIONS: [(u64, &str); 6] = [
     (720, "30 days"),
 ];
 
-/// An action with what is known of it.
+/// The data from which an action's page is rendered.
 struct Form<'a> {
     visit: &'a Visit<'a>,
     action: &'a Action,
     operation: &'a Operation,
-    /// The mail or the person that it is about; empty if it is about none, or many.
+    /// Shows the mail or person concerned. Empty unless there is exactly one.
     mail: Markup,
-    /// Who gets a mail that is sent again.
+    /// Lists the recipients of a mail that is sent again.
     recipients: Markup,
 }
 
@@ -118,7 +122,8 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
     }
     match stepped {
         None => form.page(refused, &form.ask(is_posted.then_some("Fill in the fields below."))),
-        // The same confirmation can be sent again: it is carried out once.
+        // After a temporary failure, offer the same confirmation again. Repeating it is safe, because the operation
+        // runs at most once.
         Some(Step::Refused(failed)) if failed.status == 503 && proof.is_some() => {
             let body = html! { (alert(refusal(&failed))) (form.confirmation(given.get(CONFIRM))) };
             form.page(503, &body)
@@ -152,7 +157,7 @@ impl Form<'_> {
             .page(status, self.action.tab, &plain(self.action.title), &body)
     }
 
-    /// Whether the operation needs a note; `None` if it takes none.
+    /// Whether the operation requires a note; `None` if it has no such argument.
     fn note(&self) -> Option<Need> {
         let found = self.operation.arguments.iter().find(|argument| argument.name == NOTE);
         found.map(|argument| argument.need)
@@ -187,10 +192,11 @@ impl Form<'_> {
         self.action.fields.iter().filter(|field| !is_known(field)).collect()
     }
 
-    /// Repeats what was given, but for the fields that the form shows.
+    /// Renders the given arguments as hidden inputs, so that they reach the next step. The fields in `shown` are left
+    /// out.
     fn carried(&self, shown: &[&str]) -> Markup {
         let arguments = self.operation.arguments.iter().map(|argument| argument.name);
-        // It leads back to the mail for whose sake a suppression is lifted.
+        // This operation has no argument `id`, but the link back to the mail needs it.
         let mail = (self.action.name == "lift_suppression").then_some("id");
         let names = arguments
             .chain(["elsewhere"])
@@ -216,7 +222,7 @@ impl Form<'_> {
         let value = self.visit.given.get(name);
         match field.input {
             Input::Reference => input(label, name, "text", value, need),
-            // A browser would drop a time with an offset from its own field for times.
+            // A `datetime-local` input would discard a value with an offset, so a longer value gets a text input.
             Input::Typed("datetime-local") if value.len() > 16 => input(label, name, "text", value, need),
             Input::Typed(kind) => input(label, name, kind, value, need),
             Input::Checkbox => {
@@ -238,7 +244,7 @@ impl Form<'_> {
         }
     }
 
-    /// Asks for the fields, after a problem if there was one. Without fields, nothing can be corrected.
+    /// Renders the form, below an error if there is one. An action without fields only gets a link back.
     fn ask(&self, problem: Option<&str>) -> Markup {
         html! {
             @if let Some(problem) = problem { (alert(problem)) }
@@ -265,7 +271,8 @@ impl Form<'_> {
         }
     }
 
-    /// Asks whether a person's pledges stay, if they have any. The response leads to a new dry run.
+    /// When erasing a person who has made pledges, offers to keep those records. Changing the choice starts a new dry
+    /// run.
     fn pledges(&self, response: &OperationResponse) -> Markup {
         let (text, value, button) = if matches!(response, OperationResponse::Forget(done) if done.removed.pledges > 0) {
             (
@@ -308,7 +315,7 @@ impl Form<'_> {
         }
     }
 
-    /// Leads to the dry run for the rows that were left, if there are any, and back.
+    /// Renders the link back and, if more rows match than one step handles, a button that continues with the rest.
     fn onward(&self, response: &OperationResponse) -> Markup {
         let mut next = Fields::default();
         for argument in self.operation.arguments.iter().filter(|argument| argument.name != NOTE) {

@@ -1,4 +1,5 @@
-//! What every page of the dashboard shares: its context, and the HTML around its content.
+//! The parts that all dashboard pages share: the context of the request, and the layout with header, menu and security
+//! headers.
 
 use core::cell::Cell;
 
@@ -28,7 +29,7 @@ pub(super) const CSRF_FIELD: &str = "formWord";
 const POLICY: &str = "default-src 'none'; style-src 'self' 'unsafe-inline'; script-src 'self'; connect-src 'self'; \
     img-src data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-/// What a page needs to render itself.
+/// One request of a signed-in operator, with everything needed to render a page.
 pub(super) struct Visit<'a> {
     pub(super) config: &'a Config,
     pub(super) now: Millis,
@@ -42,13 +43,13 @@ pub(super) struct Visit<'a> {
     pub(super) csrf_token: String,
     /// Set while personal data is shown: the note for the operator log, which may be empty.
     pub(super) reveals: Option<String>,
-    /// The request's cookies, which have the words of the last searches.
+    /// The request's `Cookie` header, from which the words of recent searches are read.
     pub(super) cookies: &'a str,
-    /// Whether the page has left out a button for the sake of the role.
+    /// Whether a button was omitted because the operator's role is too low. The page then ends with a notice.
     pub(super) has_withheld: Cell<bool>,
 }
 
-/// What a page needs to run operations.
+/// A `Visit`, together with the access to the outside world that running operations requires.
 pub(super) struct PageContext<'a, W: World> {
     pub(super) world: &'a W,
     pub(super) session: &'a Session,
@@ -56,7 +57,8 @@ pub(super) struct PageContext<'a, W: World> {
 }
 
 impl<W: World> PageContext<'_, W> {
-    /// Returns what an operation answers to these fields. Of an operation that changes something, it is the dry run.
+    /// Runs an operation with these fields as its arguments. An operation that changes something is run only as a dry
+    /// run.
     pub(super) async fn run(&self, name: &str, fields: &Fields) -> Result<OperationResponse, Response> {
         let call = Operation::named(name).and_then(|operation| {
             let mut arguments = fields.arguments(operation);
@@ -70,12 +72,12 @@ impl<W: World> PageContext<'_, W> {
         Ok(done.response)
     }
 
-    /// Runs the operation that answers with this type.
+    /// Runs the operation whose response has the type `T`.
     pub(super) async fn read<T: Shown>(&self, fields: &Fields) -> Result<T, Response> {
         T::of(self.run(T::OPERATION, fields).await?).ok_or_else(Response::no_such_endpoint)
     }
 
-    /// Whether the dry run of an operation changes anything.
+    /// Uses a dry run to check whether an operation would succeed and change something.
     pub(super) async fn would_work(&self, name: &str, fields: &Fields) -> bool {
         let response = self.run(name, &fields.with("note", TRIAL_NOTE)).await;
         response.is_ok_and(|response| has_effect(&response))
@@ -188,7 +190,7 @@ impl Visit<'_> {
     }
 }
 
-/// A page without the menu that says one thing.
+/// A page with a single message and no menu.
 pub(super) fn notice(status: u16, title: &str, text: &str) -> Response {
     bare_page(
         status,

@@ -1,4 +1,5 @@
-//! Puts a mail's inline images into its HTML. They become `data:` URLs, because the frame that shows it may load nothing.
+//! Embeds a mail's inline images into its HTML for the dashboard's preview. The preview frame may not load anything, so
+//! each `cid:` reference to an attachment is replaced by a `data:` URL.
 
 use percent_encoding::percent_decode_str;
 
@@ -10,21 +11,24 @@ use crate::operate::file::MailFile;
 use crate::operate::message::ShownMessage;
 use crate::ports::World;
 
-/// Images of one page. Each costs a round trip, and perhaps a request to the file store.
+/// The most images that are read for one page. Each costs a database round trip, and perhaps a request to the file
+/// store.
 const IMAGES_MAX: usize = 10;
-/// Bytes of all `data:` URLs of one page. A mail can show one image any number of times.
+/// The size limit of all `data:` URLs of a page together. It is needed because a mail can repeat one image any number
+/// of times.
 const URLS_BYTES_MAX: usize = 4 * 1024 * 1024;
-/// RFC 2392.
+/// The URL scheme that refers to an attachment by its content id (RFC 2392).
 const SCHEME: &str = "cid:";
 
-/// A mail's HTML as its frame gets it.
+/// A mail's HTML with its images embedded.
 #[derive(Default)]
 pub(super) struct Illustrated {
     pub(super) html: String,
+    /// Whether some `cid:` reference could not be replaced.
     pub(super) lacks_images: bool,
 }
 
-/// Reads the images with the operation `file`, so that its rules and its line in the log apply.
+/// Reads and embeds the images. They are read through the operation `file`, so that access is checked and logged.
 pub(super) async fn illustrated<W: World>(
     context: &PageContext<'_, W>,
     message: Option<&ShownMessage>,
@@ -52,7 +56,8 @@ pub(super) async fn illustrated<W: World>(
             && let (Some(id), FileContent::Bytes(_), Some(base64)) =
                 (&file.content_id, &file.content, file.content.base64())
         {
-            // Browsers tell every other format by its bytes, so no text of the app gets into the URL.
+            // Browsers detect every format except SVG from the bytes, so `png` works for all others. This keeps the
+            // app's untrusted content type out of the URL.
             let is_svg = file
                 .content_type
                 .as_ref()
@@ -71,12 +76,13 @@ fn with_images(html: &str, images: &[(String, String)]) -> Illustrated {
     let (mut page, mut done, mut capacity) = (Illustrated::default(), 0, URLS_BYTES_MAX);
     for (at, _) in html.to_ascii_lowercase().match_indices(SCHEME) {
         let Some(before) = html.get(done..at) else { continue };
+        // The character before the link determines which characters can end it.
         let ends: &[char] = match before.trim_end().chars().next_back() {
             Some('"') => &['"'],
             Some('\'') => &['\''],
             Some('(') => &[')'],
             Some('=') => &[' ', '\t', '\r', '\n', '>'],
-            // A quotation mark in a style attribute is a character reference.
+            // Inside a style attribute, the link may be enclosed in `&quot;`.
             Some(';') => &['&'],
             _ => continue,
         };

@@ -1,4 +1,8 @@
-//! The pages that show what one operation answers: where each stands in the menu, and how it introduces itself.
+//! The dashboard's list pages, each of which shows the result of one read-only operation. This file has their titles,
+//! introductions and menu tabs, runs the operation, and chooses the renderer.
+//!
+//! Some buttons appear only if a dry run shows that they would work. Rendering cannot await, so a first pass collects
+//! those buttons, the dry runs follow, and a second pass renders the buttons that work.
 
 use core::cell::RefCell;
 
@@ -17,17 +21,18 @@ use crate::ports::World;
 /// The most dry runs for the buttons of one page. Each costs a round trip or two.
 const TRIALS_MAX: usize = 10;
 
-/// What a list needs beside its entries.
+/// The context for rendering a list.
 pub(super) struct Listed<'a> {
     pub(super) visit: &'a Visit<'a>,
     pub(super) revealed: Revealed,
-    /// The actions that the page would like to offer, and the URLs of those whose dry run has an effect.
+    /// The buttons that need a dry run, as operation and fields.
     wanted: RefCell<Vec<(&'static str, Fields)>>,
+    /// The URLs of the buttons whose dry run had an effect.
     working: Vec<String>,
 }
 
 impl Listed<'_> {
-    /// The button of an action of which only a dry run can tell whether it works. It is empty until that has run, and if it fails.
+    /// Registers a button for a dry run. Renders it only in the second pass, and only if the dry run had an effect.
     pub(super) fn tried(&self, name: &'static str, fields: Fields, text: &str) -> Markup {
         let url = fields.url(name);
         self.wanted.borrow_mut().push((name, fields));
@@ -35,7 +40,7 @@ impl Listed<'_> {
     }
 }
 
-/// One such page.
+/// The definition of a list page.
 pub(super) struct List {
     /// The operation, whose name is the page's path.
     name: &'static str,
@@ -152,7 +157,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
     };
     let mut shown = render(&listed, response.as_ref());
     for (name, fields) in listed.wanted.take().into_iter().take(TRIALS_MAX) {
-        // A purge would cancel a thousand mails only to roll that back.
+        // Limit a purge's dry run to one mail. Otherwise it would cancel up to a thousand, only to roll that back.
         let trial = fields.with("limit", if name == "purge" { "1" } else { "" });
         if context.would_work(name, &trial).await {
             listed.working.push(fields.url(name));
@@ -162,14 +167,15 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
         shown = render(&listed, response.as_ref());
     }
     let (content, next) = shown;
-    // Without the search, these lists are the way through the mails.
+    // An operator whose role cannot search gets a switch between waiting and sent mails instead.
     let kinds = [("waiting", "Waiting"), ("sent", "Sent")];
     let has_switch = list.tab == "/mails" && !visit.may_open("/dashboard/search");
     let body = html! { p.lead { (list.about) } @if has_switch { (switch("mails", &visit.given.with("cause", "").with("settledFrom", "").with("settledUntil", ""), "which", &kinds)) } (content) (paging(list.name, &visit.given, next.as_deref())) };
     visit.page(200, list.tab, &plain(list.title), &body)
 }
 
-/// Returns the content of a list, and the cursor of its next page. An unreadable input has no response while it is hidden.
+/// Returns the content of a list, and the cursor of its next page. `response` is `None` for a quarantined input while
+/// personal data is hidden.
 fn render<'a>(listed: &Listed<'_>, response: Option<&'a OperationResponse>) -> (Markup, &'a Option<String>) {
     let has_ended = matches!(listed.visit.given.get("which"), "sent" | "unreached");
     match response {

@@ -1,4 +1,5 @@
-//! The records: the operator log, the daily check, and replays.
+//! Renders the dashboard's "Logs" pages: the log of operators' actions, the daily check that no mail is missing, and
+//! the replays, in which apps submit a backlog of mails again.
 
 use maud::{Markup, html};
 use serde_json::Value;
@@ -33,7 +34,7 @@ pub(super) fn audit(listed: &Listed<'_>, items: &[LogEntry]) -> Markup {
     }
 }
 
-/// Says what an entry of the operator log records, and what it is about.
+/// Returns the description of a logged action, and a link to or label for its target.
 fn deed(entry: &LogEntry) -> (String, Markup) {
     let (subject, result) = (entry.subject.as_str(), entry.result.as_str());
     let (mail, recipient) = (|| mail_link(subject), || recipient_link(subject));
@@ -86,9 +87,9 @@ fn deed(entry: &LogEntry) -> (String, Markup) {
     (text.to_owned(), about)
 }
 
-/// Says how many mails' recipients and subjects were viewed.
+/// Describes how many mails had their recipients and subjects viewed.
 fn revealed(entry: &LogEntry) -> Markup {
-    // SQL writes the selection, and cuts a long one.
+    // A long selection is stored truncated, and then does not parse.
     let selection: Value = serde_json::from_str(or_empty(&entry.selection)).unwrap_or_default();
     match selection.get("seqs").and_then(Value::as_array).map(Vec::len) {
         Some(count @ 1..) => plain(&counted(count, "mail")),

@@ -1,4 +1,4 @@
-//! The page of one mail: where it stands, what can be done about it, what it said, and its timeline.
+//! The dashboard's page for one mail: its state, the available actions, its content and its timeline.
 
 use futures_util::future::join3;
 use maud::{Markup, html};
@@ -27,16 +27,17 @@ use crate::operate::timeline::{RecipientState, Timeline};
 use crate::ports::{LookUp, World};
 use crate::provider::{self, Access};
 
-/// Whether a mail can be sent again, unless its recipient is suppressed.
+/// To whom a mail can be sent again. Suppressions are not considered here.
 #[derive(Clone, Copy)]
 pub(super) enum Again {
     ToAnybody,
-    /// It has a one-time code, or its family is sensitive.
+    /// Not to another address, because the mail has a one-time code or its family is sensitive.
     ToItsRecipients,
+    /// To nobody, for this reason.
     No(&'static str),
 }
 
-/// Asks the rule of `send_again`. A dry run would tell the same, but it would copy the mail's files.
+/// Checks whether `send_again` would accept the mail. A dry run would also show that, but would copy the mail's files.
 pub(super) async fn again<W: World>(context: &PageContext<'_, W>, id: &str) -> Again {
     let Ok(Some((mail, _))) = original(context.world.database(), id).await else {
         return Again::No("");
@@ -52,11 +53,13 @@ pub(super) async fn again<W: World>(context: &PageContext<'_, W>, id: &str) -> A
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let visit = &context.visit;
     let id = visit.given.get("id");
-    // The text may be a person's address. The redirect keeps it out of the page's URL and the browser's history.
+    // An invalid id may be somebody's email address. Redirecting keeps it out of the address bar and the browser's
+    // history.
     if !is_outbox_id(id) {
         return redirect("/dashboard/mails");
     }
     let fields = Fields::of(&[("id", id), ("note", visit.reveals.as_deref().unwrap_or_default())]);
+    // Both operations return the timeline. `message` adds the content, and logs the view.
     let told = if visit.reveals.is_some() { "message" } else { "timeline" };
     let responses = join3(context.read(&fields), context.read(&fields), context.run(told, &fields)).await;
     let (explained, story, course, message) = match &responses {
@@ -73,7 +76,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let again = again(context, id).await;
     let mut actions = Vec::new();
     for (name, fields, text) in candidates(visit, explained, story, again) {
-        // The responses above do not tell whether these would work, and a dry run does.
+        // Only a dry run can show whether these two operations would work.
         let is_doubtful = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
         if !is_doubtful || context.would_work(name, &fields).await {
             actions.push(visit.button(&fields.url(name), text));
@@ -102,7 +105,8 @@ fn candidates(
     let (mail, mails) = (Fields::of(&[("id", id)]), Fields::of(&[("ids", id)]));
     let suppressed = or_empty(&explained.suppressed_for);
     let mut all = Vec::new();
-    // A dead letter is retried instead, and a copy of a mail that this deployment may not send would end the same way.
+    // "Send again" is not offered for a dead letter, which is retried instead, for a mail that already has a
+    // replacement (`state_of`), or for a recipient whom this deployment may not write to.
     let is_futile = explained.status == Status::DeadLetter
         || explained.state_of.is_some()
         || explained.cause == "recipient_not_allowed";
@@ -142,7 +146,7 @@ fn candidates(
     all
 }
 
-/// Whether a provider that may have taken the mail has a list of its mails.
+/// Whether any provider that may have accepted the mail has an API for looking it up.
 fn can_be_asked(visit: &Visit<'_>, story: &Story) -> bool {
     let provider = visit.config.providers.of_mail(&story.family, story.provider.as_deref());
     let unclear = story
@@ -264,7 +268,7 @@ fn render(
     visit.page(200, "/mails", &title, &body)
 }
 
-/// Says when a waiting mail gets its next try; empty for any other.
+/// Describes when a waiting mail gets its next attempt. Empty for other mails.
 fn goes_out(visit: &Visit<'_>, explained: &Explained) -> Markup {
     if explained.why == Why::Paused && is_rate_reason(or_empty(&explained.pause_reason)) {
         return html! { "When the pause is lifted" };
@@ -291,7 +295,7 @@ fn goes_out(visit: &Visit<'_>, explained: &Explained) -> Markup {
     )
 }
 
-/// Shows what is known of each recipient. The timeline knows them by their numbers.
+/// Lists the state of each recipient. They are numbered, because the timeline refers to them by number.
 fn recipients(visit: &Visit<'_>, each: &[RecipientState]) -> Markup {
     html! {
         @if !each.is_empty() {

@@ -1,4 +1,5 @@
-//! A table of mails, as every list of mails shows it.
+//! Renders the table of mails that all of the dashboard's mail lists use. Recipients and subjects appear only if the
+//! operator has chosen to see personal data.
 
 use maud::{Markup, html};
 
@@ -12,10 +13,10 @@ use crate::mail::reach::state_of;
 use crate::operate::mails::Mail;
 use crate::operate::search::FoundMail;
 
-/// Recipients that a row names; the mail's page has them all.
+/// The most recipients shown in a row. The mail's own page lists all of them.
 const RECIPIENTS_SHOWN: usize = 2;
 
-/// What a row shows of a mail. What its list does not tell stays empty.
+/// The data of one row. Fields that a list does not provide stay empty.
 #[derive(Default)]
 pub(super) struct MailRow<'a> {
     pub(super) id: &'a str,
@@ -25,7 +26,9 @@ pub(super) struct MailRow<'a> {
     pub(super) delivery: &'a str,
     pub(super) time: Option<Time>,
     pub(super) waits_until: Option<Time>,
+    /// Whether this mail is a copy of an earlier one that was sent again.
     pub(super) is_repeat: bool,
+    /// Whether a bounce, complaint or suppression was reported without naming the recipient.
     pub(super) is_unclear: bool,
     pub(super) buttons: Markup,
 }
@@ -61,7 +64,7 @@ impl<'a> From<&'a FoundMail> for MailRow<'a> {
     }
 }
 
-/// Shows mails, or `empty` if there are none. `time` is the name of the column of times.
+/// Renders the table, or the text `empty` if there are no rows. `time` is the heading of the time column.
 pub(super) fn mail_table(
     visit: &Visit<'_>,
     rows: &[MailRow<'_>],
@@ -113,7 +116,7 @@ fn recipients(mailboxes: &[String]) -> Markup {
     }
 }
 
-/// Says why a mail has not gone out, and until when it waits.
+/// Describes why a mail has not gone out, and until when it waits.
 fn reason(visit: &Visit<'_>, mail: &MailRow<'_>) -> Markup {
     let is_later = mail.waits_until.is_some_and(|Time(until)| until > visit.now);
     html! {

@@ -1,13 +1,14 @@
-//! The menu, and the role that each page needs.
+//! The dashboard's menu, and the operator role that each page requires.
 
 use super::fields::Fields;
 use crate::config::Role;
 use crate::operate::catalogue::Operation;
 
-/// Pages as path and name.
+/// Pages as (path below `/dashboard`, label).
 pub(super) type Pages = &'static [(&'static str, &'static str)];
 
-/// Each entry's name, and its pages. An entry with several shows them as tabs. Those of Attention say what a person does next.
+/// The menu's sections with their pages. A section with several pages shows them as tabs. The tabs of "Attention" are
+/// named after the operator's next task.
 pub(super) const MENU: [(&str, Pages); 6] = [
     ("Overview", &[("", "")]),
     ("Mails", &[("/mails", "")]),
@@ -41,14 +42,14 @@ pub(super) const MENU: [(&str, Pages); 6] = [
     ),
 ];
 
-/// The pages that share the tab of the first.
+/// The pages that share the tab "Check the set-up", which links to the first of them.
 pub(super) const SET_UP: Pages = &[
     ("/undelivered", "No delivery report"),
     ("/parking", "Unreadable input"),
     ("/undelivered_events", "Events for the app"),
 ];
 
-/// The lowest role that may open a page: that of the operation of its name.
+/// Returns the lowest role that may open a page, which is the role required by the operation behind it.
 pub(super) fn role_for(page: &str, given: &Fields) -> Role {
     let operation = match page {
         "mails" if given.has("q") => "search",
@@ -58,7 +59,7 @@ pub(super) fn role_for(page: &str, given: &Fields) -> Role {
     Operation::named(operation).map_or(Role::Viewer, |operation| operation.role)
 }
 
-/// The same for a URL of the dashboard.
+/// Returns the lowest role that may open a URL of the dashboard.
 pub(super) fn role_for_url(url: &str) -> Role {
     let (path, query) = url.split_once('?').unwrap_or((url, ""));
     role_for(

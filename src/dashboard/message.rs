@@ -1,4 +1,5 @@
-//! Shows what a mail said: its head, its files, and its body in a frame that can do nothing.
+//! Renders a mail's content for the dashboard: its addresses, its attachments, and its HTML in a sandboxed frame. It
+//! also renders the provider's error and bounce messages.
 
 use maud::{Markup, html};
 
@@ -9,8 +10,10 @@ use super::words::{or_empty, size, when};
 use crate::mail::time::Millis;
 use crate::operate::message::ShownMessage;
 
-/// Stands before the sender's markup. Nothing is loaded, so no tracking pixel counts the view as an opening. Links ask for a new
-/// window, which the sandbox refuses, so nobody unsubscribes the recipient by a click.
+/// Is inserted before the mail's HTML in the frame.
+///
+/// The policy blocks all loading, so no tracking pixel counts the view. Links target a new window, which the sandbox
+/// blocks, so an operator cannot unsubscribe the recipient by clicking one.
 const FRAME_HEAD: &str = "<!doctype html><meta http-equiv=\"Content-Security-Policy\" \
     content=\"default-src 'none'; style-src 'unsafe-inline'; img-src data:\"><base target=\"_blank\">\
     <style>body{font-family:system-ui,sans-serif;overflow-wrap:anywhere}</style>";
@@ -51,7 +54,8 @@ pub(super) fn show(message: &ShownMessage, illustrated: &Illustrated) -> Markup 
     }
 }
 
-/// Quotes what the provider and the receiving server have said. Words that were repeated stand once.
+/// Quotes the messages of the provider and the receiving server. Of identical consecutive messages, only the last is
+/// shown.
 pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
     html! {
         @for report in message.reports.chunk_by(|one, next| one.text == next.text).filter_map(<[_]>::last) {
@@ -72,7 +76,8 @@ pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
     }
 }
 
-/// Explains the common enhanced status codes (RFC 3463) of a text, unless they differ by recipient.
+/// Explains the enhanced status code (RFC 3463) in a bounce message. If there are several codes, as for several
+/// recipients, they must all have the same explanation.
 fn explanation(text: &str) -> Option<&'static str> {
     let words = text.split(|content: char| !content.is_ascii_digit() && content != '.');
     let mut explanations = words.filter_map(|word| {
@@ -82,7 +87,7 @@ fn explanation(text: &str) -> Option<&'static str> {
             ["4" | "5", "2", "2"] => "The recipient's mailbox is full.",
             ["5", "2", "3"] | ["5", "3", "4"] => "The mail is too large for the recipient's mail server.",
             ["4" | "5", "7", _] => "The server refused the sender or the content, so the address may be right. Tell whoever looks after your sending domain.",
-            // A code that is not explained here can mean anything; x.0.0 means nothing.
+            // An unknown code may contradict the others, so it prevents an explanation. The generic x.0.0 is skipped.
             ["4" | "5", subject, _] if *subject != "0" => return Some(None),
             _ => return None,
         }))

@@ -1,4 +1,5 @@
-//! `/dashboard`: the operations as pages. They work without a script; a small one keeps the overview's figures fresh.
+//! `/dashboard`: the operators' web interface. This file checks the session, the CSRF token and the role, and routes to
+//! a page. Pages are rendered on the server, and need JavaScript only to refresh the overview's figures.
 //!
 //! The pages run the same operations as the API and hold no rules of their own. An operation that changes something gets a dry
 //! run first, and runs once the person has confirmed the result. Each operation has a page under its own name.
@@ -49,7 +50,7 @@ use session::Session;
 const STYLE: &str = include_str!("style.css");
 const SCRIPT: &str = include_str!("live.js");
 
-/// Answers a browser.
+/// Handles a dashboard request. `rest` holds the segments of the path after `/dashboard`.
 pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, rest: &[&str]) -> Response {
     match rest {
         ["style.css"] => return asset("text/css; charset=utf-8", STYLE),
@@ -84,6 +85,8 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         ["mail", id] => ("mail", given.with("id", id)),
         _ => return not_found(),
     };
+    // `reveals` is `Some` while personal data is shown, and holds the reason for the audit log. The reason is empty if
+    // a setting shows the data by default.
     let is_shown = || config.operators.see_personal_data.then(String::new);
     let may_read = session.operator.role >= Role::Support;
     let mut visit = Visit {
@@ -109,7 +112,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         };
         return visit.page(403, name, &parts::plain("Your role does not allow this"), &body);
     }
-    // Posting the form of an operation that reveals is a deliberate step, too. It counts for this one answer.
+    // Posting one of these forms is an explicit request for personal data, so it is shown in this one response.
     if is_posted && matches!(name, "reveal" | "message" | "parked") {
         visit.reveals = Some(visit.given.get("note").to_owned());
     }

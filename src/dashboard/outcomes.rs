@@ -1,4 +1,5 @@
-//! Says what an operation will do after its dry run, or what it has done.
+//! Describes an operation's result as a sentence for the dashboard: "3 mails will be canceled." after a dry run, and "3
+//! mails were canceled." after the real run.
 
 use az::SaturatingAs;
 use maud::{Markup, html};
@@ -32,7 +33,7 @@ pub(super) fn has_effect(response: &OperationResponse) -> bool {
     !is_idle
 }
 
-/// Whether more matches than one run of the operation takes.
+/// Whether more rows match than one run of the operation handles.
 pub(super) fn has_more(response: &OperationResponse) -> bool {
     matches!(response, OperationResponse::Purge(done) if done.remaining > 0)
         || matches!(response, OperationResponse::TryNow(done) if done.remaining > 0)
@@ -55,7 +56,7 @@ const fn is_duplicate(resolved: &Resolved) -> bool {
     }
 }
 
-/// Names what `forget` removes, kind by kind.
+/// Lists the data that `forget` erases, such as "2 attachments".
 fn erased(removed: &Removed) -> Vec<String> {
     let kinds = [
         (removed.contents, "mail text"),
@@ -74,7 +75,8 @@ fn erased(removed: &Removed) -> Vec<String> {
     found.map(|(count, thing)| counted(count, thing)).collect()
 }
 
-/// Counts the dead letters that go on, those that end because they must not be sent any more, and those that stay.
+/// Counts the dead letters as `[retried, ended, stay]`. A mail ends if it must not be sent any more, and stays if it is
+/// still unreadable.
 fn retried(response: &RetriedMails) -> [i64; 3] {
     let mut counts = [0_i64; 3];
     let [retried, ended, stay] = &mut counts;

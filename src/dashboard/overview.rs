@@ -1,4 +1,5 @@
-//! The overview: current troubles with advice, the rates of the week, the mails under way, and charts of the last day.
+//! The dashboard's start page: current problems with advice, the week's delivery rates, the mails in progress, and
+//! charts of the last day. `live.js` refreshes it periodically.
 
 use az::SaturatingAs;
 use futures_util::future::join4;
@@ -19,16 +20,18 @@ use crate::operate::queues::FamilyStats;
 use crate::ports::World;
 use crate::ports::database::SpaceReport;
 
-/// Samples of a day.
+/// The number of ten-minute samples in a day.
 const BARS: i64 = 144;
-/// A week's growth says nothing about more days than these.
+/// The longest forecast of free space that is shown, since it is extrapolated from only a week's growth.
 const DAYS_SHOWN_MAX: u32 = 1_000;
 /// The list of the mails that are under way.
 const WAITING: &str = "/dashboard/mails?which=waiting";
 
-/// An open overview reads one row in this many ms on average, which is less than a seventh of what Cloudflare's free plan allows.
+/// The read budget of an open overview: one database row in this many ms, on average. That is less than a seventh of
+/// what Cloudflare's free plan allows.
 const MS_PER_ROW: i64 = 130;
-/// Rows that a refresh reads at most: in any case, for each family, to count a waiting mail, and to find a mail's cause.
+/// Upper estimates of the rows that a refresh reads. This is the fixed part; the next three are added for each family,
+/// each unfinished mail, and each mail whose cause is looked up.
 const ROWS_PER_REFRESH: i64 = 350;
 const ROWS_PER_FAMILY: i64 = 8;
 const ROWS_PER_MAIL: i64 = 3;
@@ -112,7 +115,8 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     visit.page(200, "", &plain("Overview"), &body)
 }
 
-/// The part of a day's budget that one refresh uses. Counting a mail reads it, so live.js refreshes a backlog less often.
+/// Estimates the rows that one refresh reads, in ms of the read budget. `live.js` spaces its refreshes by this, so it
+/// slows down when there is a large backlog to count.
 fn cost_ms(troubles: &troubles::Troubles, families: usize) -> i64 {
     let counted = troubles.stats.as_ref().map_or(0, |stats| {
         let open = stats.ready + stats.in_flight + stats.delayed;
@@ -122,7 +126,7 @@ fn cost_ms(troubles: &troubles::Troubles, families: usize) -> i64 {
     (ROWS_PER_REFRESH + families.saturating_as::<i64>() * ROWS_PER_FAMILY + counted) * MS_PER_ROW
 }
 
-/// Says how full the Durable Object is, and how long its room lasts.
+/// Describes how full the Durable Object is, and how long its free space will last.
 fn space(space: SpaceReport) -> String {
     let outlook = match space.days_left {
         _ if space.is_full => "The rest is kept for accepted and more urgent mails".to_owned(),

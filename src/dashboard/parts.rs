@@ -1,4 +1,4 @@
-//! The parts that pages are made of: tables, badges, tiles, buttons and fields.
+//! The HTML components of the dashboard's pages: tables, badges, tiles, buttons and form fields.
 
 use maud::{Markup, html};
 
@@ -8,7 +8,7 @@ use crate::config::Config;
 use crate::mail::message::invisible::is_direction_control;
 use crate::operate::catalogue::Need;
 
-/// The colour of a badge, a tile or a step. The text beside it always says the same.
+/// The colour of a badge, a tile or a timeline step. It never carries information that the text lacks.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Tone {
     Plain,
@@ -42,7 +42,7 @@ pub(super) fn plain(text: &str) -> Markup {
     html! { (text) }
 }
 
-/// Shows text that came from outside, so that it cannot change the direction of anything around it.
+/// Renders untrusted text in isolation, so that right-to-left characters cannot reorder the text around it.
 pub(super) fn foreign(text: &str) -> Markup {
     html! { bdi { (text.replace(is_direction_control, "")) } }
 }
@@ -53,7 +53,7 @@ pub(super) fn split_mailbox(mailbox: &str) -> (&str, &str) {
     parts.unwrap_or(("", mailbox))
 }
 
-/// Shows mailboxes, each name apart from its address.
+/// Renders mailboxes as `name <address>`. Each part is isolated, so that a name cannot reorder its address.
 pub(super) fn mailboxes(list: &[String]) -> Markup {
     html! {
         @for (place, mailbox) in list.iter().enumerate() {
@@ -87,7 +87,8 @@ pub(super) fn recipient_link(hash: &str) -> Markup {
     link(&url("mails", &[("q", hash)]), &format!("Recipient {}", short(hash)))
 }
 
-/// A figure with its name and a hint, for a list of the class `tiles`.
+/// Renders a figure with its name and a hint, as an item of `ul.tiles`. The name links to the URL `address`, unless
+/// that is empty.
 pub(super) fn tile(name: &str, address: &str, figure: &str, hint: &str, tone: Tone) -> Markup {
     html! {
         li class=(tone.class()) {
@@ -98,7 +99,7 @@ pub(super) fn tile(name: &str, address: &str, figure: &str, hint: &str, tone: To
     }
 }
 
-/// Shows names with their values, without those that are empty.
+/// Renders names and values as a definition list, and omits empty values.
 pub(super) fn facts(all: &[(&str, Markup)]) -> Markup {
     html! {
         dl { @for (name, value) in all { @if !value.0.is_empty() { div { dt { (name) } dd { (value) } } } } }
@@ -111,7 +112,7 @@ pub(super) fn table<T>(columns: &[&str], entries: &[T], empty: &str, cells: &dyn
     table_of_rows(columns, &entries.iter().map(cells).collect::<Vec<_>>(), empty)
 }
 
-/// The part of [`table`] that is not compiled anew for each type of entry.
+/// The non-generic part of [`table`], kept separate so that it is compiled only once.
 fn table_of_rows(columns: &[&str], rows: &[Vec<Markup>], empty: &str) -> Markup {
     if rows.is_empty() {
         return html! { p.empty { (empty) } };
@@ -182,7 +183,8 @@ pub(super) fn input(label: &str, name: &str, kind: &str, value: &str, need: Need
     html! { label { (label) input type=(kind) name=(name) value=(value) autocomplete="off" required[need == Need::Required]; } }
 }
 
-/// A labelled list of values with their texts. A value from the URL that is not among them is added, so that it is not lost.
+/// Renders a drop-down list of (value, label) pairs. A current value that is not among them is added, so that it is not
+/// lost.
 pub(super) fn select(label: &str, name: &str, choices: &[(&str, &str)], value: &str, need: Need) -> Markup {
     html! {
         label {
@@ -197,7 +199,7 @@ pub(super) fn select(label: &str, name: &str, choices: &[(&str, &str)], value: &
     }
 }
 
-/// The choices of a list of families, after those in `first`.
+/// Returns the choices in `first`, followed by one for each family.
 pub(super) fn families<'a>(config: &Config, first: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
     let named = config.policy.families().map(|family| (family.name, family.name));
     first.iter().copied().chain(named).collect()

@@ -1,4 +1,5 @@
-//! The deliberate step before personal data is shown. The operations that reveal it write each view to the operator log.
+//! Shows and hides personal data in the dashboard. By default, recipients and content are hidden until the operator
+//! presses a button, which sets a short-lived cookie. Each view is then written to the operator log.
 
 use maud::{Markup, html};
 
@@ -13,10 +14,11 @@ use crate::http::responses::Items;
 use crate::operate::reveal::RevealedMail;
 use crate::ports::World;
 
-/// Characters of the reason. It travels in a cookie, which has 4096 bytes.
+/// The length limit of the operator's reason. It is stored in a cookie, which can hold 4096 bytes.
 const NOTE_CHARS_MAX: usize = 200;
 
-/// Offers the step, unless it was taken or the role does not allow it. `what` says what is hidden.
+/// Renders the form that reveals personal data, unless the data is already visible or the role is too low. `what`
+/// describes the hidden data.
 pub(super) fn offer(visit: &Visit<'_>, what: &str, button: &str) -> Markup {
     if visit.reveals.is_some() || !visit.may_open("/dashboard/show") {
         return html! {};
@@ -33,7 +35,7 @@ pub(super) fn offer(visit: &Visit<'_>, what: &str, button: &str) -> Markup {
     visit.form("show", "note info line", &content)
 }
 
-/// Shows personal data from here on, and returns to the page that asked.
+/// Handles that form: sets the cookie, and redirects back to the page.
 pub(super) fn show(session: &Session, visit: &Visit<'_>) -> Response {
     let reason: String = visit.given.get("note").chars().take(NOTE_CHARS_MAX).collect();
     if let Err(problem) = note(Some(reason.clone())) {
@@ -52,7 +54,7 @@ pub(super) fn hide(visit: &Visit<'_>) -> Response {
 #[derive(Default)]
 pub(super) struct Revealed {
     pub(super) mails: Vec<RevealedMail>,
-    /// Why they could not be read.
+    /// An error message, if reading them failed.
     pub(super) alert: Markup,
 }
 

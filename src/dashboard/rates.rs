@@ -1,4 +1,4 @@
-//! Delivery, bounce and complaint rates: as figures, as charts by day, and by family.
+//! Renders the dashboard's delivery, bounce and complaint rates: as totals, as charts by day, and as a table by family.
 
 use maud::{Markup, html};
 
@@ -9,9 +9,9 @@ use super::parts::{Tone, badge, family_filter, hidden, link, plain, switch, tabl
 use super::words::{counted, date, day, duration, grouped, percent};
 use crate::operate::rates::{DayRates, FamilyRates, RateCounts, RateLimits, Rates};
 
-/// The figure where no mail was sent.
+/// Shown in place of a rate if no mail was sent.
 const NONE: &str = "–";
-/// Stands for the deliveries of a provider that has no events.
+/// Shown in place of the delivery rate if the provider reports no events.
 const NO_REPORTS: &str = "SMTP has no reports";
 
 pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
@@ -42,7 +42,8 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
             &one.period.counts,
         );
         if !one.reports_delivery {
-            // A recipient whom the mail server refuses at once is a bounce, and counts for the alarm.
+            // Replace the columns "Delivered", "Bounced" and "Marked as spam" (2 to 4). Any bounces stay visible,
+            // because an SMTP server's immediate refusal counts as one and can raise the alarm.
             let bounced = row.get(3).filter(|_| one.period.counts.bounced > 0).cloned();
             row.splice(
                 2..5,
@@ -93,7 +94,7 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
     }
 }
 
-/// Shows the figures of a whole period. `address` tells where the figure of the mails in a state leads.
+/// Renders the totals of the period. `address` returns the URL to which the tile of a given state links.
 pub(super) fn tiles(rates: &Rates, address: &dyn Fn(&str) -> String) -> Markup {
     let total = &rates.total.counts;
     let [bounces, complaints] = Rate::both(total, &rates.limits);
@@ -131,7 +132,7 @@ pub(super) fn tiles(rates: &Rates, address: &dyn Fn(&str) -> String) -> Markup {
     }
 }
 
-/// The bounce or the complaint rate, in the colour that it has beside the alarm's threshold and the provider's limit.
+/// A bounce or complaint rate. Its colour shows whether it has reached the alarm's threshold or the provider's limit.
 struct Rate {
     mails: i64,
     figure: String,
@@ -165,7 +166,7 @@ impl Rate {
             Some(value) if value >= alarm => Tone::Warn,
             Some(_) => Tone::Good,
         };
-        // The response's figure is rounded down, and a few mails must not show as none.
+        // The percentage is rounded down. If there are any such mails, show "<0.01%" instead of "0%".
         let least = if mails > 0 { f64::MIN_POSITIVE } else { 0.0 };
         let figure = value.map_or_else(|| NONE.to_owned(), |value| percent(value.max(least)));
         Self {
@@ -188,12 +189,12 @@ fn mean_time(counts: &RateCounts) -> String {
     counts.accept_mean_ms.map_or_else(|| NONE.to_owned(), duration)
 }
 
-/// Formats a bar that counts.
+/// Formats a chart's value as a count.
 pub(super) fn count(value: f64) -> String {
     grouped(value as i64)
 }
 
-/// Formats a bar that is a duration.
+/// Formats a chart's value as a duration.
 pub(super) fn milliseconds(value: f64) -> String {
     duration(value as i64)
 }

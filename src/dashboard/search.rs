@@ -1,4 +1,8 @@
-//! The search box, and the list of all mails with its filters.
+//! Handles the dashboard's search box, and renders the list of all mails with its filters.
+//!
+//! There are two searches. The exact search (`FoundMails`) looks up a whole id, key or address, and runs first. The
+//! *search by parts* (`FoundByParts`) looks for words in addresses, names and subjects. It reads personal data, so it
+//! is written to the operator log.
 
 use std::collections::BTreeSet;
 
@@ -26,12 +30,13 @@ use crate::ports::World;
 
 /// The fields of the filter.
 const FILTERS: [&str; 5] = ["state", "family", "app", "recordedFrom", "recordedUntil"];
-/// Results of a search that are few enough to be shown without the filter.
+/// Up to this many results, a search is shown without the filter form.
 const UNFILTERED_ROWS_MAX: usize = 10;
-/// How many of a recipient's newest mails get a button to send them again. Each costs a round trip; any mail's page has one.
+/// How many of a recipient's newest mails get a "Send again" button in the list. Each button costs a database round
+/// trip.
 const SEND_AGAIN_ROWS_MAX: usize = 10;
 
-/// Answers the search box, which can also ask to show personal data.
+/// Handles the search box. If its checkbox is ticked, this also sets the cookie that reveals personal data.
 pub(super) async fn from_box<W: World>(context: &PageContext<'_, W>) -> Response {
     let PageContext { session, visit, .. } = context;
     let response = find(context).await;
@@ -41,7 +46,8 @@ pub(super) async fn from_box<W: World>(context: &PageContext<'_, W>) -> Response
     response
 }
 
-/// Redirects to what a search finds. An address is replaced by its hash, so that it gets into no URL.
+/// Runs a search, and redirects to the page that best shows its result. An address is replaced by its hash, so that it
+/// never appears in a URL.
 async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
     let visit = &context.visit;
     let names = ["q", "address", "recipientHash"];
@@ -60,12 +66,14 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
             return visit.page(status, "/mails", &plain("No mail found"), &body);
         }
     };
-    // The search by parts is logged, so a plain key makes none while personal data is hidden.
+    // While personal data is hidden, a plain key that matches is not also searched by parts, because that would be
+    // logged.
     let is_key_alone = visit.reveals.is_none() && !visit.given.has("reveal") && bare(text) == text;
+    // The hash is empty unless the text was recognised as a recipient.
     let address = match (or_empty(&found.recipient_hash), found.items.as_slice()) {
         ("", []) => return by_parts(visit, text),
         ("", _) if !is_key_alone && is_also_a_part(context, text, &found).await => return by_parts(visit, text),
-        // A key may hold an address, too.
+        // Open a single result directly. Do the same if the key may contain an address, which must stay out of the URL.
         ("", [newest, others @ ..]) if others.is_empty() || text.contains('@') => mail_url(&newest.id),
         ("", _) => url("mails", &[("q", text)]),
         _ if text.contains(' ') && is_also_a_part(context, text, &found).await => return by_parts(visit, text),
@@ -77,7 +85,8 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
     redirect(&address)
 }
 
-/// Whether a key such as `4711`, or an address among other words, also stands in other mails' subjects.
+/// Whether the search by parts finds mails that the exact search did not, as when the key `4711` also occurs in other
+/// mails' subjects.
 async fn is_also_a_part<W: World>(context: &PageContext<'_, W>, text: &str, named: &FoundMails) -> bool {
     if named.items.iter().any(|mail| text.contains(&mail.id)) {
         return false;
@@ -87,8 +96,8 @@ async fn is_also_a_part<W: World>(context: &PageContext<'_, W>, text: &str, name
     found.is_ok_and(|found| found.items.iter().any(|mail| !is_named(&mail.id)))
 }
 
-/// Whether an address that has no mails is cut short, as `ada@example.co` is, and nobody whose page could show a suppression
-/// or a refusal.
+/// Whether an address without mails seems to be incomplete, such as `ada@example.co`. That is so if it has no
+/// suppression or refusal to show either, and the search by parts finds a mail.
 async fn is_part_of_an_address<W: World>(context: &PageContext<'_, W>, text: &str, hash: &str) -> bool {
     let known = context.read::<Recipient>(&Fields::of(&[("recipientHash", hash)])).await;
     if !known.is_ok_and(|known| known.entries.is_empty() && known.refused.is_empty()) {
@@ -100,7 +109,7 @@ async fn is_part_of_an_address<W: World>(context: &PageContext<'_, W>, text: &st
     found.is_ok_and(|found| !found.items.is_empty())
 }
 
-/// Leads to the search by parts. The words travel in a cookie.
+/// Redirects to the search by parts. The words are passed in a cookie, to keep them out of the URL.
 fn by_parts(visit: &Visit<'_>, text: &str) -> Response {
     let (cookie, number) = visit.session.keep_words(visit.config, visit.cookies, text, visit.now);
     redirect(&url("find", &[("search", &number)])).with_header("set-cookie", cookie)
@@ -188,7 +197,7 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
     visit.page(refused.map_or(200, |refused| refused.status), "/mails", &title, &body)
 }
 
-/// The filter of a page that shows so many rows. It is left out where it is not needed.
+/// Renders the filter form. It is omitted if the page has few `rows` and no filter is set.
 pub(super) fn filters(visit: &Visit<'_>, page: &str, rows: usize) -> Markup {
     let given = &visit.given;
     if rows <= UNFILTERED_ROWS_MAX && !FILTERS.iter().any(|name| given.has(name)) {

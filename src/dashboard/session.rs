@@ -1,9 +1,9 @@
-//! Dashboard sessions. An operator shows a token once and gets a signed cookie, and every form carries a CSRF token. A session
-//! ends when it expires, at sign-out, or when its token is removed from the configuration. Only signed-out sessions are stored.
-//! A person whom Cloudflare Access signs in needs no such cookie.
+//! Dashboard sessions. An operator enters a token once and gets a signed cookie, and every form carries a CSRF token. A
+//! session ends when it expires, at sign-out, or when its token is removed from the configuration. The database stores
+//! only the sessions that were signed out. A person signed in by Cloudflare Access needs no session cookie.
 //!
-//! A second signed cookie says that the operator has asked to see personal data, and why. A third holds the words of their
-//! last searches, which must stand in no URL.
+//! A second cookie records that the operator has chosen to see personal data, and why. A third holds the words of their
+//! recent searches, which must not appear in URLs. Each cookie carries a `proof`: an expiry time with a signature.
 
 use core::time::Duration;
 
@@ -27,19 +27,20 @@ pub(super) const REVEAL: Duration = Duration::from_secs(15 * 60);
 /// Name of the cookie with the words of a search, and how long it keeps them.
 const WORDS_COOKIE: &str = "sealpost_words";
 const WORDS: Duration = Duration::from_secs(3_600);
-/// Bytes of that cookie up to which earlier searches stay in it: about ten.
+/// Earlier searches stay in that cookie as long as it is below this size, which fits about ten.
 const WORDS_BYTES_MAX: usize = 800;
-/// The paths that are signed into the cookies and into a CSRF token. They differ, so that none can pass for another.
+/// Each kind of signature covers a different one of these labels, so that a CSRF token, for example, is not valid as a
+/// cookie.
 const SESSION_PATH: &str = "/dashboard";
 const FORM_PATH: &str = "/dashboard form";
 const REVEAL_PATH: &str = "/dashboard reveal";
 const WORDS_PATH: &str = "/dashboard words";
 
-/// Somebody who signed in.
+/// A signed-in operator.
 pub(super) struct Session {
     /// The operator, as the operator log names them.
     pub(super) operator: Operator,
-    /// The signature of its cookie; empty for a person of Cloudflare Access.
+    /// The signature of the session cookie. Empty if Cloudflare Access signed the person in.
     proof: String,
 }
 
@@ -63,7 +64,7 @@ impl Session {
         }
     }
 
-    /// Whether Cloudflare Access keeps this session, and has to end it.
+    /// Whether Cloudflare Access manages this session, so that signing out must happen there.
     pub(super) const fn is_of_access(&self) -> bool {
         self.proof.is_empty()
     }
@@ -118,7 +119,8 @@ impl Session {
         self.text_of(config, sent_cookie(request.cookie?, REVEAL_COOKIE)?, REVEAL_PATH, now)
     }
 
-    /// Returns the cookie that keeps the words of a search beside the last ones in `cookies`, and the number by which a URL names it.
+    /// Adds a search to the earlier ones in `cookies`. Returns the new cookie, and the number that identifies the
+    /// search in a URL, which is its expiry time.
     pub(super) fn keep_words(&self, config: &Config, cookies: &str, words: &str, now: Millis) -> (String, String) {
         let ends = now.plus(WORDS);
         let proof = confirmation(&config.recipient_secret, &self.signed(WORDS_PATH), ends);
@@ -136,7 +138,7 @@ impl Session {
         )
     }
 
-    /// Returns the cookie that removes them.
+    /// Returns the cookie that clears the stored searches.
     pub(super) fn forget_words(config: &Config) -> String {
         cookie(config, WORDS_COOKIE, "", 0)
     }
@@ -152,6 +154,7 @@ impl Session {
         )
     }
 
+    /// Decodes a value of the form `base64.proof`. Returns its text if the proof is valid for this session.
     fn text_of(&self, config: &Config, cookie: &str, path: &'static str, now: Millis) -> Option<String> {
         let (text, proof) = cookie.split_once('.')?;
         let text = String::from_utf8(URL_SAFE_NO_PAD.decode(text).ok()?).ok()?;
@@ -167,7 +170,7 @@ impl Session {
     }
 }
 
-/// What the cookie's signature covers.
+/// Returns the data that the session cookie's signature covers.
 fn session<'a>(name: &'a str, token_hash: &'a str) -> ConfirmedRequest<'a> {
     ConfirmedRequest {
         operator: name,
@@ -181,8 +184,10 @@ fn sent_cookie<'a>(cookies: &'a str, name: &str) -> Option<&'a str> {
     cookies.find(|(other, _)| *other == name).map(|(_, value)| value)
 }
 
-/// Formats a cookie. Scripts cannot read it, and it needs HTTPS except on a local stack. Another site has it sent only by a link,
-/// such as one in a ticket, and no link changes anything.
+/// Formats a cookie that scripts cannot read, and that needs HTTPS except on a local stack.
+///
+/// `SameSite=Lax` lets links from other sites, such as a ticket system, work. That is safe because opening a link
+/// changes nothing.
 fn cookie(config: &Config, name: &str, value: &str, seconds: u64) -> String {
     let local = config
         .public_url

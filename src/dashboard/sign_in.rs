@@ -1,4 +1,5 @@
-//! Finds out who asks for a page: a person whom Cloudflare Access has signed in, or else the holder of a token.
+//! Authenticates a request to the dashboard: through Cloudflare Access if that is configured, and otherwise through the
+//! session cookie that an operator gets for entering a token.
 
 use maud::html;
 
@@ -14,13 +15,14 @@ use crate::http::message::{Request, Response};
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
-/// Returns the session of a request, or the page that says how to get one. `here` is where a sign-in leads.
+/// Returns the request's session, or else a sign-in or error page. `here` is the URL to return to after signing in.
 pub(super) async fn session<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
     here: &str,
 ) -> Result<Session, Response> {
+    // The status and error message of the sign-in page, in case there is no valid session cookie either.
     let mut trouble = (401, None);
     if let Some((application, token)) = config.operators.access.as_ref().zip(request.header(access::HEADER)) {
         trouble = match access::person(world, application, token).await {
@@ -60,7 +62,7 @@ pub(super) async fn session<W: World>(
     }
 }
 
-/// Answers the form that asks for a token.
+/// Handles the submitted sign-in form, and starts a session if the token is valid.
 pub(super) fn with_token(config: &Config, given: &Fields, now: Millis) -> Response {
     match config.operators.tokens.find(given.get("token")) {
         Some(token) if config.operators.is_in_doubt(token) => page(503, given.back(), Some(STRAY_RULE)),
@@ -73,7 +75,7 @@ pub(super) fn with_token(config: &Config, given: &Fields, now: Millis) -> Respon
     }
 }
 
-/// Asks for the token, and leads to `back` afterwards.
+/// Renders the sign-in form, which redirects to `back` afterwards.
 fn page(status: u16, back: &str, error: Option<&str>) -> Response {
     let form = html! {
         form.stack method="post" action="/dashboard/sign-in" {

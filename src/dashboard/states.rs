@@ -1,4 +1,4 @@
-//! A mail's state as one coloured word, and as a sentence.
+//! Presents a mail's state in the dashboard, as a coloured badge and as a sentence.
 
 use maud::Markup;
 
@@ -7,7 +7,7 @@ use crate::mail::explain::Why;
 use crate::operate::explain::Explained;
 use crate::operate::timeline::RecipientState;
 
-/// Each state with its name and colour, in the order of the filter.
+/// Each state with its label and colour, in the order in which the state filter lists them.
 pub(super) const STATES: [(&str, &str, Tone); 14] = [
     ("waiting", "Waiting", Tone::Warn),
     ("sent", "Sent", Tone::Info),
@@ -25,7 +25,7 @@ pub(super) const STATES: [(&str, &str, Tone); 14] = [
     ("shadowed", "Only counted", Tone::Plain),
 ];
 
-/// Stands beside the state of a recipient who may be the one that a bounce or a complaint is about.
+/// Shown if a mail has several recipients, and the provider's report does not name the one that it concerns.
 pub(super) const UNCLEAR: &str =
     "A bounce, complaint or suppression was reported. It is not known for which recipient.";
 
@@ -46,7 +46,8 @@ pub(super) fn step_tone(step: &str) -> Tone {
     }
 }
 
-/// Says where a mail stands, from the response of `explain`. Its own text is replaced where it refers to members of the API.
+/// Describes a mail's state, from the response of the operation `explain`. That operation's own text is replaced where
+/// it mentions fields of the API.
 pub(super) fn state_text(explained: &Explained, recipients: &[RecipientState]) -> &'static str {
     match explained.why {
         _ if explained.state_of.is_some() => explained.text,

@@ -1,4 +1,9 @@
-//! The troubles at the top of the overview. Each links to its mails and to the operation that fixes it.
+//! Renders the current problems at the top of the dashboard's overview, each with advice and links to its mails and its
+//! remedy.
+//!
+//! They come from three sources: the *causes* for which mails are held up (`Holdup`), the raised alarms, and the
+//! troubles that `/health` reports. Where several describe one problem, only the most specific is shown. The *relay* is
+//! the job that queues due mails every minute; one run is a *tick*.
 
 use core::time::Duration;
 
@@ -25,7 +30,7 @@ use crate::operate::monitoring::RaisedAlarm;
 use crate::operate::queues::{self, QueueStats};
 use crate::ports::World;
 
-/// The period of the samples that are read.
+/// How far back the monitoring samples are read.
 const DAY: Duration = Duration::from_secs(86_400);
 
 /// Alarms and troubles of `/health` that are hidden while a cause of one of these classes explains them better.
@@ -46,15 +51,16 @@ const EXPLAINED_BY: [(&str, &[Class]); 7] = [
 const RELAY: &str = "relay_";
 /// Missed ticks after which the dashboard shows the relay as stopped. `/health` waits for more, because it pages people.
 const TICKS_MISSED_MAX: u32 = 2;
-/// Mails with a wrong address that an app may be refused in an hour, on average, before that counts as a trouble.
+/// Up to this many refusals for an invalid address in an hour, on average, are treated as users' typos and not as a
+/// problem of the app.
 const TYPOS_PER_HOUR_MAX: i64 = 3;
 
-/// The troubles, and what was read for them that pages show too.
+/// The rendered problems, and the data read for them, which the pages reuse.
 pub(super) struct Troubles {
-    /// Everything that is wrong, or that nothing is.
+    /// The list of problems, or a note that there are none.
     pub(super) shown: Markup,
     pub(super) stats: Option<QueueStats>,
-    /// The samples of the last day. They tell whether the relay runs.
+    /// The monitoring samples of the last day. The relay writes them, so they also show whether it runs.
     pub(super) samples: Vec<Sample>,
     /// How many mails were read to find their causes.
     pub(super) mails: i64,
@@ -72,7 +78,7 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     let health = health(context.world, visit.config).await;
     let is_read = samples.is_ok() && stats.is_ok() && holdups.is_ok() && alarms.is_ok();
     let (stats, samples) = (stats.ok(), samples.unwrap_or_default());
-    // Undelivered alarms concern no mails, so they are shown as the trouble of `/health` instead.
+    // The cause "alarms reach nobody" concerns no mails, so it is shown among the troubles of `/health` instead.
     let mut causes = holdups.map(|all| all.items).unwrap_or_default();
     causes.retain(|cause| cause.cause != UNHEARD);
     let mails = causes
@@ -80,11 +86,11 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
         .filter(|cause| cause.example.is_some())
         .map(|cause| cause.mails)
         .sum();
-    // The relay raises the alarms, so only `/health` can tell that it has stopped.
+    // The relay raises the alarms, so no alarm can report that the relay has stopped. `/health` can.
     let mut codes: Vec<&str> = health.troubles.iter().map(|trouble| trouble.as_str()).collect();
     let alarms = alarms.map(|all| all.items).unwrap_or_default();
     let raised = alarms.iter().map(|raised| raised.alarm);
-    // Parked input is shown even below the alarm's threshold.
+    // Quarantined input is shown even below the alarm's threshold.
     let is_quarantined = stats.as_ref().is_some_and(|stats| stats.quarantined > 0);
     for code in raised
         .chain(is_quarantined.then_some(Alarm::InputQuarantined))
@@ -127,7 +133,7 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     }
 }
 
-/// Whether these are refusals of no more wrong addresses than people type.
+/// Whether this cause is a refusal of invalid addresses that is rare enough to be explained by typos.
 fn is_typo(cause: &Holdup, now: Millis) -> bool {
     let hours = (whole_ms(now.since(cause.since.0)) / 3_600_000).max(1);
     cause.class == Class::Refused
@@ -199,7 +205,8 @@ fn cause(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
         Class::OnPurpose => badge("On purpose", Tone::Plain),
     };
     let mails = html! { @for cause in group { p { (line(visit, cause)) } } };
-    // Causes with one title can allow different things. The retry of a group leaves out the mails that it cannot help.
+    // Some causes of a group may allow no action, so use the first that does. A retry skips the mails that it cannot
+    // help.
     let allowing = group.iter().find(|cause| !cause.may.is_empty());
     let may = allowing.map(|cause| cause.may).unwrap_or_default();
     let actions: Vec<Markup> = may.iter().filter_map(|may| action(visit, *may, group)).collect();
@@ -222,7 +229,8 @@ fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
         " · began " (when(cause.since, visit.now))
         @if cause.last_at.is_some() { " · last " (when(cause.last_at, visit.now)) }
         @if !is_rate_reason(why) && cause.until.is_some_and(|Time(until)| until > visit.now) { " · ends " (when(cause.until, visit.now)) }
-        // The session may belong to another host than that of `PUBLIC_URL`.
+        // Use only the mail's id from the link. The link's host is that of `PUBLIC_URL`, where the operator may not be
+        // signed in.
         @if let Some((_, id)) = or_empty(&cause.link).rsplit_once('/') { " · " (link(&mail_url(id), "See the response")) }
         @if let Some(explanation) = &cause.explanation { br; strong { (explanation) } }
     }
@@ -248,7 +256,8 @@ fn mails_of(cause: &Holdup) -> String {
 fn action(visit: &Visit<'_>, may: May, group: &[Holdup]) -> Option<Markup> {
     let first = group.first()?;
     let is_one = group.len() == 1 && first.mails == 1;
-    // Such mails go on by themselves once a version can write them, and no retry helps before.
+    // A retry cannot help these mails. Those with a missing family or a broken template resume by themselves once a
+    // deployed version can render them.
     let is_strange = |cause: &Holdup| {
         let code = cause.cause.as_str();
         cause.may.is_empty() || matches!(code, "outbox_id_unclaimed" | "template_missing" | "template_failed")
@@ -259,7 +268,7 @@ fn action(visit: &Visit<'_>, may: May, group: &[Holdup]) -> Option<Markup> {
             (mail_url(or_empty(&first.example)), "Open and decide")
         }
         May::Resolve => (url("unknown", &[]), "See the mails"),
-        // Each family of a provider has a pause of its own.
+        // The group covers several pauses, such as one for each family of a provider.
         May::LiftPause if group.len() > 1 => (url("pauses", &[]), "See the pauses"),
         May::LiftPause => (url("lift_pause", &[("scope", scope)]), "Lift the pause"),
         May::RetryDead if !group.iter().all(is_strange) => (url("retry_dead", &[("class", class)]), "Retry the mails"),
@@ -270,7 +279,7 @@ fn action(visit: &Visit<'_>, may: May, group: &[Holdup]) -> Option<Markup> {
     Some(visit.button(&address, text))
 }
 
-/// Shows the trouble that the relay has stopped.
+/// Renders the warning that the relay has stopped. `silent_ms` is the time since its last run.
 fn relay(silent_ms: Option<i64>, stats: Option<&QueueStats>) -> Markup {
     let waiting = stats.map_or(0, |stats| stats.ready.saturating_add(stats.delayed));
     let mails = html! {
@@ -300,7 +309,7 @@ fn other(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) -> Markup {
             "Bounces and complaints are not reported",
             "WEBHOOK_SECRETS is not a list of signing secrets. Copy the secret from the provider again.",
         ),
-        // Their texts name the apps.
+        // Use the raised alarm's text, because it names the affected apps.
         "app_limit" | "app_limit_near" => {
             let own = raised.iter().find(|one| Some(one.alarm) == alarm);
             (title, own.map_or("", |own| own.text.as_str()))
@@ -342,7 +351,8 @@ fn other(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) -> Markup {
     )
 }
 
-/// The alarm's own text, unless that advises a command where the page has a link.
+/// Returns the advice for an alarm. The alarm's own text is replaced where it recommends a command, because the
+/// dashboard offers a link instead.
 fn advice(alarm: Alarm) -> &'static str {
     match alarm.as_str() {
         "rows_late" => "Mails have been owed for more than ten minutes. Each mail's page says what it waits for.",

@@ -1,4 +1,4 @@
-//! Numbers, times and codes as people read them.
+//! Formats numbers, times and codes as readable English for the dashboard.
 
 use az::SaturatingCast;
 use maud::{Markup, html};
@@ -78,7 +78,7 @@ pub(super) fn moment(text: &str) -> String {
     format!("{}, {} UTC", date(text), text.get(11..19).unwrap_or_default())
 }
 
-/// Shows a time, if there is one: as a distance from now within a day, and otherwise as a date.
+/// Renders a time, if there is one: relative to now if it is within a day ("5 min ago"), and otherwise as a date.
 pub(super) fn when(time: impl Into<Option<Time>>, now: Millis) -> Markup {
     time.into().map(|Time(at)| distance(at, now)).unwrap_or_default()
 }
@@ -110,7 +110,8 @@ pub(super) fn scope(family: &str) -> &str {
     if family == "*" { "All families" } else { family }
 }
 
-/// Says what a cause or another code means. Most codes say it themselves, once they are written as words.
+/// Returns the label of a cause or another code. By default it is the code as words: `wrong_content` becomes "Wrong
+/// content".
 pub(super) fn phrase(code: &str) -> String {
     if let Some(entry) = Wait::entry_of(code) {
         return entry.label.to_owned();
@@ -169,7 +170,8 @@ pub(super) fn phrase(code: &str) -> String {
     words
 }
 
-/// Says why an operation was refused. The API's own text is replaced where it speaks of members and formats.
+/// Returns the message for a refused operation. The API's own text is replaced where it mentions JSON fields or
+/// formats.
 pub(super) fn refusal(refused: &Response) -> &str {
     match refused.code() {
         Some(RefusalCode::AddressInvalid | RefusalCode::RecipientRequired) => {

@@ -1,4 +1,5 @@
-//! Puts a problem document into the shape of Resend's errors: `{statusCode, name, message}`.
+//! Converts Sealpost's error responses (problem documents) into the format that Resend's SDKs expect: `{statusCode,
+//! name, message}`.
 
 use serde_json::json;
 
@@ -17,7 +18,8 @@ pub(in crate::api) fn is_resends(request: &Request<'_>) -> bool {
         || (is_sdk && !request.path.starts_with("/v1/"))
 }
 
-/// The same refusal with Resend's status and name. Our own `code` stays beside them. Other answers are left as they are.
+/// Gives a refusal the status and error name that Resend would use, and keeps Sealpost's `code` as an extra member.
+/// Other responses are returned unchanged.
 pub(in crate::api) fn in_resends_shape(request: &Request<'_>, response: Response) -> Response {
     let Some(problem) = &response.problem else {
         return response;
@@ -40,7 +42,7 @@ pub(in crate::api) fn in_resends_shape(request: &Request<'_>, response: Response
             message = "The API key is invalid. Use a producer token of this Sealpost, not a key of Resend.".to_owned();
             (403, "invalid_api_key")
         }
-        // As Resend answers a key that may only send.
+        // A request may not be proxied to Resend. Resend gives this error to a key that may only send mail.
         403 if code.as_str().starts_with(PASSED_ON) => (401, "restricted_api_key"),
         404 if code == RefusalCode::NoSuchEndpoint => {
             message = "Sealpost neither serves this path nor passes it on. Check the base URL, or use a second client that talks to Resend.".to_owned();
@@ -68,7 +70,7 @@ pub(in crate::api) fn in_resends_shape(request: &Request<'_>, response: Response
         message,
         code: code.as_str()
     });
-    // That SDK takes a `code` for the status, and throws a `TypeError` where it is no number.
+    // The PHP SDK reads `code` as the HTTP status, and throws a `TypeError` if it is not a number.
     if let Some(members) = body
         .as_object_mut()
         .filter(|_| agent(request).starts_with("resend-php"))
@@ -88,7 +90,7 @@ pub(super) fn agent<'a>(request: &Request<'a>) -> &'a str {
     request.header("user-agent").unwrap_or_default()
 }
 
-/// The errors of fields as the sentences of one message.
+/// Joins field errors into one message.
 pub(super) fn sentences(errors: &[FieldError]) -> String {
     let sentence = |FieldError { path, detail, .. }: &FieldError| match path.as_str() {
         "" => detail.to_string(),

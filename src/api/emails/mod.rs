@@ -1,8 +1,8 @@
 //! Resend's API at `/emails`, so that an app with Resend's SDK changes only its base URL and its key.
 //!
-//! It is a translation into intents and back, and its IO steps are those of the intake (see [`crate::pipeline::intake`]). Where Resend
-//! and Sealpost differ, the caller gets what Resend promises: a key lasts a day, a call without a key is a new mail, a batch has one
-//! key, and errors have Resend's shape.
+//! Requests are translated into intents, Sealpost's own requests for mail, and recorded by [`crate::pipeline::intake`].
+//! Where the two APIs differ, these endpoints behave like Resend: an idempotency key lasts a day, a call without a key
+//! is always a new mail, a batch has a single key, and errors have Resend's format.
 
 pub(super) mod errors;
 mod normalise;
@@ -33,7 +33,7 @@ pub(super) enum Emails<'a> {
     Cancel(&'a str),
 }
 
-/// Answers the app that `config` is for. Refusals are problem documents, which the router puts into Resend's shape.
+/// Handles a request of the app in `config.caller`. The router converts refusals into Resend's error format.
 pub(super) async fn respond<W: World>(
     world: &W,
     config: &Config,

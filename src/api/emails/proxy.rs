@@ -1,7 +1,9 @@
-//! Passes an app's requests for contacts, domains and the like on to Resend, and answers as Resend does. Nothing of them is stored.
+//! Proxies an app's requests for contacts, domains and the like to Resend, and returns Resend's response. An app can
+//! thus point its whole Resend SDK at Sealpost. Neither request nor response is stored.
 //!
-//! The IO steps are *take a slot* among these requests, *take one* of the pace that mails share, and *call*. A death before the call
-//! wastes the slots. After it, the app has no response, as when its own connection to Resend breaks.
+//! These requests share Resend's rate limit with mails. So each first reserves a *slot*, a time at which it may call,
+//! in two buckets: one for proxied requests only, and the one that mails use. A crash before the call only wastes the
+//! slots. After a crash later on, the app gets no response, as if its own connection to Resend had broken.
 
 use core::time::Duration;
 
@@ -21,7 +23,7 @@ use crate::provider::{Access, Provider as _};
 
 /// The methods that are passed on.
 const METHODS: [&str; 5] = ["GET", "POST", "PUT", "PATCH", "DELETE"];
-/// The headers of a request that are passed on. No other can make Resend read it as another request.
+/// The only request headers that are passed on. Others, such as a method override, could change what Resend does.
 const REQUEST_HEADERS: [&str; 2] = ["content-type", "idempotency-key"];
 /// The headers of a response that are passed back.
 const RESPONSE_HEADERS: [&str; 7] = [
@@ -34,14 +36,15 @@ const RESPONSE_HEADERS: [&str; 7] = [
     "x-resend-monthly-quota",
 ];
 
-/// The bucket of these requests. Each counts twice there, so that they leave half of the slots to mails.
+/// The rate limit bucket of proxied requests. Its slots are twice as far apart as those of mails, which leaves at least
+/// half of the rate to mails.
 const OWN_BUCKET: &str = "passed:resend";
-/// How long before its slot there a request goes on, so that a few in a row do not wait.
+/// How much earlier than its slot in that bucket a request may proceed, so that a short burst need not wait.
 const BURST: Duration = Duration::from_secs(2);
-/// How far away a slot there may be, and how much further than those of mails a slot of the pace.
+/// The longest wait for a slot in that bucket. In the mails' bucket, a request may wait this much longer than a mail.
 const PATIENCE: Duration = Duration::from_secs(12);
 
-/// Answers the app that `config` is for.
+/// Proxies a request of the app in `config.caller`, or refuses it and counts the refusal.
 pub(in crate::api) async fn pass_on<W: World>(
     world: &W,
     config: &Config,
@@ -61,7 +64,7 @@ pub(in crate::api) async fn pass_on<W: World>(
     response.with_header("cache-control", "no-store")
 }
 
-/// The account and the path there, or why this app's request is not passed on.
+/// Checks that the app may make this request. Returns the Resend account and the path to call, or the refusal.
 fn allowed<'a>(
     config: &'a Config,
     request: &Request<'_>,
@@ -132,7 +135,7 @@ async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, accou
     )
 }
 
-/// Waits behind other such requests, and then behind the calls that are planned. Returns whether there was a slot.
+/// Reserves a slot in each of the two buckets, and waits for it. Returns `false` if a wait would be too long.
 async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
     let (clock, ms) = (
         world.clock(),
@@ -140,7 +143,8 @@ async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
             .timing_of(crate::provider::resend::NAME)
             .slot_interval_ms(Lane::Ordinary),
     );
-    // Mails plan their calls up to `pace_wait` ahead, so no backlog of theirs refuses a request.
+    // Mails reserve slots at most `rate_limit_wait` ahead. Waiting longer than that ensures that a backlog of mails
+    // alone never causes a refusal.
     let behind_mails = config.timing.rate_limit_wait.saturating_add(PATIENCE);
     let buckets = [
         (OWN_BUCKET, ms.saturating_mul(2), PATIENCE, BURST),
@@ -152,7 +156,7 @@ async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
             Ok(Some(at)) if at.minus(early) > now => clock.sleep(at.minus(early).since(clock.now())).await,
             Ok(Some(_)) => {}
             Ok(None) => return false,
-            // No mail goes out without the database either, so the rate limit is free.
+            // Call without a slot. While the database is down no mail goes out, so mails do not need the rate limit.
             Err(error) => {
                 world.log().warn(LogCode::DatabaseFailed, error.code());
                 break;
@@ -162,6 +166,7 @@ async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
     true
 }
 
+/// Builds the app's response from Resend's, and masks the account's key if the body contains it.
 fn as_returned(returned: Returned, key: &str) -> Response {
     let header = |name: &str| {
         returned
@@ -177,7 +182,7 @@ fn as_returned(returned: Returned, key: &str) -> Response {
                 .into_iter()
                 .filter_map(|name| Some((name, header(name)?.clone()))),
         ),
-        // Another's HTML must not run under the dashboard's origin.
+        // Never serve Resend's body as HTML, which would run under the dashboard's origin.
         content_type: if is_json {
             "application/json"
         } else {

@@ -1,7 +1,12 @@
-//! A key of Resend's API: how the mails of its request are recorded under it, and how a repetition gets the first response.
+//! Implements `Idempotency-Key` for `/emails`: a repeated request records nothing, and gets the same ids as the first.
 //!
-//! The mails that are recorded are numbered from 0, so another request with the same key always conflicts at the first one. A
-//! repetition records nothing, not even a mail of a permissive batch that was refused then and would be accepted now.
+//! Resend has one key for a whole batch, whereas Sealpost needs one for each mail. So the recorded mails get the keys
+//! `0 KEY`, `1 KEY` and so on. Each is stored with a *fingerprint*, a hash of the whole request. A different request
+//! with the same key therefore always conflicts at number 0.
+//!
+//! A *permissive* batch is recorded without its invalid mails. If the second of three mails is invalid, the numbers 0
+//! and 1 stand for the positions 0 and 2. The fingerprints then include the positions, so that the first response can
+//! be rebuilt. A repetition does not record the missing mail, even if changed settings would accept it.
 
 use std::sync::Arc;
 
@@ -15,21 +20,21 @@ use crate::pipeline::intake::Hashes;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
-/// A request with its key.
+/// A request's idempotency key, and the hashes that identify its body.
 pub(super) struct Keyed {
     /// The caller's key, or a random one.
     pub(super) key: String,
     /// The hash of the whole request; empty if the key is random.
     pub(super) hash: String,
-    /// The hash that releases up to 1770e08 made of it. They refused files that are sent as text, and left those out.
+    /// The hash as releases up to 1770e08 computed it. They refused files sent as plain text, and did not hash them.
     pub(super) former_hash: String,
-    /// How many mails it has.
+    /// The number of mails in the request.
     pub(super) mails: usize,
 }
 
-/// A mail of a request that some settings accept.
+/// A well-formed mail of a request. The current settings may still refuse it.
 pub(super) struct Placed {
-    /// Its place in the request.
+    /// The mail's position in the request.
     pub(super) index: usize,
     pub(super) intent: Intent,
 }
@@ -48,7 +53,8 @@ impl Keyed {
         Identity::Caller(format!("{number} {}", self.key))
     }
 
-    /// What the fingerprint of the mail at `index` covers. Where only a part of the request is recorded, it tells which.
+    /// Returns the text from which the fingerprint of the mail at `index` is computed. If only some mails are recorded,
+    /// it includes the position and the number of recorded mails.
     fn fingerprint_input(&self, index: usize, recorded: usize) -> String {
         if recorded == self.mails || self.hash.is_empty() {
             return self.hash.clone();
@@ -56,8 +62,11 @@ impl Keyed {
         format!("{} {index} of {recorded}", self.hash)
     }
 
-    /// The place and the id of each mail that was recorded for this very request; empty if it is new. `recipients` has the place
-    /// and the hashed recipient of each mail that any settings accept, first of those that today's accept.
+    /// Returns the position and id of each mail that an identical earlier request recorded, or nothing if there was
+    /// none.
+    ///
+    /// `recipients` has the position and hashed recipient of each well-formed mail. The mails that the current settings
+    /// accept come first.
     pub(super) async fn recorded<W: World>(
         &self,
         world: &W,
@@ -87,10 +96,12 @@ impl Keyed {
         };
         let (mut found, mut next) = (Vec::new(), 0);
         for row in &rows {
-            // Each later row needs a later place.
+            // The rows are in the order of the request. So this row's position follows that of the previous row, and
+            // must leave one position for each remaining row.
             let mut places = next..=self.mails.saturating_sub(rows.len()).saturating_add(found.len());
             let place = if means(row, &self.hash) {
-                // Releases up to 1770e08 did not record which part they took, so the recipient has to tell.
+                // This fingerprint has no position: either the whole request was recorded, or a release up to 1770e08
+                // recorded a part of it. Find the position by the recipient.
                 let same = recipients
                     .iter()
                     .find(|(index, to)| places.contains(index) && *to == row.recipient_hash);
@@ -107,7 +118,7 @@ impl Keyed {
     }
 }
 
-/// The argument `recipients` of [`Keyed::recorded`].
+/// Builds the argument `recipients` of [`Keyed::recorded`].
 pub(super) fn recipients<'a>(config: &Config, mails: impl Iterator<Item = &'a Placed>) -> Vec<(usize, String)> {
     let hash = |intent: &Intent| recipient_hash(&config.recipient_secret, intent.content.recipients.first());
     mails.map(|mail| (mail.index, hash(&mail.intent))).collect()

@@ -1,4 +1,6 @@
-//! `POST /emails` and `POST /emails/batch`.
+//! `POST /emails` and `POST /emails/batch` of the Resend-compatible API. Each mail is translated into an intent,
+//! Sealpost's own request for a mail, and recorded. A request that repeats an `Idempotency-Key` gets the ids of the
+//! first request, even if the settings have changed in between.
 
 use serde_json::Value;
 use sha2::{Digest, Sha256};
@@ -23,7 +25,8 @@ use crate::operate::handler::Failure;
 use crate::pipeline::intake::{Accepted, AcceptedIntent, Families, IntakeError, record_parsed};
 use crate::ports::{Clock as _, World};
 
-/// Bytes of a request without its files (8 MiB): a batch of a hundred mails with 60 kB of HTML each, escaped.
+/// The size limit of a request without its files (8 MiB). It fits 100 mails with 60 kB of HTML each, after JSON
+/// escaping.
 pub(in crate::api) const BODY_BYTES_MAX: usize = 8 * 1024 * 1024;
 
 const LIST_EXPECTED: Fault = Fault::new(FieldCode::IntentsExpected, "Send a list of 1 to 100 mails.");
@@ -32,7 +35,7 @@ const KEY_INVALID: Fault = Fault::new(
     "Send an Idempotency-Key of 1 to 256 characters.",
 );
 
-/// What a repetition is told of a mail that its first request did not record.
+/// The error that a repeated batch gets for a mail that is valid now, but that the first request did not record.
 const REFUSED_BEFORE: &str = "This mail was refused when the key was first used. Send it again under a new key.";
 
 /// Records one mail, or a batch. A strict batch is recorded whole or not at all; a permissive one without its invalid mails.
@@ -55,7 +58,8 @@ pub(super) async fn send<W: World>(
     response
 }
 
-/// `codes` gets the position and the code of each mail that a permissive batch leaves out.
+/// Validates and records the request. Appends to `codes` the position and error code of each mail that a permissive
+/// batch leaves out.
 async fn record_request<W: World>(
     world: &W,
     config: &Config,
@@ -110,6 +114,8 @@ async fn record_request<W: World>(
                 if config.resend_api.has_uuids {
                     UUID.clone_into(&mut intent.prefix);
                 }
+                // `refusal` is set if the mail is well-formed, but the current settings refuse it. Such a mail is kept,
+                // because an earlier request with this key may have recorded it.
                 let refusal = intent.refusal.take();
                 let list = if refusal.is_some() {
                     &mut refused_today
@@ -141,8 +147,10 @@ async fn record_request<W: World>(
                 to_publish,
             )
         }
+        // No mail of this permissive batch is acceptable now, but an earlier request may have recorded some.
         Ok(_) => (keyed.recorded(world, config, &recipients).await?, Vec::new()),
-        // Other settings may have accepted the same request.
+        // The same request may have been accepted under earlier settings. In that case its ids are returned instead of
+        // the refusal.
         Err(IntakeError::Request(problem)) => match keyed.recorded(world, config, &recipients).await? {
             mails if mails.len() == keyed.mails || (is_permissive && !mails.is_empty()) => (mails, Vec::new()),
             _ => return Err(refused(problem)),
@@ -199,7 +207,8 @@ fn refused_email(index: usize, problems: &[(usize, Problem)]) -> RefusedEmail {
     }
 }
 
-/// [`Keyed::hash`] and [`Keyed::former_hash`]. A time such as `in 5 minutes` enters as it was written, so a repetition has the same.
+/// Computes [`Keyed::hash`] and [`Keyed::former_hash`]. A time such as `in 5 minutes` is hashed as written, so a later
+/// repetition has the same hash.
 fn hashes_of(document: &Value, uploads: &[Upload]) -> [String; 2] {
     let mut hash = Sha256::new_with_prefix(canonical(document));
     let mut former = hash.clone();
@@ -213,7 +222,8 @@ fn hashes_of(document: &Value, uploads: &[Upload]) -> [String; 2] {
     [hash, former].map(|hash| hex::encode(hash.finalize()))
 }
 
-/// The same problem with Resend's names of the fields, and with the position of its mail in a batch.
+/// Rewrites a problem's paths with Resend's field names, and prefixes them with the mail's position in a batch, if
+/// given.
 fn renamed(problem: Problem, position: Option<usize>) -> Problem {
     let placed = |error: FieldError| match position {
         Some(position) => FieldError {

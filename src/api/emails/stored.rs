@@ -1,7 +1,8 @@
-//! Gets, lists, moves and cancels the mails that an app sent through Resend's API.
+//! Gets, lists, reschedules and cancels the mails that an app sent through the Resend-compatible API at `/emails`.
 //!
-//! Unlike all other responses to a producer, these hold addresses and texts. So they show no mail of another app, and none that was
-//! recorded as an intent, whose codes and links no response may show.
+//! These responses contain a mail's addresses and content. So an app sees only its own mails, and none that came
+//! through `/v1/intents`, whose one-time codes and links no response may show. The parameter `names` lists the names
+//! under which the calling app's mails may be stored.
 
 use super::errors::agent;
 use super::translate::new_time_of;
@@ -23,9 +24,9 @@ use crate::pipeline::intake::default_deadlines;
 use crate::pipeline::view::{MailView, ShownHead, Wording};
 use crate::ports::{Clock as _, World};
 
-/// Mails of a page where the caller does not say, as at Resend.
+/// The default page size, the same as Resend's.
 const LIMIT_DEFAULT: usize = 20;
-/// The most mails of a page.
+/// The largest page size.
 const LIMIT_MAX: usize = 100;
 
 fn not_found() -> Response {
@@ -128,6 +129,7 @@ pub(super) async fn update<W: World>(
         ));
     }
     let response = Response::json(200, ChangedEmail { object: "email", id });
+    // If the mail is due now, queue it right after the response instead of waiting for the relay.
     Ok(if at <= now { response.then_sweep() } else { response })
 }
 
@@ -145,6 +147,7 @@ pub(super) async fn cancel<W: World>(world: &W, names: &[String], id: &str) -> R
     })
 }
 
+/// Fails with "not found" unless the calling app sent this mail through `/emails`.
 async fn require_own<W: World>(world: &W, names: &[String], id: &str) -> Result<(), Failure> {
     match origin(world.database(), id, names).await? {
         Some(Origin::Emails) => Ok(()),
@@ -152,7 +155,7 @@ async fn require_own<W: World>(world: &W, names: &[String], id: &str) -> Result<
     }
 }
 
-/// A mail as Resend shows it; `None` if its letter cannot be read.
+/// Converts a mail into Resend's format. Returns `None` if its stored content cannot be read.
 fn shown<'a>(email: &'a Email, config: &Config, request: &Request<'_>, now: Millis) -> Option<WholeEmail<'a>> {
     let view = MailView::of(&email.mail, config)?;
     let Wording { subject, html, text } = view.wording();
@@ -196,8 +199,8 @@ fn shown<'a>(email: &'a Email, config: &Config, request: &Request<'_>, now: Mill
     })
 }
 
-/// Resend's word for where a mail stands. It has none for a mail of which nobody knows whether it went out, and `sent` or `failed`
-/// could both be false.
+/// Maps a mail's state to Resend's `last_event`. Resend has no value for an unknown outcome, and both `sent` and
+/// `failed` could be false, so this adds `unknown`.
 fn last_event(email: &Email, now: Millis) -> &str {
     match email.status {
         Status::Pending | Status::Enqueued | Status::Retry if email.not_before > Some(now.get()) => "scheduled",
@@ -216,7 +219,8 @@ fn last_event(email: &Email, now: Millis) -> &str {
     }
 }
 
-/// The SDKs for Rust and .NET fail on a whole list for one word that they do not know. They get one that claims no other outcome.
+/// Replaces values that the SDKs for Rust and .NET (`resend-sdk`) do not know, because one such value makes them reject
+/// a whole list. The substitute claims no false outcome.
 fn readable_by<'a>(agent: &str, last_event: &'a str) -> &'a str {
     match (agent.split('/').next(), last_event) {
         (Some("resend-rs" | "resend-sdk"), "unknown") => "queued",
@@ -234,7 +238,7 @@ responses! {
         data: Vec<ListedEmail<'a>>,
     }
 
-    /// A mail that was moved or canceled.
+    /// A mail that was rescheduled or canceled.
     struct ChangedEmail<'a> {
         object: &'static str,
         id: &'a str,

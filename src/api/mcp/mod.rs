@@ -1,8 +1,9 @@
 //! `POST /mcp`: the operations as tools of the Model Context Protocol, over streamable HTTP and without a session.
 //!
-//! It serves two generations of clients: those that name their revision in each request (2026-07-28), and those that begin with a
-//! handshake (2025-11-25 and before). A tool that changes something answers its first call with a dry run and a confirmation
-//! token, and runs on a second call with that token. Operations that could show personal data are not offered.
+//! It serves two generations of clients: those that name their protocol revision in each request (2026-07-28), and
+//! those that begin with a handshake (2025-11-25 and before). A tool that changes something responds to its first call
+//! with a dry run and a confirmation token (`proof`), and runs on a second call with that token. Operations that could
+//! show personal data are not offered.
 //!
 //! Source: <https://modelcontextprotocol.io/specification/2026-07-28/basic/transports/streamable-http>.
 
@@ -32,7 +33,7 @@ const SERVER_KEY: &str = "io.modelcontextprotocol/serverInfo";
 
 const INSTRUCTIONS: &str = "Sealpost is a mail outbox. Begin with stats, unknown and dead_letters; explain says of one mail why it stands where it stands. A tool that changes something first only tries, and responds with a proof: show a person what the dry run says, and call it again with confirm only when they agree. Nothing here names a recipient.";
 
-/// Answers one message.
+/// Handles one JSON-RPC message. The negative numbers below are JSON-RPC's standard error codes.
 pub(crate) async fn respond<W: World>(
     world: &W,
     config: &Config,
@@ -58,6 +59,7 @@ pub(crate) async fn respond<W: World>(
     let (Some(method), Some("2.0")) = (method, message.get("jsonrpc").and_then(Value::as_str)) else {
         return refused(&id, refusal(400, -32600, "Send a JSON-RPC 2.0 request."));
     };
+    // A message without an id is a notification, which gets no result.
     if !message.contains_key("id") {
         return Response::json(202, Value::Null).without_body();
     }
@@ -199,6 +201,7 @@ async fn call<W: World>(
         .cloned()
         .unwrap_or_default();
     let given = arguments.remove(CONFIRM);
+    // The confirmation step sets these two arguments itself, so a client may not send them.
     let hidden = [DRY_RUN, ORDER_ID].map(|name| arguments.remove(name));
     let invalid_arguments = || {
         tool_result(
@@ -236,7 +239,8 @@ async fn call<W: World>(
     )
 }
 
-/// Wraps an operation's response as a tool's result, and keeps the work that follows the response.
+/// Wraps an operation's response as a tool's result. Work that is to run after the response, such as queueing mails, is
+/// carried over.
 fn tool_result(response: Response, proof: Option<String>) -> Response {
     let mut body = response.body;
     if let (Some(proof), Value::Object(members)) = (proof, &mut body) {

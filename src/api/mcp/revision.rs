@@ -1,4 +1,5 @@
-//! Finds the protocol revision of a request, and checks that its headers match its body.
+//! Determines which revision of the Model Context Protocol a request to `/mcp` uses, and checks that its headers match
+//! its body.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -32,7 +33,7 @@ impl<'a> McpHeaders<'a> {
     }
 }
 
-/// An error of the protocol: its code, HTTP's status, and what to do.
+/// A JSON-RPC error, with the HTTP status to send it under.
 pub(super) struct Refusal {
     pub(super) status: u16,
     pub(super) code: i32,

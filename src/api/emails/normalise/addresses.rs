@@ -1,4 +1,8 @@
-//! Mends addresses and lists of them. It never guesses who gets a mail: only names and white space change.
+//! Normalises the address fields of a mail sent to `/emails`: splits lists, and fixes display names and white space. A
+//! *mailbox* is an address with an optional display name, such as `Ada <ada@example.org>`.
+//!
+//! The addresses themselves never change. If a fix could add or drop a recipient, the value is left for validation to
+//! refuse.
 
 use serde_json::{Value, json};
 
@@ -8,10 +12,10 @@ use crate::mail::message::invisible::{is_hidden, without_needless};
 
 /// The at sign, and its full-width form, which an address may have too.
 pub(super) const AT: [char; 2] = ['@', '\u{ff20}'];
-/// What stands between addresses. Mail programs on Windows write semicolons.
+/// The separators of an address list. Mail programs on Windows write semicolons.
 const SEPARATORS: [char; 2] = [',', ';'];
 
-/// A list of addresses, from one text, a text with commas or semicolons, or a list of those.
+/// Returns a list of mailboxes. The input is one mailbox, several in one string, or a list of such strings.
 pub(in crate::api::emails) fn mailboxes(value: Value) -> Value {
     let mut found = Vec::new();
     for entry in list(value) {
@@ -26,12 +30,13 @@ pub(in crate::api::emails) fn mailboxes(value: Value) -> Value {
     found.into()
 }
 
-/// The sender. There is only one, so its name may have an address in it.
+/// Normalises the sender. Its display name may contain an address, because no recipient can be lost that way.
 pub(in crate::api::emails) fn sender(value: Value) -> Value {
     mailbox(value, ends_a_mailbox)
 }
 
-/// Splits at the separators that follow an address. One within a name, as in `Lovelace, Ada <a@b.example>`, follows none.
+/// Splits a list at each unquoted separator that follows an address. The comma in `Lovelace, Ada <a@b.example>` comes
+/// before the address, so it does not split.
 fn split(text: &str) -> impl Iterator<Item = &str> {
     let (mut has_address, mut is_quoted, mut is_escaped) = (false, false, false);
     let parts = text.split(move |character| {
@@ -43,8 +48,10 @@ fn split(text: &str) -> impl Iterator<Item = &str> {
     parts.map(str::trim).filter(|part| !part.is_empty())
 }
 
-/// One address. Apps put names such as `Ada (via Example)` or `"Acme" status` before it, without the quoting that they need.
-/// `is_no_name` tells of such a text, which has this error, whether it may be more than a name.
+/// Normalises one mailbox. Apps often fail to quote display names such as `Ada (via Example)` or `"Acme" status`.
+///
+/// `is_no_name` gets the supposed display name and the parse error. If it returns true, the name may contain another
+/// mailbox, and is not fixed.
 fn mailbox(value: Value, is_no_name: fn(&str, AddressError) -> bool) -> Value {
     match value {
         Value::String(text) => {
@@ -57,7 +64,7 @@ fn mailbox(value: Value, is_no_name: fn(&str, AddressError) -> bool) -> Value {
         }
         Value::Array(mut list) if list.len() == 1 => mailbox(list.pop().unwrap_or_default(), is_no_name),
         Value::Object(mut members) => {
-            // As Nodemailer writes it.
+            // Nodemailer calls this member `address`.
             if !members.contains_key("email")
                 && let Some(email) = members.remove("address")
             {
@@ -72,7 +79,7 @@ fn mailbox(value: Value, is_no_name: fn(&str, AddressError) -> bool) -> Value {
     }
 }
 
-/// A mended mailbox; `None` if it is none.
+/// Parses a normalised mailbox. Returns `None` if it is invalid.
 pub(in crate::api::emails) fn parsed(mailbox: &Value) -> Option<Address> {
     match mailbox.get("email") {
         Some(email) => address::from_parts(email.as_str()?, None).ok(),
@@ -91,12 +98,13 @@ fn parts(text: &str) -> Option<(&str, &str)> {
     }
 }
 
-/// An address alone may serve as a name, as in `ada@example.org <ada@example.org>`.
+/// Whether a supposed display name may contain another recipient, who would be lost if it were quoted. A bare address
+/// is allowed as a name, as in `ada@example.org <ada@example.org>`.
 fn may_hide_recipient(name: &str, error: AddressError) -> bool {
     ends_a_mailbox(name, error) || (name.contains(AT) && (error != AddressError::NameNeedsQuotes || name.contains('<')))
 }
 
-/// Whether a text has an entry of a list in it, perhaps a mistyped one: `Ada <ada>, Bob`.
+/// Whether a supposed display name contains a complete list entry, perhaps a mistyped one, as in `Ada <ada>, Bob`.
 fn ends_a_mailbox(name: &str, error: AddressError) -> bool {
     let after = name.split_once('<').and_then(|(_, rest)| rest.split_once('>'));
     error != AddressError::NameNeedsQuotes && after.is_some_and(|(_, after)| after.contains(SEPARATORS))
@@ -112,7 +120,9 @@ fn name(text: &str) -> String {
     cut(name.chars().take(NAME_CHARS_MAX).collect(), NAME_BYTES_MAX)
 }
 
-/// Without folds, and without what is pasted around an address. A line break that alone parts two addresses stays, and is refused.
+/// Joins folded lines, and trims the white space and invisible characters that pasting leaves around an address.
+///
+/// If only a line break separates two addresses, it is kept, so that validation refuses the value.
 fn unfolded(text: &str) -> String {
     let is_blank = |character: char| character.is_whitespace() || character == '\u{feff}';
     let text = text.trim_matches(is_blank);

@@ -1,4 +1,5 @@
-//! Mends what describes a file.
+//! Normalises the file name, content type and content id of an attachment sent to `/emails`, so that the mail is not
+//! refused because of them.
 
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
@@ -11,14 +12,15 @@ use crate::provider::resend::areas::percent_decoded;
 
 /// The name of a file that has none.
 const NAME_DEFAULT: &str = "attachment";
-/// The last characters of a name, which are kept when it is cut: they have its extension.
+/// How many characters at the end of a long name survive truncation, so that the extension is kept.
 const ENDING_CHARS: usize = 20;
-/// Characters of a content id that is made here.
+/// The length of a generated content id.
 const ID_CHARS: usize = 16;
-/// What follows a `cid:` reference in HTML or CSS.
+/// The characters that can end a `cid:` reference in HTML or CSS.
 const REFERENCE_ENDS: [char; 4] = ['"', '\'', ')', '>'];
 
-/// A name without a path. A file that has none is named after the address from which it is fetched.
+/// Returns a file name without path separators and within the length limit. A file without a name is named after the
+/// last segment of its URL.
 pub(in crate::api::emails) fn file_name(name: Option<&Value>, url: Option<&Value>) -> Value {
     let in_url = || url?.as_str()?.split(['?', '#']).next()?.rsplit('/').next();
     let name = name.cloned().unwrap_or_else(|| in_url().unwrap_or_default().into());
@@ -37,7 +39,8 @@ pub(in crate::api::emails) fn file_name(name: Option<&Value>, url: Option<&Value
     })
 }
 
-/// A content type on one line, or without its parameters. Null if it is none: the provider then goes by the file's name.
+/// Puts a content type on one line, and drops its parameters if they are invalid. Returns null if it is still invalid;
+/// the provider then derives the type from the file name.
 pub(in crate::api::emails) fn content_type(value: Value) -> Value {
     let whole = one_line(value.as_str().unwrap_or_default());
     let bare = whole.split(';').next().unwrap_or_default().trim();
@@ -45,13 +48,14 @@ pub(in crate::api::emails) fn content_type(value: Value) -> Value {
     forms.find(|form| check::content_type(form).is_ok()).unwrap_or_default()
 }
 
-/// An id in place of one that no header can carry, if this is such: Laravel takes the file's name for it.
+/// Returns a replacement for a content id that is not valid in a header, or `None` for a valid id. Laravel, for
+/// example, uses the file name as the id.
 pub(in crate::api::emails) fn other_content_id(id: &str) -> Option<String> {
     let is_wrong = check::content_id(&id.into()).is_err();
     is_wrong.then(|| hex::encode(Sha256::digest(id)).chars().take(ID_CHARS).collect())
 }
 
-/// The HTML with its references to a file's id changed. They may be percent-encoded (RFC 2392).
+/// Replaces `cid:` references to `id` in the HTML with `new_id`. References may be percent-encoded (RFC 2392).
 pub(in crate::api::emails) fn with_content_id(html: &str, id: &str, new_id: &str) -> String {
     let changed = |rest: &str| {
         let after = rest.strip_prefix(id).filter(|after| after.starts_with(REFERENCE_ENDS));

@@ -1,4 +1,5 @@
-//! Mends the further headers of a mail. Frameworks put all of a message's headers there, also those that its fields set.
+//! Normalises the `headers` field of a mail sent to `/emails`. Frameworks often copy all of a message's headers into
+//! it, including reserved ones such as `To` and `Content-Type`, which validation would refuse.
 
 use std::collections::BTreeSet;
 
@@ -10,15 +11,15 @@ use crate::mail::message::head::REPLY_TO_MAX;
 use crate::mail::message::headers::{VIA_EMAILS, is_reserved};
 use crate::mail::sorting::Gather;
 
-/// Headers that name the sender or recipients. Nobody can tell whether one that names somebody new is meant.
+/// Headers that name the sender or recipients.
 const OF_PEOPLE: [&str; 4] = ["from", "to", "cc", "bcc"];
 /// Headers whose values are separated by spaces.
 const OF_IDS: [&str; 2] = ["references", "in-reply-to"];
 
-/// The headers as an object with one line for each name, without those that have no value. A provider takes each name once, so
-/// several values are joined.
+/// Converts headers into an object with one line for each name, and drops empty ones. Several values of one name are
+/// joined, because providers accept each name only once.
 pub(in crate::api::emails) fn headers(value: Value) -> Value {
-    // The check refuses what has more, and the search below would be slow.
+    // Far too many headers are left for validation to refuse, because the loop below takes quadratic time.
     let Some(pairs) = pairs(value.clone()).filter(|pairs| pairs.len() <= 2 * VIA_EMAILS.count_max) else {
         return value;
     };
@@ -51,8 +52,10 @@ pub(in crate::api::emails) fn headers(value: Value) -> Value {
     headers.into()
 }
 
-/// Removes the headers that the fields or the mail system set, and adds the addresses of `Reply-To` to `reply_to`. `people` are the
-/// mended fields `from`, `to`, `cc` and `bcc`.
+/// Removes the reserved headers, which the mail's fields or the mail system set, and moves the addresses of `Reply-To`
+/// into `reply_to`.
+///
+/// `people` holds the normalised fields `from`, `to`, `cc` and `bcc`.
 pub(in crate::api::emails) fn without_fields(
     headers: &mut Map<String, Value>,
     people: [Option<&Value>; 4],
@@ -65,20 +68,22 @@ pub(in crate::api::emails) fn without_fields(
         let (name, addresses) = (name.to_ascii_lowercase(), || list(mailboxes(value.clone())));
         if OF_PEOPLE.contains(&name.as_str()) {
             let is_named = |one: &Value| email_of(one).is_some_and(|email| named.contains(&email));
-            // `undisclosed-recipients:;` names nobody.
+            // If the header has an address that the fields lack, it is unclear who should get the mail. The header is
+            // then kept, so that validation refuses it. `undisclosed-recipients:;` has no address.
             return value.to_string().contains(AT) && !addresses().iter().all(is_named);
         }
         if name == "reply-to" {
             for one in addresses().into_iter().take(2 * REPLY_TO_MAX) {
                 match email_of(&one) {
-                    // What cannot be read is refused only if it is the one reply address.
+                    // Drop an invalid address if there is already a reply address. Otherwise validation refuses it.
                     None if !reply_to.is_empty() => {}
                     email
                         if reply_to
                             .iter()
                             .take(2 * REPLY_TO_MAX)
                             .any(|known| email_of(known) == email) => {}
-                    // A name that is encoded for a header (RFC 2047) would be shown as it stands.
+                    // Drop a display name that is already encoded (RFC 2047), because the recipient would see the
+                    // encoded text.
                     _ if one.to_string().contains("=?") => {
                         reply_to.push(parsed(&one).map_or(one, |bare| bare.email.into()))
                     }

@@ -1,5 +1,7 @@
-//! Mends the values of a mail that was written for Resend, wherever they have one safe meaning. Such callers often ignore errors,
-//! so a refusal is a lost mail. A value that is right stays as it is, and one that cannot be mended is left to the intent's checks.
+//! Normalises the fields of a mail sent to the Resend-compatible API, such as a subject with a line break.
+//!
+//! Apps written for Resend often ignore errors, so a refused mail would be lost. A malformed value is therefore fixed
+//! if it has exactly one safe interpretation. All other values stay unchanged, and are validated afterwards.
 
 mod addresses;
 mod files;
@@ -14,7 +16,7 @@ use crate::mail::message::address::breaks_a_header;
 use crate::mail::message::headers::HEADER_VALUE_BYTES_MAX;
 use crate::mail::message::tags::USER_TAGS_MAX;
 
-/// What ends a text that was cut.
+/// Marks the place at which a text was truncated.
 const CUT: char = '…';
 
 /// Whether a value is null, `false`, an empty text or an empty list.
@@ -22,7 +24,8 @@ pub(super) fn is_nothing(value: &Value) -> bool {
     value.is_null() || value == false || value == "" || value.as_array().is_some_and(Vec::is_empty)
 }
 
-/// A list, also where only its one entry was sent, or the object with numbers as names that PHP makes of a list with gaps.
+/// Converts a value into a list. A single value becomes a list of one. An object with numeric keys is how PHP encodes
+/// an array with gaps.
 pub(super) fn list(value: Value) -> Vec<Value> {
     match value {
         Value::Array(list) => list,
@@ -33,13 +36,15 @@ pub(super) fn list(value: Value) -> Vec<Value> {
     }
 }
 
-/// A subject on one line, cut to the length of a header.
+/// Puts a subject on one line, and truncates it to the maximum length of a header.
 pub(super) fn subject(value: Value) -> Value {
     text_changed(value, |text| cut(one_line(text), HEADER_VALUE_BYTES_MAX))
 }
 
-/// The tags as an object, without those that have no value. Further values of one name get the names `name_2`, `name_3` and so on.
-/// `None` if they are no pairs, or too many.
+/// Converts tags into an object, and drops tags without a value.
+///
+/// If a name has several values, the later ones are named `name_2`, `name_3` and so on. Returns `None` if the input is
+/// not made of name-value pairs, or if one name has too many values.
 pub(super) fn tags(value: Value) -> Option<Value> {
     let is_one_tag = |tag: &Map<String, Value>| tag.len() == 2 && tag.contains_key("name") && tag.contains_key("value");
     let is_one_tag = value.as_object().is_some_and(is_one_tag);
@@ -56,7 +61,8 @@ pub(super) fn tags(value: Value) -> Option<Value> {
     Some(tags.into())
 }
 
-/// Names with their values: from an object, or from a list of `{"name": "a", "value": "b"}` or, as Symfony sends tags, of `{"a": "b"}`.
+/// Reads name-value pairs from an object, from a list of `{"name": "a", "value": "b"}`, or from a list of `{"a": "b"}`,
+/// which is how Symfony sends tags.
 fn pairs(value: Value) -> Option<Vec<(String, Value)>> {
     let entries = match value {
         Value::Object(members) if !members.values().all(Value::is_object) => {
@@ -81,7 +87,7 @@ fn pairs(value: Value) -> Option<Vec<(String, Value)>> {
     entries.into_iter().map(pair).collect()
 }
 
-/// Changes a text. A number or a boolean is taken for its text, and anything else stays.
+/// Applies `change` to a string, or to a number or boolean written as a string. Other values are returned unchanged.
 fn text_changed(value: Value, change: impl Fn(&str) -> String) -> Value {
     match &value {
         Value::String(text) => change(text).into(),

@@ -1,4 +1,5 @@
-//! What the intent's checks make of mended mails.
+//! Tests the normalisation of mails sent to `/emails`. A malformed mail with one safe interpretation must give the same
+//! result as its correct form, and an ambiguous mail must be refused.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -12,7 +13,7 @@ use crate::mail::message::address::Address;
 use crate::mail::message::attachment::{Extractor, FileForms};
 use crate::mail::time::Millis;
 
-/// The intent for a plain mail with these further members, or the code of its first error.
+/// Translates a minimal mail with the members of `more` added. Returns the intent, or the code of the first error.
 fn intent(more: &Value) -> Result<Intent, &'static str> {
     let mut mail = json!({ "from": "shop@example.com", "to": "ada@example.org", "subject": "s", "html": "h" });
     mail.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
@@ -43,6 +44,7 @@ fn what_has_one_safe_meaning_is_the_mail_that_was_meant() {
     let base64 = |text: &str| STANDARD.encode(text);
     let calendar = "BEGIN:VCALENDAR\r\nSUMMARY:Gr\u{fc}\u{df}e\r\nEND:VCALENDAR\r\n";
     let ids = "0199a1b2-3c4d-7e5f-8a6b-7c8d9e0f1a2b\n".repeat(3_000);
+    // Each pair has the members as an app sends them, and their correct form.
     for (sent, meant) in [
         (json!({ "headers": { "Idempotency-Key": "k1", "Return-Path": "<b@example.com>", "Content-Type": "text/html" } }), json!({})),
         (json!({ "headers": { "To": "Ada <ADA@example.org>", "from": "shop@example.com", "X-A": " ", "X-B": null } }), json!({})),
@@ -129,7 +131,7 @@ proptest! {
     fn no_name_subject_or_value_refuses_a_mail_or_changes_who_gets_it(
         text in r#"a[\r\n\t\x00 "<>(),;:./\\Bc\u{e4}\u{200b}\u{202e}\u{2028}]{0,24}"#,
     ) {
-        // That would be a list with a mistyped address.
+        // Skip names such as `a <B>,`, which look like a list with a mistyped address and are refused on purpose.
         prop_assume!(!(text.contains('<') && text.contains('>') && text.contains([',', ';'])));
         let mailbox = format!("{text} <ada@example.org>");
         let mail = json!({

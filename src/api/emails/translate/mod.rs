@@ -1,6 +1,8 @@
-//! Declares a mail in Resend's form, translates it into an intent, and the paths of the intent's errors back.
+//! Translates a mail in Resend's format into an intent, Sealpost's own request for a mail. Validation errors are
+//! translated back to Resend's field names.
 //!
-//! It renames, and has each value [mended](super::mend). The intent's own checks find all that is still wrong.
+//! This module maps the fields, and `normalise` fixes their values. The result is validated like any other intent. A
+//! `Member` is a JSON value together with its path in the request (`place`), which errors refer to.
 
 pub(in crate::api) mod outline;
 mod times;
@@ -30,10 +32,10 @@ use crate::mail::time::Millis;
 
 /// The tag that chooses a family.
 const FAMILY_TAG: &str = "sealpost_family";
-/// The tag that stands for `locale`.
+/// The tag that sets the intent's `locale`.
 const LOCALE_TAG: &str = "sealpost_locale";
 
-/// The names in a path of an intent that Resend has otherwise.
+/// The field names that differ, as (name in an intent, name at Resend).
 const NAMES: [(&str, &str); 6] = [
     ("locale", "tags"),
     ("replyTo", "reply_to"),
@@ -130,7 +132,7 @@ fn example() -> Value {
     json!({ "to": "ada@example.org", "subject": "Your order is on its way", "text": "It arrives on Monday." })
 }
 
-/// The intent for one mail, with a key that the caller replaces. What has no counterpart in an intent is refused first.
+/// Translates and validates one mail. The intent has a placeholder as its key, which the caller must replace.
 pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result<Intent, Problem> {
     let refused = |fault: Fault, place: &Pointer| invalid(vec![fault.at(place)]);
     let root = Member::<()>::root(mail);
@@ -153,7 +155,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         return Err(refused(fields::REQUIRED, &template.id.place));
     }
     let family = Value::from(family_name(&template, tags.as_ref()));
-    // The intent's check refuses what is no such list.
+    // Errors are ignored here, because the validation at the end reports an invalid list.
     let files = mail
         .attachments
         .entries(ATTACHMENTS_MAX, fields::REQUIRED, &mut Problems::default());
@@ -163,13 +165,14 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     let (no_key, no_variables) = (json!("-"), json!({}));
     let has_content = !has_template || html.is_sent() || mail.text.is_sent();
     let no_subject = Member::new(mail.subject.place.clone(), None);
+    // An intent has its subject at the top level if it uses a template, and otherwise inside `content`.
     let (subject, content_subject) = if has_template {
         (mail.subject, no_subject)
     } else {
         (no_subject, mail.subject)
     };
     let content = ContentRequest {
-        // All of the head stands beside the content.
+        // This head is empty, because sender, reply addresses and headers are set on the intent below.
         head: HeadRequest::take(&mut root.members(|_| true)),
         subject: content_subject,
         html,
@@ -223,7 +226,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
 
 fn family_name(template: &EmailTemplate<'_>, tags: Option<&Value>) -> String {
     let named = template.id.get().or_else(|| tags?.get(FAMILY_TAG));
-    // Resend's aliases are written with hyphens.
+    // Resend's template aliases have hyphens where family names have underscores.
     named.map_or(EMAILS.name.to_owned(), |name| {
         name.as_str().unwrap_or_default().replace('-', "_")
     })
@@ -238,7 +241,8 @@ pub(super) fn new_time_of(body: &Value, now: Millis) -> Result<Millis, Problem> 
     at.map_err(|fault| invalid(vec![in_resends_names(fault.at(&scheduled_at.place))]))
 }
 
-/// The same error with Resend's name of the field, such as `attachments[0].content_type`.
+/// Rewrites an error's path in Resend's notation, such as `attachments[0].content_type`, and adapts its advice where
+/// the APIs differ.
 pub(super) fn in_resends_names(error: FieldError) -> FieldError {
     let mut path = String::new();
     for (depth, name) in error.path.split('/').skip(1).enumerate() {
@@ -267,7 +271,7 @@ pub(super) fn in_resends_names(error: FieldError) -> FieldError {
     }
 }
 
-/// Mends all members but the tags and the single files.
+/// Normalises all members except the tags and the individual attachments, which `intent_of` handles.
 fn normalised(mail: EmailRequest<'_>) -> EmailRequest<'_> {
     let mut mail = EmailRequest {
         from: changed(mail.from, normalise::sender),
@@ -289,14 +293,14 @@ fn normalised(mail: EmailRequest<'_>) -> EmailRequest<'_> {
     mail
 }
 
-/// The same member with another value, or left out if nothing remains.
+/// Applies `change` to a member's value. An empty result counts as an omitted member.
 fn changed(member: Member<'_>, change: impl FnOnce(Value) -> Value) -> Member<'_> {
     let value = member.value.map(|value| change(value.into_owned()));
     let value = value.filter(|value| !is_nothing(value)).map(Cow::Owned);
     Member { value, ..member }
 }
 
-/// One file. If its content id has to change, it changes in `html`, too.
+/// Translates one attachment. If its content id must be replaced, the references in `html` are updated too.
 fn attachment<'a>(entry: &'a Member<'_>, html: &mut Member<'_>) -> AttachmentRequest<'a> {
     let mut file = EmailAttachment::take(&mut entry.members(is_nothing));
     file.filename.value = Some(Cow::Owned(normalise::file_name(file.filename.get(), file.path.get())));

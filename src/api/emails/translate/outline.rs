@@ -1,4 +1,4 @@
-//! What can be read of a refused mail.
+//! Reads the family and the recipients of a mail that failed validation, so that its refusal can be counted under them.
 
 use serde_json::Value;
 

@@ -1,4 +1,4 @@
-//! Reads the times that Resend's API takes.
+//! Parses `scheduled_at` of the Resend-compatible API: an ISO 8601 time, or a relative time such as `in 5 minutes`.
 
 use serde_json::Value;
 
@@ -27,7 +27,7 @@ const TIME_INVALID: Fault = Fault::new(
 /// Reads `scheduled_at`. A time without an offset, as Python writes it, is in UTC.
 ///
 /// # Errors
-/// It is neither ISO 8601 nor a distance. Other words, such as `tomorrow`, depend on a time zone that nobody has named.
+/// The value has neither form. Words such as `tomorrow` are refused, because they depend on an unknown time zone.
 pub(super) fn time_of(value: &Value, now: Millis) -> Result<Millis, Fault> {
     let text = fields::text(value)?.trim();
     let lower = text.to_ascii_lowercase();
@@ -50,7 +50,7 @@ pub(super) fn time_of(value: &Value, now: Millis) -> Result<Millis, Fault> {
     at.ok_or(TIME_INVALID)
 }
 
-/// ISO 8601, also without seconds, or as Ruby prints a time: `2026-01-31 09:00:00 UTC`.
+/// Parses ISO 8601, with or without seconds, and Ruby's format: `2026-01-31 09:00:00 UTC`.
 fn moment(text: &str) -> Option<Millis> {
     let (minutes, rest) = text.split_at_checked("2026-01-31T09:00".len())?;
     let seconds = if rest.starts_with(':') { "" } else { ":00" };
