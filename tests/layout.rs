@@ -1,4 +1,5 @@
-//! The rules about files that neither the compiler nor clippy can hold: the order of the Worker's modules, and sizes.
+//! Checks the source layout rules that neither the compiler nor clippy enforces: the layering of the Worker's modules,
+//! the length of Rust files, and the format of SQL files.
 #![allow(
     clippy::unwrap_used,
     reason = "a test stops where something is not as expected, in its helpers too"

@@ -1,4 +1,4 @@
-//! Mailboxes, as text and in two parts.
+//! Fuzzes the parsing of email addresses, given as one string or as a separate address and display name.
 
 use proptest::prelude::*;
 use sealpost::mail::message::address::{self, Address, EMAIL_BYTES_MAX, LOCAL_BYTES_MAX, NAME_BYTES_MAX};
@@ -6,6 +6,7 @@ use sealpost::mail::message::content::MailContent;
 
 use crate::hostile::{self, MARK};
 
+/// Generates the part before the `@`.
 fn local() -> BoxedStrategy<String> {
     prop_oneof![
         12 => "[a-zA-Z0-9+'_/=-]{1,12}(\\.[a-z0-9]{1,5})?",
@@ -17,7 +18,7 @@ fn local() -> BoxedStrategy<String> {
     .boxed()
 }
 
-/// Mostly one label out of the ordinary: many change their length or their letters on the way to ASCII.
+/// Generates domains, mostly with one unusual label. Many labels change their length or characters in punycode.
 fn domain() -> BoxedStrategy<String> {
     let label = prop_oneof![
         2 => "[a-zA-Z0-9-]{1,12}",
@@ -62,7 +63,7 @@ pub fn name() -> BoxedStrategy<String> {
     .boxed()
 }
 
-/// An address as text: in its forms, with pieces of other forms around it.
+/// Generates a mailbox string in each supported form, sometimes with a stray character before or after it.
 pub fn text() -> impl Strategy<Value = String> {
     let around = || {
         let piece = prop::sample::select(vec![" ", "<", ">", "\"", ",", ";", "\r\n", "\t", "\\", "\u{a0}"]);
@@ -80,7 +81,7 @@ pub fn text() -> impl Strategy<Value = String> {
     (around(), whole, around()).prop_map(|(before, whole, after)| format!("{before}{whole}{after}"))
 }
 
-/// What every accepted address is, however it came in.
+/// Asserts the invariants of every accepted address.
 fn sound(address: &Address) -> Result<(), TestCaseError> {
     let email = &address.email;
     prop_assert!(email.len() <= EMAIL_BYTES_MAX && email.is_ascii());
@@ -94,7 +95,7 @@ fn sound(address: &Address) -> Result<(), TestCaseError> {
         let turns = name.contains('\u{202e}');
         prop_assert!(hostile::is_one_line(name) && !turns);
     }
-    // Normalised once is normalised for good, by either way in, and whatever the case of letters.
+    // Parsing the result again changes nothing, with either function. The hash input ignores case.
     let again = address::parse(&address.mailbox());
     prop_assert!(
         again.as_ref() == Ok(address),

@@ -1,4 +1,5 @@
-//! Letters as they are stored, tags, canonical JSON and keys.
+//! Fuzzes the stored forms of a mail: its content as JSON, its tags, canonical JSON, and the hashed key that identifies
+//! a repeated request.
 
 use std::collections::BTreeMap;
 
@@ -14,6 +15,7 @@ use serde_json::{Value, json};
 use crate::document::{changed, changes};
 use crate::hostile::{self, MARK};
 
+/// The member names that mutations may insert.
 pub const NAMES: &[&str] = &[
     "v", "to", "data", "content", "tags", "email", "name", "subject", "html", "from", "replyTo", "headers", "timeZone",
     "locale",
@@ -31,7 +33,7 @@ pub fn content() -> impl Strategy<Value = Value> {
     ]
 }
 
-/// Any JSON value, with the numbers that are hard to write.
+/// Generates any JSON value, including numbers that are hard to serialise exactly.
 fn value() -> impl Strategy<Value = Value> {
     let leaf = prop_oneof![
         Just(Value::Null),
@@ -76,7 +78,7 @@ proptest! {
                 let stored = content.to_json();
                 prop_assert!(MailContent::from_json(&stored).as_ref() == Ok(&content), "{stored}");
                 prop_assert_eq!(content.to_json(), stored.as_str());
-                // Nothing of a letter is left out in silence.
+                // Parsing must not silently drop any part of the content.
                 let plain = json::read(text.as_bytes()).map(|plain| canonical(&plain));
                 prop_assert_eq!(plain.as_deref(), Ok(stored.as_str()), "{}", text);
                 prop_assert!(hostile::debug_is_quiet(&content));

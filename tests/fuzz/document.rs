@@ -1,44 +1,45 @@
-//! A valid JSON document, changed in a few places. Kept as text pieces, so that a name may stand twice and a number may
-//! be one that no number type holds.
+//! Mutates a valid JSON document in a few places, to produce fuzz input that gets past a parser's first checks.
+//!
+//! The document is a tree of raw text tokens, so it can hold duplicate names and numbers that fit no numeric type.
 
 use proptest::prelude::*;
 use serde_json::Value;
 
 use crate::hostile::{self, quoted};
 
-/// A document as it will be written.
+/// A node of the document that is being mutated.
 #[derive(Clone, Debug)]
 enum Node {
-    /// Written as it is.
+    /// Raw text, which is written verbatim.
     Token(String),
     List(Vec<Node>),
     Object(Vec<(String, Node)>),
 }
 
-/// One change; `at` picks the node, counted through the document.
+/// One mutation. `at` selects a node in document order, or a byte offset, and wraps around at the end.
 #[derive(Clone, Debug)]
 pub enum Change {
-    /// Another value in this place.
+    /// Replaces a value.
     Replace { at: usize, token: String },
-    /// The same member once more, with another value.
+    /// Duplicates a member, with another value.
     Twice { at: usize, token: String },
-    /// A member that nobody knows, or one that belongs elsewhere.
+    /// Adds an unknown or misplaced member.
     Insert { at: usize, name: String, token: String },
-    /// One member or element less.
+    /// Removes a member or an element.
     Remove { at: usize },
-    /// A member under another name.
+    /// Renames a member.
     Rename { at: usize, name: String },
-    /// The same value, deeper.
+    /// Wraps a value in `levels` arrays.
     Nest { at: usize, levels: usize },
-    /// Cut after so many bytes (counted around).
+    /// Truncates the text.
     Cut { at: usize },
-    /// These bytes put in between.
+    /// Inserts raw bytes into the text.
     Bytes { at: usize, bytes: Vec<u8> },
-    /// A byte order mark before it.
+    /// Prepends a byte order mark.
     Mark,
 }
 
-/// No, one or a few changes; `names` are those that other members of the document have.
+/// Generates up to three mutations. Inserted and renamed members mostly get one of `names`.
 pub fn changes(names: &'static [&'static str]) -> impl Strategy<Value = Vec<Change>> {
     let name = || prop_oneof![3 => prop::sample::select(names).prop_map(str::to_owned), 1 => hostile::text()];
     let at = 0_usize..200;
@@ -56,7 +57,7 @@ pub fn changes(names: &'static [&'static str]) -> impl Strategy<Value = Vec<Chan
     prop::collection::vec(change, 0..4)
 }
 
-/// The document's bytes with the changes made in their order.
+/// Applies the mutations of nodes, serialises the document, and then applies the mutations of bytes.
 pub fn changed(document: &Value, changes: &[Change]) -> Vec<u8> {
     let mut root = node(document);
     for change in changes {
@@ -138,7 +139,7 @@ fn nth(root: &mut Node, at: usize) -> &mut Node {
     nth_of(root, at, |_| true)
 }
 
-/// The node number `at`, counted around, of those that fit; the root where none does.
+/// Returns the matching node with index `at`, modulo the number of matches. Returns the root if no node matches.
 fn nth_of(root: &mut Node, at: usize, fits: fn(&Node) -> bool) -> &mut Node {
     let fitting = count(root, fits);
     if fitting == 0 {
@@ -146,7 +147,7 @@ fn nth_of(root: &mut Node, at: usize, fits: fn(&Node) -> bool) -> &mut Node {
     }
     let mut left = at % fitting;
     let mut place = root;
-    // Down to the child that holds the node, until the node is the place itself.
+    // Descend into the child that contains the target. `left` counts the matches that are still to be skipped.
     loop {
         if fits(place) {
             if left == 0 {

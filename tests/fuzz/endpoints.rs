@@ -1,4 +1,6 @@
-//! Method, path, headers and body at the endpoints.
+//! Fuzzes the endpoints for apps and recipients with arbitrary methods, paths, headers, bodies and database results.
+//!
+//! Inputs contain the marker `MARK`. If it appears in a response or the log, the Worker has echoed its input.
 
 use libsql::Value as Sql;
 use proptest::prelude::*;
@@ -105,7 +107,7 @@ fn body() -> impl Strategy<Value = Option<Vec<u8>>> {
     ]
 }
 
-/// What a database says that knows other tables, or that fails.
+/// Generates a stub database that returns rows of an arbitrary shape, or an error.
 pub fn said() -> impl Strategy<Value = Says> {
     let cell = prop_oneof![
         Just(Sql::Null),
@@ -165,7 +167,7 @@ pub fn said() -> impl Strategy<Value = Says> {
     ]
 }
 
-/// Everything of a response but the paths of refused fields, which may name what the request named.
+/// Returns a response as text, without the paths of invalid fields, which are allowed to echo field names.
 fn said_by_us(response: &Response) -> String {
     let mut body = response.body.clone();
     for error in body
@@ -202,7 +204,7 @@ proptest! {
                 prop_assert_eq!(&response.body["status"], response.status);
             }
         }
-        // Nobody without a token learns more than that there is an endpoint.
+        // A caller without a valid token learns only whether the endpoint exists.
         let known = authorization.as_deref().and_then(|header| header.split_once(' '))
             .is_some_and(|(scheme, token)| scheme.eq_ignore_ascii_case("bearer") && token.trim() == "producer");
         if !known && path != "/health" {
@@ -252,7 +254,7 @@ proptest! {
             };
             let response = now(respond(&world, &config(), &request));
             prop_assert!((200..600).contains(&response.status));
-            // Only rows of the right shape make a success.
+            // A failing database must never lead to a 202.
             if response.status == 202 {
                 prop_assert!(world.database().0.is_ok());
             }

@@ -1,4 +1,4 @@
-//! Queue messages.
+//! Fuzzes the parsing of envelopes: the JSON queue messages that carry a mail's id to the consumer.
 
 use proptest::prelude::*;
 use sealpost::mail::envelope::{BODY_BYTES_MAX, Envelope, EnvelopeError, KIND, NOT_TEXT_MARK, VERSION};
@@ -47,7 +47,7 @@ proptest! {
                 let text = error.to_string();
                 prop_assert!(text.starts_with("envelope_") && !text.contains(MARK));
                 if body.is_some_and(|body| body.trim_start().starts_with('[')) {
-                    // A list is no envelope of any kind or version.
+                    // A JSON array must be reported as unreadable, not as an envelope of another kind or version.
                     prop_assert!(matches!(error, EnvelopeError::Unreadable | EnvelopeError::TooLong));
                 }
             }

@@ -1,12 +1,12 @@
-//! Small pieces that have broken parsers before.
+//! Generators of strings and JSON values that often break parsers, and checks that all fuzz tests share.
 
 use proptest::prelude::*;
 
-/// Planted in inputs; a refusal or a log that shows it has repeated what it was given.
+/// A marker that tests put into inputs. An error or a log line that contains it has echoed the input.
 pub const MARK: &str = "Zq7MarkerX9";
 
-/// Texts with a meaning for some parser: line ends, invisible and direction-changing characters, letters whose length
-/// changes with their case or in punycode, what looks like syntax.
+/// Strings that are special to some parser: line breaks, invisible and bidirectional characters, characters whose
+/// length changes with case or in punycode, and fragments of syntax.
 const TEXTS: &[&str] = &[
     "",
     " ",
@@ -45,7 +45,7 @@ const TEXTS: &[&str] = &[
     "'; DROP TABLE outbox; --",
 ];
 
-/// JSON values as they are written; some are no JSON at all.
+/// Raw JSON values, some of them invalid.
 const TOKENS: &[&str] = &[
     "null",
     "true",
@@ -87,7 +87,7 @@ const TOKENS: &[&str] = &[
     "\"unclosed",
 ];
 
-/// A text that is unlikely to be read as its writer meant it.
+/// Generates a string that is likely to confuse a parser.
 pub fn text() -> BoxedStrategy<String> {
     prop_oneof![
         6 => prop::sample::select(TEXTS).prop_map(str::to_owned),
@@ -101,7 +101,7 @@ pub fn text() -> BoxedStrategy<String> {
     .boxed()
 }
 
-/// Around every limit there is, and far beyond.
+/// Generates strings whose length is at a limit of Sealpost, just above one, or far beyond.
 fn text_of_length() -> impl Strategy<Value = String> {
     let length = prop_oneof![
         Just(64_usize),
@@ -124,7 +124,7 @@ fn text_of_length() -> impl Strategy<Value = String> {
         .prop_map(|(length, piece)| piece.repeat(length / piece.len() + usize::from(length % piece.len() > 0)))
 }
 
-/// One JSON value as text, in places where another was expected.
+/// Generates a raw JSON value to put in the place of a valid one.
 pub fn token() -> BoxedStrategy<String> {
     prop_oneof![
         6 => prop::sample::select(TOKENS).prop_map(str::to_owned),
@@ -142,12 +142,12 @@ pub fn quoted(text: &str) -> String {
     serde_json::Value::from(text).to_string()
 }
 
-/// Whether an error repeats nothing of the input, in whatever way it is shown.
+/// Whether an error's `Display` and `Debug` output are both free of the marker.
 pub fn is_quiet(error: &(impl core::fmt::Display + core::fmt::Debug)) -> bool {
     !format!("{error} {error:?}").contains(MARK)
 }
 
-/// Whether what is shown for debugging repeats nothing of the input.
+/// Whether a value's `Debug` output is free of the marker.
 pub fn debug_is_quiet(value: &impl core::fmt::Debug) -> bool {
     !format!("{value:?}").contains(MARK)
 }

@@ -1,4 +1,8 @@
-//! What the database server answers, or what stands between it and us.
+//! Fuzzes how the database client reads responses in Hrana, Turso's HTTP protocol. A damaged response must never be
+//! mistaken for a commit, nor for a certain rollback.
+//!
+//! A transaction of `count` statements has `count + 3` steps: `BEGIN`, the statements, `COMMIT` and a conditional
+//! `ROLLBACK`.
 
 use libsql::Value as Sql;
 use proptest::prelude::*;
@@ -104,7 +108,8 @@ fn response_of(count: usize) -> impl Strategy<Value = Value> {
     })
 }
 
-/// What a plain reader looks at. Members that nobody asks for may hold what no value can: too deep, half a character.
+/// A minimal, independent parser to check the client against. It skips all other members, because they may hold JSON
+/// that `Value` refuses, such as deep nesting or a lone surrogate.
 #[derive(serde::Deserialize)]
 struct Plain {
     results: Vec<PlainResult>,
@@ -139,7 +144,7 @@ fn first_result(body: &[u8]) -> Option<(String, PlainResponse)> {
     Some((first.kind, first.response?))
 }
 
-/// Whether a response proves the commit, as a plain reader sees it.
+/// Whether the independent parser finds a result for every statement and for `COMMIT`.
 fn proves_commit(body: &[u8], count: usize) -> bool {
     let Some((kind, Some(batch))) = first_result(body).map(|(kind, response)| (kind, response.result)) else {
         return false;
@@ -150,15 +155,16 @@ fn proves_commit(body: &[u8], count: usize) -> bool {
         && batch.step_results[1..=count + 1].iter().all(Option::is_some)
 }
 
-/// Answers once, with these bytes; what is asked after that finds nobody.
+/// A transport that returns this response once, and then fails as disconnected.
 fn once(status: u16, body: Vec<u8>) -> Script {
     let nobody = vec![Err(TransportError::Disconnected); 2];
     Script::of([vec![Ok(Reply { status, body })], nobody].concat())
 }
 
+/// Generates a number of statements, and a mutated response to such a transaction.
 pub fn counted() -> impl Strategy<Value = (usize, Vec<u8>)> {
     (0_usize..4).prop_flat_map(|count| {
-        // Sometimes the response to another transaction.
+        // Sometimes the response has the wrong number of steps.
         let other = prop_oneof![6 => Just(count), 1 => 0_usize..5];
         (Just(count), other.prop_flat_map(response_of), changes(NAMES))
             .prop_map(|(count, response, changes)| (count, changed(&response, &changes)))
@@ -179,7 +185,7 @@ proptest! {
             }
             Err(error) => {
                 prop_assert!(hostile::debug_is_quiet(&error));
-                // Where COMMIT has its result, nothing is called undone.
+                // If `COMMIT` has a result, the error must not claim that the transaction was rolled back.
                 if proves_commit(&body, count) {
                     prop_assert_eq!(error, &WireError::Database(DatabaseError::Ambiguous));
                 }
@@ -213,6 +219,7 @@ proptest! {
         let statements = (0..count).map(|_| Statement::new("SELECT 1", vec![Sql::Null])).collect();
         let database = Hrana::new(&transport, HandClock::new());
         let outcome = now(database.run(Transaction::write(statements)));
+        // Further requests are allowed only to close a stream that was left open, or if the database was busy.
         let leaked = read_response(&body, count).leaked.is_some() && status == 200;
         let busy = status == 429 || (status == 200 && read_response(&body, count).outcome == Err(WireError::BeginBusy));
         match outcome {
@@ -227,7 +234,8 @@ proptest! {
     }
 }
 
-/// The response to one statement that ran, where COMMIT ended so; `rolled_back` is ROLLBACK's result.
+/// The response to a transaction whose only statement ran, and whose `COMMIT` has `error` instead of a result.
+/// `rolled_back` is the result of `ROLLBACK`.
 fn commit_ended(error: Value, rolled_back: Value) -> Vec<u8> {
     let done = json!({ "cols": [], "rows": [], "affected_row_count": 0 });
     let response = json!({ "results": [{ "type": "ok", "response": { "type": "batch", "result": {

@@ -1,4 +1,7 @@
-//! Whole requests: `{"intents": [...]}`.
+//! Fuzzes the parsing of `POST /v1/intents`, in which an app submits mails as `{"intents": [...]}`.
+//!
+//! An accepted request must be within all limits, storable and sendable. An error must not echo the request's values,
+//! which the tests detect with the marker `MARK`.
 
 use base64::Engine as _;
 use proptest::prelude::*;
@@ -54,7 +57,7 @@ pub const NAMES: &[&str] = &[
     "bcc",
 ];
 
-/// Every step of a path, escaped, and the slashes before them.
+/// The longest path of an invalid field: five segments, each a slash and 64 bytes that escaping can double.
 const PATH_BYTES_MAX: usize = 5 * (2 * 64 + 1);
 
 pub fn families() -> Vec<FamilyShape> {
@@ -98,6 +101,7 @@ pub fn request() -> Value {
     ]})
 }
 
+/// Asserts the invariants of every accepted request.
 fn sound(intents: &[Intent]) -> Result<(), TestCaseError> {
     prop_assert!((1..=INTENTS_MAX).contains(&intents.len()));
     for intent in intents {
@@ -155,7 +159,7 @@ fn sound(intents: &[Intent]) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// What was accepted comes back from where it is stored, and every file can be saved under its name.
+/// Asserts that attachments survive being stored and read, have safe file names, and are within the limits.
 fn attached(attachments: &[Attachment]) -> Result<(), TestCaseError> {
     prop_assert!(attachments.len() <= ATTACHMENTS_MAX);
     let stored: Vec<String> = attachments.iter().map(Attachment::to_json).collect();
@@ -181,7 +185,8 @@ fn attached(attachments: &[Attachment]) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// What was accepted with ready content can be sent: nothing of it is refused later, when nobody can mend it.
+/// Asserts that an accepted intent without a template yields a provider request. A failure at that stage would come too
+/// late for the app to fix.
 fn is_sent(intent: &Intent) -> Result<(), TestCaseError> {
     let Body::Ready(ready) = &intent.content.body else {
         return Ok(());
@@ -215,7 +220,7 @@ fn is_sent(intent: &Intent) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// Codes and sentences are ours; of the request only names are repeated, cut and in ASCII, in the path.
+/// Asserts that an error echoes only field names: in its path, truncated and in ASCII.
 fn says_nothing(problem: &Problem) -> Result<(), TestCaseError> {
     prop_assert!([400, 413, 422].contains(&problem.code.status()));
     prop_assert!(problem.errors.len() <= FIELD_ERRORS_MAX);
@@ -234,7 +239,7 @@ fn says_nothing(problem: &Problem) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// Values at the limits: many, deep, long.
+/// Generates values near the limits on depth, count and size.
 fn large() -> impl Strategy<Value = Value> {
     prop_oneof![
         (1_usize..=40).prop_map(|levels| (0..levels).fold(json!(1), |inner, _| json!([inner]))),
@@ -256,7 +261,7 @@ proptest! {
 
     #[test]
     fn values_are_never_repeated(changes in changes(NAMES), member in prop::sample::select(NAMES), at in 0_usize..2) {
-        // The mark is a value and never a name.
+        // Errors may echo field names, so the marker must occur only in values.
         let mut request = request();
         request["intents"][at][member] = json!(format!("a{MARK}\n"));
         let body = String::from_utf8_lossy(&changed(&request, &changes)).replace(&format!("\"{MARK}\":"), "\"x\":");
@@ -272,7 +277,7 @@ proptest! {
         let ring = KeyRing::parse("b:YmJiYmJiYmJiYmJiYmJiYg==,a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
         let body = changed(&request(), &changes);
         if let Ok(intents) = parse_intents(&body, &[], &families()) {
-            // Written with spaces by another library, in another order.
+            // The same request with different whitespace and member order.
             let other = serde_json::to_string_pretty(&json::read(&body).unwrap()).unwrap();
             let again = parse_intents(other.as_bytes(), &[], &families()).unwrap();
             for (one, two) in intents.iter().zip(&again) {

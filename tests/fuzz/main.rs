@@ -1,12 +1,12 @@
-//! Every reader of outside input against documents that are nearly right.
+//! Property tests that feed malformed input to every parser of external data.
 //!
-//! Random text stops at a parser's first check. So the documents here are valid ones with a few pieces changed:
-//! another type, a huge number, a name twice, a cut. What must hold whatever comes in:
+//! Random text would fail a parser's first check. So most inputs are valid documents with a few mutations, such as a
+//! wrong type, a huge number, a duplicate name or a truncation. For any input:
 //!
-//! - nothing panics, and what is kept or answered stays within the named limits;
-//! - what is accepted is its own normal form: written and read again, it is the same;
-//! - a refusal repeats nothing of the input but field names, in the path of the field;
-//! - nothing is a success without its proof.
+//! - nothing panics, and stored data and responses stay within their limits;
+//! - an accepted value is unchanged after it is serialised and parsed again;
+//! - an error echoes nothing of the input, except field names in a field's path;
+//! - a response of the provider or the database counts as a success only if it proves one.
 //!
 //! The number of cases is proptest's own setting, `PROPTEST_CASES`.
 #![allow(

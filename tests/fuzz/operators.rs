@@ -1,4 +1,6 @@
-//! Queries, names and orders at the endpoints of operators.
+//! Fuzzes the operators' endpoints with arbitrary paths, queries, bodies and database results.
+//!
+//! Inputs contain the marker `MARK`. If it appears in a response or the log, the Worker has echoed its input.
 
 use proptest::prelude::*;
 use sealpost::api::respond;

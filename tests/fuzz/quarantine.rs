@@ -1,4 +1,7 @@
-//! What nobody understood, from both queues, kept by the real engine.
+//! Fuzzes the consumers of the main queue and the dead-letter queue with unreadable messages.
+//!
+//! Such a message must be stored in the quarantine (table `parking`) for an operator to inspect, before it is
+//! acknowledged. If it cannot be stored, it must be retried.
 
 use libsql::Value as Sql;
 use proptest::prelude::*;
@@ -14,7 +17,7 @@ use crate::endpoints::config;
 use crate::hostile::{self, MARK};
 use crate::world::{Says, now, with_database, with_engine};
 
-/// What is kept of a body, in bytes.
+/// The quarantine truncates a body to this size.
 const KEPT_BYTES_MAX: usize = 16 * 1024;
 
 fn body() -> impl Strategy<Value = Option<String>> {
@@ -42,6 +45,7 @@ fn sql(database: &impl Database, sql: &'static str) -> Vec<Vec<Sql>> {
     rows.into_iter().next().expect("one result").rows
 }
 
+/// Returns the stored text and the original size of each quarantined message.
 fn kept(database: &impl Database) -> Vec<(String, usize)> {
     let rows = sql(database, "SELECT body, body_bytes FROM parking ORDER BY rowid");
     rows.into_iter()
@@ -52,7 +56,7 @@ fn kept(database: &impl Database) -> Vec<(String, usize)> {
         .collect()
 }
 
-/// The longest beginning of a text that is kept.
+/// The prefix of a text that the quarantine stores.
 fn beginning(text: &str) -> &str {
     &text[..text.floor_char_boundary(KEPT_BYTES_MAX)]
 }
@@ -68,7 +72,7 @@ fn every_message_is_decided_and_the_unreadable_is_kept_as_it_came() {
         } else {
             now(consume(&world, &config, &deliveries))
         };
-        // No row exists, so all are parked, and only then acknowledged.
+        // The database has no mails, so even valid messages are quarantined, and then acknowledged.
         prop_assert_eq!(decisions, vec![AckOrRetry::Acknowledge; deliveries.len()]);
         prop_assert!(!world.notes.take().contains(MARK));
         world.transport.take_requests();

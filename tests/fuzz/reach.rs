@@ -1,4 +1,5 @@
-//! Whether the inputs get far enough: a property over inputs that are all refused, or all accepted, shows nothing.
+//! Checks that the fuzz generators produce both valid and invalid inputs. A property test proves little if its parser
+//! refuses every input, or accepts every input.
 
 use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
@@ -21,12 +22,13 @@ use sealpost::render::template::render;
 use crate::document::{changed, changes};
 use crate::{contents, envelope, hrana, intents, responses, settings, templates, times, webhooks};
 
-/// Inputs that each reader is given.
+/// The number of inputs that each parser gets.
 const INPUTS: usize = 400;
-/// Of them, how many it must accept and how many it must refuse at least.
+/// The parser must accept at least this many inputs, and refuse at least as many.
 const OF_EACH_MIN: usize = 30;
 
-/// The same inputs in every run: what is asked is whether they are worth much, not whether the code is right.
+/// Asserts that `accepts` is true for some inputs and false for others. The seed is fixed, because this checks the
+/// generator and does not search for bugs.
 fn reaches<T>(strategy: impl Strategy<Value = T>, mut accepts: impl FnMut(T) -> bool) {
     let mut runner = TestRunner::deterministic();
     let accepted = (0..INPUTS)

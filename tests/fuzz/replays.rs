@@ -1,4 +1,6 @@
-//! The bodies of replays, with everything that an intent may carry beside its meaning.
+//! Fuzzes `POST /v1/replays`, with which an app submits a named batch of past intents, for example after an outage.
+//!
+//! The intents include the optional `id` and `secret`. The marker `MARK` reveals errors that echo the input.
 
 use proptest::prelude::*;
 use sealpost::api::respond;
@@ -69,7 +71,7 @@ proptest! {
                                 && (1..=SECRET_BYTES_MAX).contains(&text.len())));
                             prop_assert!(MailContent::from_json(&intent.content.to_json()).as_ref() == Ok(&intent.content));
                         }
-                        // What the replay takes, the intake takes as well.
+                        // `POST /v1/intents` must parse the same intents to the same result.
                         let whole = sealpost::mail::json::read(&body).unwrap();
                         let alone = json!({ "intents": whole["intents"] }).to_string();
                         prop_assert!(parse_intents(alone.as_bytes(), &[], &families()) == Ok(intents));

@@ -1,4 +1,5 @@
-//! What the provider answers, or what stands between it and us.
+//! Fuzzes the classification of Resend's responses, including a proxy's error pages. A response may count as accepted
+//! or as permanently refused only if it proves that. Otherwise a mail would be falsely `sent` or `failed`.
 
 use core::time::Duration;
 
@@ -74,6 +75,7 @@ fn body() -> impl Strategy<Value = Option<Vec<u8>>> {
     ]
 }
 
+/// Generates a response as (status, `Retry-After`, body).
 pub fn response() -> impl Strategy<Value = (u16, Option<String>, Option<Vec<u8>>)> {
     let status = prop_oneof![3 => Just(200_u16), 1 => 200_u16..300, 2 => prop::sample::select(vec![400_u16, 403, 409, 413, 422, 429]), 4 => 300_u16..600, 1 => any::<u16>()];
     let retry_after = prop::option::of(prop_oneof!["[0-9]{1,30}", hostile::text()]);
@@ -90,7 +92,7 @@ pub fn response() -> impl Strategy<Value = (u16, Option<String>, Option<Vec<u8>>
         .prop_map(|((status, body), retry_after)| (status, retry_after, body))
 }
 
-/// What the documents of the provider call an acceptance: an object with one `id` that can be used.
+/// Whether the body is an acceptance as Resend documents it: an object with a valid `id`.
 fn has_usable_id(body: Option<&[u8]>) -> bool {
     let json: Option<Value> = body.and_then(|body| serde_json::from_slice(body).ok());
     json.as_ref()
@@ -122,7 +124,7 @@ proptest! {
                 prop_assert!(String::from_utf8(body.unwrap()).unwrap().contains(message_id.as_str())
                     || response_has_escapes(&response));
             }
-            // A refusal is for good. It comes from a status that refuses, and never from one that leaves doubt.
+            // These classes mean that the mail was not accepted, which only a 3xx or 4xx status proves.
             ProviderResponse::Refused { .. } | ProviderResponse::Unexplained { .. } | ProviderResponse::Misconfigured { .. } => prop_assert!((300..=499).contains(&status)),
             ProviderResponse::Malformed { .. } => prop_assert!(status == 400 || status == 422),
             ProviderResponse::Declined { .. } => prop_assert_eq!(status, 451),
@@ -155,7 +157,7 @@ proptest! {
     }
 }
 
-/// An id that was written with escapes stands in the body in other characters.
+/// Whether the body has JSON escapes, in which case the decoded id need not occur in it literally.
 fn response_has_escapes(response: &CallResult) -> bool {
     match response {
         CallResult::Response { body, .. } => body.as_deref().is_some_and(|body| body.contains(&b'\\')),

@@ -1,4 +1,5 @@
-//! Variables, secrets and tokens.
+//! Fuzzes the parsing of the Worker's settings. An accepted configuration must be valid, and no error may reveal a
+//! setting's value, which the tests detect with the marker `MARK`.
 
 use std::collections::BTreeMap;
 
@@ -9,6 +10,7 @@ use sealpost::mail::proof::keys::{KeyRing, SECRETS_MAX, Secret};
 
 use crate::hostile::{self, MARK};
 
+/// The SHA-256 of the token `test`.
 const TOKEN_HASH: &str = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08";
 
 const USUAL: &[(&str, &str)] = &[
@@ -136,6 +138,7 @@ pub fn tokens() -> impl Strategy<Value = String> {
     prop::collection::vec(hash, 0..19).prop_map(|hashes| hashes.join(","))
 }
 
+/// Reads the default settings with these overrides.
 pub fn read(changes: &BTreeMap<&'static str, String>) -> Result<Config, sealpost::config::SettingError> {
     Config::read(&|name: &str| {
         changes.get(name).cloned().or_else(|| {

@@ -1,4 +1,5 @@
-//! Template data.
+//! Fuzzes the rendering of the built-in templates. No template data may inject markup, headers or unsafe links, or
+//! exceed the size limits.
 
 use proptest::prelude::*;
 use sealpost::mail::family::families;
@@ -69,7 +70,7 @@ pub fn template() -> impl Strategy<Value = &'static str> {
     prop::sample::select(names)
 }
 
-/// Markup of ours has these; a value must never add one.
+/// Counts the angle brackets. Only the template may produce them, so the counts must not depend on a value.
 fn markup(html: &str) -> (usize, usize) {
     (html.matches('<').count(), html.matches('>').count())
 }
@@ -83,7 +84,7 @@ proptest! {
                 prop_assert!(content.subject.len() + content.html.len() + content.text.len() <= CONTENT_BYTES_MAX);
                 prop_assert!(content.subject.len() <= SUBJECT_BYTES_MAX && !content.subject.trim().is_empty());
                 prop_assert!(hostile::is_one_line(&content.subject));
-                // Not as program text, and not as a hole.
+                // The output has no template syntax and no "undefined", unless the data itself contains them.
                 for part in [&content.html, &content.text] {
                     prop_assert!(!part.contains("undefined") && !part.contains("{{") || changes_hold(&data, "{{"));
                 }
@@ -91,7 +92,7 @@ proptest! {
             }
             Err(error) => {
                 prop_assert!(hostile::is_quiet(&error));
-                // The templates themselves are right, whatever comes into them.
+                // Bad data must never be reported as a fault of the template.
                 prop_assert!(error != RenderError::TemplateFailed && error != RenderError::TemplateMissing, "{error}");
             }
         }
@@ -101,7 +102,7 @@ proptest! {
     fn a_value_is_text_and_never_markup(template in template(), name in prop::sample::select(NAMES), value in hostile::text()) {
         let mut plain = full();
         let mut data = full();
-        // As many lines as the value has, so that both have the same breaks.
+        // The baseline is the same value without HTML's special characters, so that both have the same line breaks.
         plain[name] = json!(value.replace(['<', '>', '&', '"', '\''], "x"));
         data[name] = json!(value);
         if let (Ok(plain), Ok(content)) = (render(template, &plain), render(template, &data)) {
@@ -121,12 +122,13 @@ proptest! {
         data["acceptUrl"] = json!(value);
         match render("invitation", &data) {
             Ok(content) => {
+                // The template shows `acceptUrl` more than once, which distinguishes it from other links.
                 let written = content.html.split("href=\"").filter_map(|rest| rest.split('"').next()).find(|url| content.html.matches(url).count() > 1);
                 let link = written.unwrap_or_default().replace("&amp;", "&");
                 prop_assert!(link.len() <= LINK_BYTES_MAX && (link.starts_with("https://") || link.starts_with("http://")));
                 prop_assert!(link.bytes().all(|byte| byte.is_ascii_graphic() && !b"\"'<>\\`".contains(&byte)));
                 prop_assert!(content.text.contains(&link));
-                // What needs no change gets none.
+                // A URL that needs no escaping or normalising stays unchanged.
                 prop_assert!(link == value || !value.bytes().all(|byte| byte.is_ascii_graphic()) || value.contains(['\'', '"', '<', '>']) || value.starts_with("HTTP"));
             }
             Err(error) => prop_assert_eq!(error, RenderError::DataInvalid),
@@ -165,7 +167,7 @@ proptest! {
     }
 }
 
-/// Whether the data itself holds the text, so that a letter may show it.
+/// Whether the data contains `text` or "undefined", in which case the rendered mail may contain them too.
 fn changes_hold(data: &Value, text: &str) -> bool {
     data.to_string().contains(text) || data.to_string().contains("undefined")
 }

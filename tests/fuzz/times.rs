@@ -1,4 +1,4 @@
-//! `Retry-After` and RFC 3339 times.
+//! Fuzzes the parsing of `Retry-After` headers and RFC 3339 times, and arithmetic on times.
 
 use core::time::Duration;
 
@@ -8,7 +8,7 @@ use sealpost::provider::retry_after::{self, RETRY_AFTER_CAP, RETRY_AFTER_FLOOR};
 
 use crate::hostile;
 
-/// Parts of a date that are all right, or out by one, or of another length.
+/// Generates HTTP dates whose parts may be valid, just out of range, or of the wrong length.
 fn http_date() -> impl Strategy<Value = String> {
     (
         prop::sample::select(vec!["Mon", "Tue", "Sunday", "sun", "Xyz", ""]),
@@ -30,7 +30,7 @@ pub fn retry_header() -> impl Strategy<Value = String> {
         1 => "[ \t]{0,2}[0-9]{1,6}[ \t]{0,2}",
         3 => http_date(),
         2 => (0_u64..400_000_000_000).prop_map(|seconds| {
-            // Far beyond the year 9999 the format has no date.
+            // The format cannot express dates after the year 9999.
             let at = std::time::UNIX_EPOCH + Duration::from_secs(seconds % 253_402_300_800);
             httpdate::fmt_http_date(at)
         }),
@@ -39,9 +39,9 @@ pub fn retry_header() -> impl Strategy<Value = String> {
     ]
 }
 
-/// RFC 3339 (section 5.6) and what comes near it: other separators, no seconds, annotations, basic forms.
+/// Generates RFC 3339 times (section 5.6) and near misses: other separators, no seconds, annotations, basic forms.
 pub fn time_text() -> impl Strategy<Value = String> {
-    // Mostly right, so that what is wrong is so by one part alone.
+    // Each part is usually valid, so that most invalid times have only one defect.
     let date = prop_oneof![
         16 => (1971_u32..9999, 1_u32..13, 1_u32..29).prop_map(|(y, m, d)| format!("{y:04}-{m:02}-{d:02}")),
         2 => (1968_u32..10_001, 0_u32..14, 0_u32..33).prop_map(|(y, m, d)| format!("{y:04}-{m:02}-{d:02}")),
@@ -100,7 +100,7 @@ proptest! {
         if let Some(wait) = retry_after::parse(&header, Millis::new(now)) {
             prop_assert!((RETRY_AFTER_FLOOR..=RETRY_AFTER_CAP).contains(&wait));
             prop_assert!(header.len() <= 256 && header.bytes().any(|byte| byte.is_ascii_digit()));
-            // Asked for in seconds, it is the same wait.
+            // The same delay, written in seconds, parses to the same value.
             let seconds = wait.as_secs().to_string();
             prop_assert_eq!(retry_after::parse(&seconds, Millis::new(now)), Some(Duration::from_secs(wait.as_secs())));
         }
@@ -114,7 +114,7 @@ proptest! {
                 prop_assert!(at.get() >= 0);
                 prop_assert_eq!(Millis::parse_rfc3339(&at.to_string()), Ok(at));
             }
-            // A time with an offset is never told that it lacks one.
+            // This error must not be reported for a time that has an offset.
             Err(TimeError::WithoutOffset) => prop_assert!(!is_time(&text), "{text} has an offset"),
             Err(TimeError::OutOfRange | TimeError::Invalid) => {}
         }

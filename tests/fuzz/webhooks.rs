@@ -1,4 +1,4 @@
-//! What the provider says about mails: the signature that makes it believed, and the reading of it.
+//! Fuzzes the signature verification and the parsing of Resend's webhook events, such as "delivered" and "bounced".
 
 use std::collections::BTreeSet;
 
@@ -58,7 +58,7 @@ const ENVIRONMENT: &str = "production";
 const OURS: &str = "inv_0123456789";
 const MAIL: &str = "49a3999c-0ce1-4ea6-ab68-afcd6dc2e794";
 
-/// An event as the provider's model makes it, about a mail of ours to these recipients.
+/// Builds an event with the fake provider, about a mail that Sealpost sent to these recipients.
 fn event(kind: &str, to: &[&str], extra: Map<String, Value>) -> Value {
     let mail = json!({
         "from": "a@acme.test", "to": to, "subject": "s", "text": "x",
@@ -96,7 +96,7 @@ fn provider_event(event: &Value) -> DeliveryEvent {
     }
 }
 
-/// Events that are nearly right, and what is none.
+/// Generates mutated events, and some bodies that are not events at all.
 pub fn body() -> impl Strategy<Value = Vec<u8>> {
     let to = prop::sample::select(vec![
         json!(["a@acme.test"]),
@@ -124,12 +124,12 @@ pub fn body() -> impl Strategy<Value = Vec<u8>> {
     ]
 }
 
-/// What a sender signs with, as it is set and as it is.
+/// Generates a signing secret in the format of `WEBHOOK_SECRETS`.
 fn secret() -> impl Strategy<Value = String> {
     prop::collection::vec(any::<u8>(), 16..80).prop_map(|bytes| format!("whsec_{}", STANDARD.encode(bytes)))
 }
 
-/// One event on its way: secret, id, timestamp, body, signature header.
+/// A signed webhook request, with the secret that signed it.
 #[derive(Clone, Debug)]
 struct Signed {
     secret: String,
@@ -173,7 +173,7 @@ fn one_changed(text: &str, at: Index, by: u8) -> String {
     let mut bytes = text.as_bytes().to_vec();
     let at = at.index(bytes.len());
     let old = bytes[at];
-    // Visible ASCII is a ring of 94.
+    // Rotate within the 94 visible ASCII characters.
     bytes[at] = b'!' + (old - b'!' + by) % 94;
     String::from_utf8(bytes).unwrap()
 }
@@ -222,7 +222,7 @@ proptest! {
             changed.body[at] ^= bits;
         }
         prop_assert!(refused(&changed), "{:?}", changed.body);
-        // Neither may a byte move from one part into the next.
+        // Moving a byte from the timestamp into the body must also invalidate the signature.
         let mut changed = signed.clone();
         let last = changed.timestamp.pop().unwrap();
         changed.body.splice(0..0, [b'.', u8::try_from(last).unwrap()]);
@@ -282,13 +282,13 @@ proptest! {
         let expected = provider_event(&plain);
         let mut around = plain;
         for (place, name, token) in members {
-            // What is no JSON, or nearly too deep, is no member.
+            // Skip values that are invalid JSON, or close to the parser's depth limit.
             let depth = token.bytes().filter(|byte| matches!(byte, b'[' | b'{')).count();
             let Ok(value) = serde_json::from_str::<Value>(&token) else { continue };
             if depth > 100 {
                 continue;
             }
-            // Whatever it is called, no name of ours begins so.
+            // No member that Sealpost reads begins with `x`.
             let name = format!("x{name}");
             match place {
                 0 => around[name] = value,
@@ -324,6 +324,7 @@ proptest! {
                         .collect();
                     prop_assert!(people.contains(&Some(one.hash_input())));
                     let details = format!("{} {} {}", data["bounce"], data["complaint"], data["suppressed"]);
+                    // Among several recipients, one may be singled out only if the event's details name that address.
                     prop_assert!(people.len() == 1 || details.to_lowercase().contains(&one.hash_input()));
                 }
             }

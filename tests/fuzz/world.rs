@@ -1,4 +1,4 @@
-//! Worlds in which nothing is sent: with the real engine, or with a database that says what it is told to say.
+//! Test environments for the fuzz tests, with either a real in-memory database or a stub. Any provider call panics.
 
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
@@ -8,7 +8,7 @@ use sealpost_testkit::{EngineTransport, TestWorld};
 
 use crate::endpoints::config;
 
-/// Answers every transaction alike.
+/// A stub database that returns the same result for every transaction.
 #[derive(Clone, Debug)]
 pub struct Says(pub Result<Vec<Rows>, DatabaseError>);
 
@@ -42,7 +42,8 @@ impl std::task::Wake for Unpark {
     }
 }
 
-/// What a future gives. It may have to wait for what another test's thread sets up.
+/// Runs a future to completion on this thread, because proptest's cases are synchronous. The future may have to wait
+/// while another test's thread migrates the shared database template.
 #[allow(clippy::disallowed_methods, reason = "this runs natively, and bounds real time")]
 pub fn now<T>(future: impl Future<Output = T>) -> T {
     let mut future = pin!(future);

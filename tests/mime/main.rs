@@ -1,4 +1,7 @@
-//! The messages that SMTP and SES are sent, as mail programs read them.
+//! Tests the MIME messages that Sealpost builds for SMTP and SES, and the equivalent fields for other providers.
+//!
+//! Before a mail is sent, its provider request is *frozen*: stored, so that every retry sends the same bytes. The tests
+//! freeze a mail, and inspect the frozen body or the message that is assembled from it.
 
 #![allow(
     clippy::unwrap_used,
@@ -25,7 +28,8 @@ use sealpost::provider::{ALL, Access, Call, Provider, build_request};
 use sealpost::render::{Draft, Sender};
 use serde_json::{Value as Json, json};
 
-/// The frozen body and the stored files of a mail in the form of `corpus.py`.
+/// Freezes a mail in the JSON format of `corpus.py`. Returns the body, and the files that it references in the file
+/// store.
 fn frozen(provider: &dyn Provider, mail: &Json) -> (String, Vec<Bytes>) {
     let ada = address::from_parts("ada@example.com", mail["name"].as_str()).unwrap();
     let sender = Sender {
@@ -67,7 +71,7 @@ fn frozen(provider: &dyn Provider, mail: &Json) -> (String, Vec<Bytes>) {
     (body.body().to_owned(), stored.collect())
 }
 
-/// The message in the call that sends a frozen body. The call is not made.
+/// Returns the MIME message that SES would receive for a frozen body. No call is made.
 fn sent((body, files): (String, Vec<Bytes>)) -> String {
     let mut access = Access {
         url: "https://ses.example".to_owned(),
@@ -94,7 +98,7 @@ fn sent((body, files): (String, Vec<Bytes>)) -> String {
     .unwrap()
 }
 
-/// What a script of this folder prints; `None` without Python.
+/// Runs a script of this folder and returns its output, or `None` if Python is not installed.
 fn python(script: &str, input: &str) -> Option<String> {
     let script = format!("{}/tests/mime/{script}", env!("CARGO_MANIFEST_DIR"));
     let mut child = Command::new("python3")
@@ -112,7 +116,7 @@ fn python(script: &str, input: &str) -> Option<String> {
 #[test]
 fn pythons_strict_parser_finds_no_defect_and_reads_what_was_given() {
     let Some(corpus) = python("corpus.py", "") else {
-        // The gate repeats this line. `eprintln!` would be captured.
+        // `npm test` shows this line in its report. The test harness would capture `eprintln!`.
         return std::io::stderr()
             .write_all(b"NOT CHECKED: the strict MIME parser needs Python 3\n")
             .unwrap();
@@ -133,6 +137,7 @@ fn pythons_strict_parser_finds_no_defect_and_reads_what_was_given() {
 #[test]
 fn html_gets_a_text_part_unless_the_provider_makes_one_or_has_no_room() {
     for provider in ALL {
+        // "Hello" occurs only in a generated text part, because a tag splits the word in the HTML.
         let has_text = |html: &str, files: Json| {
             let (body, _) = frozen(
                 provider,
@@ -275,7 +280,7 @@ proptest! {
         let mime = sent(frozen(&Ses, &json!({ "content": { "subject": "s", "text": "t", "headers": headers } })));
         let lines = Vec::from_iter(mime.split_once("\r\nMIME-Version").unwrap().0.split("\r\n"));
         prop_assert!(lines.iter().all(|line| line.is_ascii() && line.len() <= 998 && !line.trim().is_empty()));
-        // With Date, From, To, Reply-To and Subject.
+        // The three headers above, plus Date, From, To, Reply-To and Subject.
         prop_assert_eq!(lines.iter().filter(|line| !line.starts_with(' ')).count(), 8);
     }
 }

@@ -1,11 +1,14 @@
-//! What the releases from 1770e08 on stored about apps: their keys, their own views, their events and their files.
+//! Upgrade tests for the data that releases since commit 1770e08 store per app: keys, visible mails, events and files.
+//!
+//! Each test opens a release's database, and compares the result with the *record* of that release's requests and
+//! responses. A *stage* names one mail in the record, and a *fault* describes a difference.
 
 use serde_json::{Value as Json, json};
 
 use crate::program::{Mail, Program, sha256};
 use crate::{HOUR, compare, list, members, members_if_any, open, open_whole, records, repeat_all, text};
 
-/// What a careless migration could do to the newer columns, and the fault that must be told then.
+/// Data losses that a careless migration could cause, each with the start of the fault that must be reported.
 pub const LOSSES: &[(&str, &str)] = &[
     ("UPDATE outbox SET app = NULL WHERE app = 'shop'", "shop_intent/app"),
     ("UPDATE outbox SET via_emails = 0", "bare: /emails?limit=100/data"),
@@ -39,7 +42,7 @@ async fn feed(program: &Program, token: &str) -> Json {
     }
 }
 
-/// Whatever an app sees otherwise than it did.
+/// Returns every difference between the responses and events that each app gets, and the recorded ones.
 pub async fn faults(program: &Program, record: &Json) -> Vec<String> {
     let mut faults = Vec::new();
     for (token, view) in members_if_any(&record["views"]) {
@@ -59,7 +62,7 @@ pub async fn faults(program: &Program, record: &Json) -> Vec<String> {
     faults
 }
 
-/// What is wrong with the recipients and files of the mails that were waiting.
+/// Checks the recipients and files with which the provider received two mails that were waiting at the upgrade.
 pub fn faults_at_provider(at_provider: &[Mail], record: &Json) -> Vec<String> {
     let mail = |stage: &str| {
         let id = text(&record["mails"][stage]["id"]);
@@ -82,7 +85,8 @@ pub fn faults_at_provider(at_provider: &[Mail], record: &Json) -> Vec<String> {
     faults
 }
 
-/// Each app corrects two renewal notices: the one that went out lends its link, and the one that waits is canceled.
+/// Submits a new revision of two renewal notices for each app. The revision of the sent notice must reuse its secret
+/// link, and the revision of the waiting notice must cancel it.
 async fn correct_renewals(program: &Program, record: &Json) -> Vec<String> {
     let mut faults = Vec::new();
     for app in ["bare", "shop", "blog"] {
@@ -156,8 +160,9 @@ async fn every_event_that_no_endpoint_has_accepted_is_posted() {
     }
 }
 
-/// Opens a record after a deployment that names every token, keeps all apps apart, drops the rule about senders and changes
-/// the provider. The app `producer` stays as it is, since an app with `mails=own` cannot decide applications.
+/// Opens a record after a deployment that names every token, isolates the apps, drops the rule about senders and
+/// changes the provider. The app `producer` is unchanged, because an app with `mails=own` cannot use the flow that
+/// decides applications.
 async fn open_with_other_settings(record: &Json) -> Program {
     let apps = ["bare", "shop", "blog", "club", "store", "capped"];
     let tokens = apps.map(|app| format!("{app}:{}", sha256(app))).join(",");

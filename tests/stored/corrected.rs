@@ -1,8 +1,11 @@
-//! The releases told a wrong state for an id whose mail was sent again. This puts the right one into their records.
+//! Corrects a known bug in the recorded responses of earlier releases, before the upgrade tests compare against them.
+//!
+//! When an operator sends a mail again, the original id should report the state of the replacement. Earlier releases
+//! reported a wrong state. Mails are identified by *stage*, their name in the recording.
 
 use serde_json::Value as Json;
 
-/// The stages whose id has the state of a mail that was sent in its place, each with the stage of that mail.
+/// Pairs of stages: an original mail, and the replacement whose state its id reports.
 pub const IN_ITS_PLACE: [(&str, &str); 8] = [
     ("unknown_then_sent_again", "sent_again"),
     ("dead_recipient_copied", "copy_of_dead"),
@@ -13,9 +16,11 @@ pub const IN_ITS_PLACE: [(&str, &str); 8] = [
     ("chain", "resend_of_resend"),
     ("dead_recipient_to_waiting", "copy_waiting"),
 ];
+/// The response fields that are taken from the replacement.
 const STATE: &str = "status cause deadLetterClass delivery deliveryAt deliveryDetail nextAttemptAt provider \
     providerMessageId lastError updatedAt settledAt";
 
+/// Corrects each original's status response (`answer`), its entries in lists, and the ids in the event feed.
 pub fn correct(record: &mut Json) {
     for (first, later) in IN_ITS_PLACE {
         let (id, told) = (
@@ -48,7 +53,7 @@ pub fn correct(record: &mut Json) {
             event["data"]["email_id"] = id.clone();
         }
     }
-    // The ends of these resends left their ids unknown.
+    // These two resends left the original id `unknown`, so the current version has no events for them in the feed.
     for stage in ["resend_unknown", "resend_failed"] {
         if let Json::String(id) = record["mails"][stage]["id"].clone() {
             let feed = record["feeds"]["producer"].as_object_mut().expect("a feed");

@@ -1,4 +1,5 @@
-//! What the releases from f319be2 on have counted for their limits.
+//! Tests that the counters behind `max_per_recipient` and `per_day` survive an upgrade. It opens the recorded database
+//! of each release since 0.5.0, in which both limits were reached, and submits one more mail.
 
 use crate::{HOUR, open_whole, records, text};
 
@@ -7,7 +8,7 @@ async fn a_limit_that_was_reached_still_holds() {
     for record in records().filter(|record| !record["limits"].is_null()) {
         let mut program = open_whole(&record).await;
         program.limit(&record["limits"]);
-        // The pauses of everything are over, and the day is not.
+        // After three hours the recorded pauses of all mail have ended, but the daily counters still apply.
         program.run_for(3 * HOUR, 3 * HOUR).await;
         for (stage, cause) in [("over_limit", "recipient_limit"), ("capped_intent", "app_limit")] {
             let mail = &record["mails"][stage];

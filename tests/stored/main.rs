@@ -1,5 +1,11 @@
-//! What a released version stored opens whole in this one; README.md says how it was recorded. Every fault is told by the
-//! name of the mail, the list or the table.
+//! Upgrade tests: the current version must migrate and use the database of every earlier release without losing
+//! anything.
+//!
+//! Each release has an SQL dump and a *record*: a JSON file with its settings, the requests that it received, and its
+//! responses (`answer`). A record lists its mails by *stage*, a name for the mail's situation, such as
+//! `waiting_for_later`. README.md explains how they were recorded.
+//!
+//! The checks return *faults*: messages that name the mail, list or table that differs.
 #![allow(
     unreachable_pub,
     clippy::unwrap_used,
@@ -21,7 +27,7 @@ use std::time::Duration;
 use program::{Mail, Program, unix_ms};
 use serde_json::{Map, Value as Json, json};
 
-/// Each release's tables, and its record.
+/// The SQL dump and the record of each release.
 const RELEASES: [(&str, &str); 5] = [
     (include_str!("schema-5.sql"), include_str!("schema-5.json")),
     (include_str!("schema-7.sql"), include_str!("schema-7.json")),
@@ -31,8 +37,8 @@ const RELEASES: [(&str, &str); 5] = [
 ];
 const HOUR: Duration = Duration::from_secs(3_600);
 
-/// What each mail is two days later, by the name of its stage. Whoever is `sent` one has it once, and so has whoever got the
-/// mails that are unknown because their responses were lost; nobody has any other.
+/// The expected state two days after the upgrade, with the stages that must reach it. The provider must have accepted
+/// each `sent` or `unknown` mail exactly once, and no other mail.
 const ENDS: &[(&str, &str)] = &[
     (
         "sent",
@@ -75,7 +81,7 @@ const ENDS: &[(&str, &str)] = &[
     ("external", "external"),
 ];
 
-/// What a careless migration could do to one column, and the fault that must be told then.
+/// Data losses that a careless migration could cause, each with the start of the fault that must be reported.
 const LOSSES: &[(&str, &str)] = &[
     ("UPDATE outbox SET last_error = NULL", "dead_recipient/lastError"),
     ("UPDATE outbox SET not_before = NULL", "waiting_for_later/notBefore"),
@@ -118,15 +124,15 @@ fn text(of: &Json) -> &str {
     of.as_str().unwrap_or_else(|| panic!("no text: {of}"))
 }
 
-/// The members of a part that older records lack.
+/// Like `members`, but empty for a section that older records lack.
 fn members_if_any(of: &Json) -> impl Iterator<Item = (&String, &Json)> {
     of.as_object().into_iter().flatten()
 }
 
-/// Opens the stored tables and files, after `change` was done to the tables, with these settings over the recorded ones.
+/// Loads a release's database and files, runs the SQL in `change`, and migrates. `settings` override the recorded ones.
 async fn open(record: &Json, change: &str, settings: &[(&str, &str)]) -> Program {
     let mut settings = settings.to_vec();
-    // The first one of a name counts.
+    // The first entry with a name wins, so the overrides come first.
     settings.extend(
         members(&record["settings"])
             .iter()
@@ -144,13 +150,13 @@ async fn open_whole(record: &Json) -> Program {
     open(record, "", &[]).await
 }
 
-/// A sentence of the alarm `app_limit_near` in 0.5.0, and now that `per_day` keeps room for urgent mail.
+/// A sentence of the alarm `app_limit_near` in 0.5.0, and its current wording.
 const NEAR_LIMIT: [&str; 2] = [
     "At the limit its mails wait, urgent ones too.",
     "Its bulk mails wait from now on, and at the limit urgent ones do too.",
 ];
 
-/// Tells what was there and is gone or changed. What is new passes, in lists too.
+/// Adds a fault for each value of `was` that is missing or different in `is`. New members and list entries are allowed.
 fn compare(path: &str, was: &Json, is: &Json, faults: &mut Vec<String>) {
     match (was, is) {
         (Json::Object(was), Json::Object(is)) => {
@@ -183,7 +189,7 @@ fn compare(path: &str, was: &Json, is: &Json, faults: &mut Vec<String>) {
                 ));
             }
         }
-        // 0.3.0 gave these mails a `Message-ID`, and did not tell it.
+        // 0.3.0 gave these mails a `Message-ID`, but returned null for it.
         (Json::Null, Json::String(is)) if path.ends_with("/message_id") && is.ends_with(".stored@example.org>") => {}
         (Json::String(was), Json::String(is)) if was.replace(NEAR_LIMIT[0], NEAR_LIMIT[1]) == *is => {}
         // The record has `0` where the Worker wrote `0.0`.
@@ -193,7 +199,7 @@ fn compare(path: &str, was: &Json, is: &Json, faults: &mut Vec<String>) {
     }
 }
 
-/// Makes the request of each mail once more: it must find the same mail, and record no other.
+/// Repeats each mail's original request, which must return the same mail and record no new one.
 async fn repeat_all(program: &Program, record: &Json) -> Vec<String> {
     let count = async || program.app("SELECT count(*) || '' FROM outbox".to_owned()).await;
     let mut faults = Vec::new();
@@ -214,12 +220,12 @@ async fn repeat_all(program: &Program, record: &Json) -> Vec<String> {
     faults
 }
 
-/// Whatever this version answers otherwise than the released one did.
+/// Returns every difference between this version's responses and the recorded ones.
 async fn faults(program: &Program, record: &Json) -> Vec<String> {
     let mut faults = Vec::new();
     for (path, was) in members(&record["lists"]) {
         let mut is = program.get(path).await;
-        // Releases up to 0.5.0 listed them by hash.
+        // Releases up to 0.5.0 ordered suppressions by hash, so sort both lists before comparing.
         let mut was = was.clone();
         for page in [&mut was, &mut is]
             .into_iter()
@@ -285,7 +291,7 @@ async fn a_migration_that_loses_a_column_is_told_by_name() {
     for record in records() {
         let losses = [LOSSES, if apps::has_apps(&record) { apps::LOSSES } else { &[] }].concat();
         let mut changes: Vec<&str> = losses.iter().map(|(change, _)| *change).collect();
-        // From schema 16 on, a mail's own row tells of its publication.
+        // From schema 16 on, the time of queueing is stored in the mail's row rather than in `events`.
         if text(&record["tables"]).contains("outbox_first_events") {
             changes.push("UPDATE outbox SET published_at = 0 WHERE published_at > 0");
         }
@@ -304,6 +310,7 @@ async fn the_later_key_secret_alone_finds_all_that_was_recorded_since_it_came() 
             .split_once(',')
             .expect("two secrets");
         let faults = repeat_all(&open(&record, "", &[("KEY_SECRETS", later)]).await, &record).await;
+        // Only the mail `past_retention` was recorded before the newer secret was added.
         assert!(
             faults.len() == 1 && faults[0].starts_with("past_retention:"),
             "{faults:#?}"
@@ -311,10 +318,11 @@ async fn the_later_key_secret_alone_finds_all_that_was_recorded_since_it_came() 
     }
 }
 
-/// What became of one mail, beside what should have.
+/// Checks that a mail reached the state `end`, and that the provider accepted it as often as that state implies.
 async fn end_of(program: &Program, at_provider: &[Mail], stage: &str, end: &str, mail: &Json) -> Vec<String> {
     let id = text(&mail["id"]);
     let mut now = program.get(&format!("/v1/intents/{id}")).await;
+    // For a mail that was sent again, the API reports its replacement's state. Read its own from the database.
     if stage == "chain_to_waiting" || corrected::IN_ITS_PLACE.iter().any(|(first, _)| *first == stage) {
         assert_eq!(now["status"], "sent", "the id of {stage}");
         let own = format!("SELECT json_object('status', status, 'cause', cause) FROM outbox WHERE id = '{id}'");
@@ -339,11 +347,12 @@ async fn end_of(program: &Program, at_provider: &[Mail], stage: &str, end: &str,
             now["providerMessageId"]
         ));
     }
+    // If the release had frozen (stored) the provider request, exactly that request must have been sent.
     let frozen = &mail["frozen"];
     let same = |sent: &&&Mail| {
         frozen["idempotencyKey"] == sent.key.as_str() && frozen["bodySha256"] == sent.body_sha256.as_str()
     };
-    // Cloudflare's binding takes no key and no bytes.
+    // `bound_` stages use Cloudflare's binding, which has no idempotency key or raw body to compare.
     if !frozen.is_null() && !stage.starts_with("bound_") && !of_it.iter().all(|sent| same(&sent)) {
         faults.push(format!("{stage}: its request was frozen, and another one went out"));
     }
@@ -360,7 +369,8 @@ async fn every_mail_comes_to_its_end() {
                 .iter()
                 .for_each(|taken| program.provider_took(&mail["frozen"], taken));
         }
-        // The name of a send that waits: another fact under the same name records nothing.
+        // This intent has an `id` of its own. While its mail waits, an intent with that `id` and another key is a
+        // duplicate.
         let mut named = mails["waiting_for_later"]["request"].clone();
         named["body"]["intents"][0]["idempotencyKey"] = "another fact".into();
         let (_, response) = program.request(&named).await;
@@ -383,6 +393,7 @@ async fn every_mail_comes_to_its_end() {
         let recorded_at = unix_ms(&record["recordedAt"]);
         for pause in list(&record["lists"]["/v1/pauses"]["items"]) {
             let time = recorded_at..unix_ms(&pause["until"]);
+            // The mails in a pause's scope are recognised by the prefix of their id header.
             let prefix = match text(&pause["scope"]) {
                 "*" => "",
                 "invitation" => "<inv_",
@@ -417,7 +428,8 @@ async fn every_mail_comes_to_its_end() {
         if apps::has_apps(&record) {
             faults.extend(apps::faults_at_provider(&at_provider, &record));
         }
-        // The event that nobody could tell whose it was, and the letter that nobody had read.
+        // The release left an unread letterbox row, and a provider event without a matching mail. Both must be
+        // processed.
         let path = format!("/v1/intents?ids=letter-waiting,{}", text(&mails["answer_lost"]["id"]));
         let responses = program.get(&path).await;
         let expected =
@@ -439,7 +451,8 @@ async fn what_waits_for_a_person_can_still_be_decided() {
         program.run_for(12 * HOUR, 4 * HOUR).await;
         let fix = "UPDATE letterbox SET intent = json_set(intent, '$.to', 'mended@example.com') WHERE id = 'letter-refused' RETURNING '0'";
         program.app(fix.to_owned()).await;
-        // The letter was mended, and the event's time has come; the other input is as strange as it was.
+        // Replay the quarantine. Only two entries can succeed: the letterbox row that was just fixed, and an event
+        // whose time lay in the future.
         let mut replayed = Vec::new();
         for entry in list(&record["lists"]["/v1/parking"]["items"])
             .iter()
@@ -490,7 +503,7 @@ async fn what_is_only_counted_or_remembered_stays() {
             .map(|change| text(&change["change"]))
             .collect();
         assert_eq!(history, ["suppressed", "lifted"]);
-        // One in a replay, and one of the app `club`.
+        // One duplicate was submitted in a replay, and one by the app `club`.
         let duplicates = if apps::has_apps(&record) { 2.0 } else { 1.0 };
         for (figure, count) in [
             (r#"sealpost_expired_total{family="notice"}"#, 1.0),

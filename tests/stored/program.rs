@@ -1,5 +1,6 @@
-//! The program as these tests see it: a stored database opened, requests answered, time that passes, and the mails that
-//! the provider has. No other file of this folder names a part of the program.
+//! Runs the current Sealpost on the recorded database of an earlier release, for the upgrade tests.
+//!
+//! No other file of this folder uses Sealpost's internals, so a refactoring has to change only this one.
 
 use std::time::Duration;
 
@@ -14,7 +15,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{OPERATOR, PRODUCER, TestWorld, config_with, look, policy_with};
 
-/// A mail that the provider took.
+/// A mail that the provider accepted.
 #[derive(Debug)]
 pub struct Mail {
     pub id: String,
@@ -24,7 +25,7 @@ pub struct Mail {
     /// The header that has our id: `Message-ID` with Resend, `X-Sealpost-Id` with Cloudflare.
     pub message_id: String,
     pub to: String,
-    /// Those in `cc` and `bcc`.
+    /// The addresses in `cc` and `bcc`.
     pub copies: Vec<String>,
     pub text: String,
     pub files: Vec<String>,
@@ -45,7 +46,7 @@ pub fn sha256(text: &str) -> String {
 }
 
 impl Program {
-    /// Opens the stored tables as a new release does: at this moment, with the settings of then, after its own migrations.
+    /// Loads the SQL dump `tables`, sets the clock to the recording's time `at`, and applies the current migrations.
     pub async fn open(tables: &str, at: &Json, settings: &[(&str, &str)]) -> Self {
         let world = TestWorld::with(config_with(settings)).await.with_file_store();
         world.transport.start_anew(tables);
@@ -59,14 +60,14 @@ impl Program {
         Self { world }
     }
 
-    /// Gives the families the `max_per_recipient` that a record has under their names.
+    /// Sets each family's `max_per_recipient` from `limits`, an object keyed by family name.
     pub fn limit(&mut self, limits: &Json) {
         self.world.config.policy = policy_with(|family| {
             family.max_per_recipient = serde_json::from_value(limits[family.name].clone()).expect("a limit or none");
         });
     }
 
-    /// The response to a GET, with the token that the path wants.
+    /// Returns the body of a GET, with an app's or an operator's token as the path requires.
     pub async fn get(&self, path: &str) -> Json {
         let of_apps = path.starts_with("/v1/intents") || path.starts_with("/v1/flows");
         let token = if of_apps { PRODUCER } else { OPERATOR };
@@ -78,7 +79,7 @@ impl Program {
         self.world.get(path, format!("Bearer {token}").as_str()).await.body
     }
 
-    /// What an app is answered to a request as the record has it: status and body.
+    /// Sends a recorded request of an app, and returns the status and body.
     pub async fn request(&self, request: &Json) -> (u16, Json) {
         let token = format!("Bearer {}", request["token"].as_str().unwrap_or("producer"));
         let headers = request["headers"].as_object().into_iter().flatten();
@@ -99,7 +100,7 @@ impl Program {
         );
     }
 
-    /// The events that the webhook posts until it has none that is due.
+    /// Runs the webhook until no event is due, and returns the posted events.
     pub async fn post_events(&self) -> Vec<Json> {
         let mut events = Vec::new();
         loop {
@@ -111,13 +112,13 @@ impl Program {
         }
     }
 
-    /// What an operator is answered to an order.
+    /// Sends a POST as an operator, and returns the status and body.
     pub async fn order(&self, path: &str, body: &Json) -> (u16, Json) {
         let response = self.world.post(path, OPERATOR, body).await;
         (response.status, response.body)
     }
 
-    /// One figure of the metrics.
+    /// The value of one sample in `/metrics`.
     pub async fn figure(&self, name: &str) -> Option<f64> {
         let metrics = String::from_utf8(look(&self.world, "/metrics").await.bytes()).expect("text");
         let samples = metrics.lines().filter_map(|line| line.rsplit_once(' '));
@@ -125,14 +126,15 @@ impl Program {
         found.next().and_then(|(_, value)| value.parse().ok())
     }
 
-    /// Runs a statement of an app that shares the database; each row comes as the JSON text of its first column.
+    /// Runs SQL directly on the database, and parses the first column of each row as JSON.
     pub async fn app(&self, sql: String) -> Vec<Json> {
         let rows = self.world.sql(sql.leak(), Vec::new()).await;
         let texts = rows.iter().map(|row| sealpost_testkit::text(&row[0]));
         texts.map(|text| serde_json::from_str(&text).expect("JSON")).collect()
     }
 
-    /// The provider remembers a request that it took before the database was stored.
+    /// Gives the fake provider a request that was accepted before the recording, so that it recognises the idempotency
+    /// key.
     pub fn provider_took(&self, request: &Json, mail: &Json) {
         let text = |of: &Json, name: &str| of[name].as_str().unwrap_or_else(|| panic!("{name}: {of}")).to_owned();
         let (key, body) = (text(request, "idempotencyKey"), text(request, "body"));
@@ -152,12 +154,12 @@ impl Program {
         model.finish(at, ticket, &text(mail, "id"));
     }
 
-    /// Time passes: after each step a tick of the schedule, and every message of the queue that is due.
+    /// Advances the clock by `time`. After each `step`, runs the relay and delivers the due queue messages.
     pub async fn run_for(&self, time: Duration, step: Duration) {
         self.world.run_queue_for(time, step).await;
     }
 
-    /// Every mail that the provider has.
+    /// Every mail that the provider has accepted.
     pub fn mails(&self) -> Vec<Mail> {
         let model = self.world.mailer.model.borrow();
         let sent = model.ledger().sent().iter();
@@ -184,7 +186,7 @@ impl Program {
         .collect()
     }
 
-    /// Follows the chain of the operators' log; returns how many lines hold, or the number of the first that does not.
+    /// Verifies the audit log's hash chain. Returns the number of entries, or the `seq` of the first invalid one.
     pub async fn verify_log(&self) -> Result<usize, i64> {
         let page = self.get("/v1/audit?first=oldest&limit=100").await;
         let lines = page["items"].as_array().expect("a list");

@@ -1,11 +1,11 @@
-//! Who may ask, and how often: the checks in front of every endpoint.
+//! The checks that the fake Resend API runs before every endpoint: `User-Agent`, API key and rate limit.
 
 use super::model::Call;
 use super::rate::{Pass, Rate};
 use super::response::{ErrorName, Refusal, Reply};
 use sealpost::mail::time::Millis;
 
-/// What a request wants; keys that may only send open one of the two.
+/// The permission that a request needs. A send-only API key grants only `Send`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     /// `POST /emails`.
@@ -14,20 +14,20 @@ pub enum Purpose {
     Read,
 }
 
-/// The beginning of every key.
+/// The prefix of every API key.
 const KEY_PREFIX: &str = "re_";
-/// Keys with this beginning may only send.
+/// API keys with this prefix may only send.
 const SENDING_PREFIX: &str = "re_sending_";
-/// Keys with this beginning are wrong: a test takes one to see how a wrong key is answered.
+/// API keys with this prefix are always refused, so that tests can provoke an authentication error.
 const INVALID_PREFIX: &str = "re_invalid";
 
-/// Lets a request in, and counts it where it got as far as the pace.
+/// Authenticates a request, and then counts it against the rate limit.
 ///
 /// # Errors
-/// The response, with the pace headers where the pace was asked.
+/// The rate limit's result and the error response. Only a 429 has the `ratelimit-*` headers.
 pub fn admit(rate: &mut Rate, now: Millis, call: &Call<'_>, purpose: Purpose) -> Result<Pass, (Pass, Reply)> {
     if call.user_agent.is_none_or(|agent| agent.trim().is_empty()) {
-        // Given by the network in front of the provider, which knows neither its JSON nor its error names.
+        // This error comes from the proxy in front of Resend, so it is plain text instead of Resend's JSON.
         return Err((Pass::none(), Reply::text(403, "error code: 1010")));
     }
     if let Err(refusal) = key_opens(call.authorization, purpose) {
@@ -52,7 +52,7 @@ fn key_opens(authorization: Option<&str>, purpose: Purpose) -> Result<(), Refusa
         .filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer"))
         .map_or("", |(_, key)| key.trim());
     if !key.starts_with(KEY_PREFIX) || key.len() == KEY_PREFIX.len() || key.starts_with(INVALID_PREFIX) {
-        // Resend's newest page: 401 where mail is sent, 400 elsewhere, the same name for both.
+        // Resend documents 401 for sending and 400 for other endpoints, with the same error name.
         let status = match purpose {
             Purpose::Send => 401,
             Purpose::Read => 400,
@@ -70,6 +70,7 @@ fn key_opens(authorization: Option<&str>, purpose: Purpose) -> Result<(), Refusa
 mod tests {
     use super::*;
 
+    /// Returns the status and body with which these headers are refused, or 200 if they are accepted.
     fn refusal(authorization: Option<&str>, user_agent: Option<&str>, purpose: Purpose) -> (u16, String) {
         let call = Call {
             authorization,

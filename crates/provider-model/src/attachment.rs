@@ -1,4 +1,4 @@
-//! The files of a mail: the forms in which Resend's SDKs send them, and what is kept.
+//! Validates and decodes the attachments of a send request, in every encoding that Resend's SDKs use.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -8,28 +8,28 @@ use serde_json::Value;
 use super::model::hash;
 use super::response::{ErrorName, Refusal};
 
-/// Some endings of file names of the many that Resend refuses.
+/// A sample of the many file extensions that Resend refuses.
 const FILE_TYPES_REFUSED: [&str; 8] = ["bat", "cmd", "com", "exe", "js", "msi", "scr", "vbs"];
 
-/// What is kept of an attachment: the same in whichever form its bytes came.
+/// A decoded attachment of an accepted mail.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Attached {
     /// The file's name.
     pub filename: String,
-    /// As the request has it.
+    /// The media type that the request gave.
     pub content_type: Option<String>,
-    /// Of an inline file: what follows `cid:` in the HTML.
+    /// For an inline file, the id that follows `cid:` in the HTML.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub content_id: Option<String>,
-    /// Where the real provider would fetch it. The model never does.
+    /// The URL from which the real provider would fetch the file. The model never fetches it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub path: Option<String>,
-    /// How many bytes it has; unknown where the request only says where it is.
+    /// The file's size, or `None` if the request gave only a `path`.
     pub bytes: Option<usize>,
-    /// SHA-256 of these bytes in hexadecimal digits.
+    /// The SHA-256 of the content, in hexadecimal.
     pub sha256: Option<String>,
-    /// These bytes.
+    /// The decoded content.
     #[serde(skip)]
     pub content: Option<Vec<u8>>,
 }
@@ -74,7 +74,7 @@ fn one(item: &Value) -> Result<Attached, Refusal> {
     })
 }
 
-/// Base64, a list of bytes (Python's SDK), or Node's `Buffer` as JSON (older versions of Node's SDK).
+/// Decodes base64, a list of bytes (Python's SDK), or Node's `Buffer` as JSON (older versions of Node's SDK).
 fn bytes_of(content: &Value) -> Option<Vec<u8>> {
     if let Some(text) = content.as_str() {
         return STANDARD.decode(text).ok();

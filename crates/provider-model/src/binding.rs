@@ -1,30 +1,31 @@
-//! Cloudflare Email Service in front of the same model: a binding instead of endpoints, no keys, and other words.
+//! Imitates the Worker binding of Cloudflare Email Service by translating to and from Resend's formats.
 //!
-//! What it is given becomes the body of `POST /emails`, and the response to that becomes what the binding gives or throws. So its
-//! mails are in the same inbox, and the same faults hit them.
+//! A message for the binding becomes the body of `POST /emails`, and the response becomes the binding's return value or
+//! error. So both providers share one inbox and one set of injected faults. The binding has no API key and no
+//! idempotency key.
 
 use serde_json::{Map, Value, json};
 
 use super::mail::RECIPIENTS_MAX;
 use super::response::Reply;
 
-/// Headers that it takes beside those that begin with `X-`.
+/// The headers that Cloudflare allows in addition to those that begin with `X-`.
 const HEADERS_ALLOWED: &str = "archived-at auto-submitted comments content-language expires importance in-reply-to keywords \
     list-archive list-help list-id list-owner list-post list-subscribe list-unsubscribe list-unsubscribe-post organization \
     precedence priority references reply-by require-recipient-valid-since sensitivity";
-/// Bytes of one header's value.
+/// The size limit of one header's value.
 const HEADER_VALUE_BYTES_MAX: usize = 2_048;
-/// Bytes of all headers as lines.
+/// The size limit of all header lines together.
 const HEADERS_BYTES_MAX: usize = 16_384;
-/// Headers that do not begin with `X-`.
+/// The maximum number of headers that do not begin with `X-`.
 const HEADERS_ALLOWED_MAX: usize = 20;
-/// Bytes of a message: its subject, its bodies, and its files in base64, as they travel.
+/// The size limit of a message: its subject, its bodies, and its files in base64.
 const MESSAGE_BYTES_MAX: usize = 5 * 1024 * 1024;
 
-/// The body of `POST /emails` for what the binding is given, with its files in base64.
+/// Converts a message for the binding, given as JSON with its files in base64, to the body of `POST /emails`.
 ///
 /// # Errors
-/// The code that it throws.
+/// The error code that the binding would throw.
 pub fn request_of(message: &[u8]) -> Result<Vec<u8>, &'static str> {
     let Ok(Value::Object(mut message)) = serde_json::from_slice(message) else {
         return Err("E_VALIDATION_ERROR");
@@ -74,7 +75,8 @@ fn check_limits(message: &Map<String, Value>) -> Result<(), &'static str> {
     Ok(())
 }
 
-/// A file as Resend takes it. As the binding's types say, an inline one has a `contentId` and no other has.
+/// Converts an attachment to Resend's format. The binding requires a `contentId` on inline files, and forbids it on
+/// others.
 fn file(one: &Value) -> Result<Value, &'static str> {
     let id = at(one, "/contentId");
     match (at(one, "/disposition").as_str(), id) {
@@ -109,7 +111,7 @@ fn check_headers(headers: &Map<String, Value>) -> Result<(), &'static str> {
     Ok(())
 }
 
-/// What stands at this JSON pointer; null where there is nothing.
+/// Returns the value at this JSON pointer, or null if it is missing.
 fn at<'a>(value: &'a Value, pointer: &str) -> &'a Value {
     value.pointer(pointer).unwrap_or(&Value::Null)
 }
@@ -122,7 +124,10 @@ fn mailbox(value: Value) -> Value {
     }
 }
 
-/// What the binding gives, `{messageId}` with 200, or throws, `{code}` with 400, or with 500 where it may have taken the mail.
+/// Converts Resend's response to the binding's result.
+///
+/// A return value is `{messageId}` with status 200. A thrown error is `{code}` with status 400, or with 500 if the mail
+/// may have been accepted.
 pub fn result_of(reply: &Reply) -> Reply {
     let body: Value = serde_json::from_str(&reply.body).unwrap_or_default();
     if reply.status < 300 {
@@ -147,8 +152,10 @@ pub fn result_of(reply: &Reply) -> Reply {
     Reply::json(status, json!({ "code": code }).to_string())
 }
 
-/// One of Resend's events about such a mail, as Cloudflare puts it into a queue; `None` for what it does not tell. It names
-/// the first recipient, or the one that [`super::model::Model::event_about`] was given.
+/// Converts a Resend event to the message that Cloudflare puts into its event queue.
+///
+/// Returns `None` for event types that Cloudflare does not report. The result names the first recipient, or the one
+/// that was passed to [`super::model::Model::event_about`].
 pub fn event_of(event: &str, id: &str) -> Option<String> {
     let event: Value = serde_json::from_str(event).ok()?;
     let data = at(&event, "/data");

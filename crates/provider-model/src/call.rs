@@ -1,10 +1,13 @@
-//! What goes into the model and what comes out of it.
+//! The input and output types of the provider model, the fake Resend API.
+//!
+//! A send has two steps. `Model::arrive` validates a `Call` and returns an `Arrival`. If that holds a `Ticket`,
+//! `Model::finish` accepts the mail and returns the `Outcome`.
 
 use super::effect::Wire;
 use super::list::Validation;
 use super::response::Reply;
 
-/// What can be set.
+/// The settings of the model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// Requests a second; 0 for no limit. Resend's default is 5.
@@ -22,7 +25,7 @@ impl Default for Settings {
     }
 }
 
-/// The parts of a request that the rules look at.
+/// The parts of an HTTP request that the model reads.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Call<'a> {
     /// The `Authorization` header.
@@ -33,44 +36,44 @@ pub struct Call<'a> {
     pub idempotency_key: Option<&'a str>,
     /// The body, byte for byte.
     pub body: &'a [u8],
-    /// Of a list of mails: what becomes of it where one is wrong. `None` for a single mail.
+    /// For a batch, how invalid mails are handled. `None` for a single mail.
     pub list: Option<Validation>,
-    /// Whether it came through [`super::binding`].
+    /// Whether the request came through Cloudflare's binding: see [`super::binding`].
     pub is_binding: bool,
 }
 
-/// A send that runs. Numbers are never used twice, so one from before a reset finds nothing.
+/// Identifies a send in progress. Numbers are never reused, so a ticket from before a reset matches no send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Ticket(pub(super) u64);
 
-/// A response and what the wire does with it.
+/// A response, and how the network delivers it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
     /// The response.
     pub reply: Reply,
-    /// Whether and how it arrives.
+    /// Whether the response arrives, stalls or is lost.
     pub wire: Wire,
 }
 
-/// What a request that came in leads to.
+/// The result of the first step of a send.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arrival {
-    /// How long a rule makes it wait first, in milliseconds.
+    /// The delay that an injected fault adds, in milliseconds.
     pub wait_ms: u64,
-    /// What comes then.
+    /// The step that follows the delay.
     pub next: Next,
 }
 
-/// What comes after the wait.
+/// How a send continues after its arrival.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Next {
-    /// The response stands; nothing goes out.
+    /// The request was refused or hit by a fault. No mail is accepted.
     Responded(Outcome),
-    /// The send runs and its key is locked: call [`super::model::Model::finish`], after a release where it is held.
+    /// The send is in progress, and a new idempotency key is locked. Complete it with [`super::model::Model::finish`].
     Running {
         /// For [`super::model::Model::finish`].
         ticket: Ticket,
-        /// Whether it waits for a release first.
+        /// Whether the fault `hold` applies: the send must not finish before the test releases it (`POST /_/release`).
         held: bool,
     },
 }

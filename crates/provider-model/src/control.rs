@@ -1,4 +1,5 @@
-//! The endpoints under `/_/`, which the real provider does not have: faults, clock and memory.
+//! The control endpoints under `/_/`, which the real provider does not have. Tests use them to inject faults, move the
+//! clock, and inspect the requests and mails that the fake provider received.
 
 use std::sync::Arc;
 
@@ -35,7 +36,7 @@ pub(super) fn routes() -> Router<Arc<Shared>> {
         .layer(middleware::from_fn(own_pages_only))
 }
 
-/// Refuses what a page of another origin sends: any site in the same browser could otherwise drive this server.
+/// Refuses cross-origin requests. Otherwise any site open in the developer's browser could control this server.
 async fn own_pages_only(request: Request, next: Next) -> Response {
     if is_foreign(request.headers()) {
         return wrong(
@@ -48,7 +49,7 @@ async fn own_pages_only(request: Request, next: Next) -> Response {
 
 fn is_foreign(headers: &HeaderMap) -> bool {
     let text = |name| headers.get(name).map(|value| String::from_utf8_lossy(value.as_bytes()));
-    // A name of somebody else's may lead here, too.
+    // `Host` must be a loopback name, because a foreign domain can also resolve to this machine (DNS rebinding).
     let is_ours = text(header::HOST).is_none_or(|host| {
         ["127.0.0.1", "localhost", "[::1]"].iter().any(|name| {
             host.strip_prefix(name)
@@ -74,12 +75,12 @@ pub(super) fn done(value: &impl Serialize) -> Response {
     }
 }
 
-/// Reads an order whatever its content type says, so that a bare `curl -d` works.
+/// Parses a JSON body regardless of its content type, so that a plain `curl -d` works.
 pub(super) fn order<T: DeserializeOwned>(body: &[u8]) -> Result<T, String> {
     serde_json::from_slice(body).map_err(|error| error.to_string())
 }
 
-/// 400 with the reason.
+/// Responds with 400 and the reason.
 pub(super) fn senseless(reason: &str) -> Response {
     wrong(StatusCode::BAD_REQUEST, reason)
 }
@@ -122,6 +123,7 @@ async fn clear_faults(State(shared): State<Arc<Shared>>) -> Response {
     done(&json!({ "rules": 0 }))
 }
 
+/// Resumes the requests that the faults `hold` and `hold_accepted` have suspended.
 async fn release(State(shared): State<Arc<Shared>>) -> Response {
     done(&json!({ "released": shared.release() }))
 }

@@ -1,19 +1,19 @@
-//! The switch of a connection that can be closed without a response.
+//! A flag with which a request handler closes its connection without responding, to simulate a lost response.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Stands in the extensions of each request.
+/// The flag of one connection. The server puts a clone into the extensions of each request.
 #[derive(Clone, Debug, Default)]
 pub struct Cut(Arc<AtomicBool>);
 
 impl Cut {
-    /// From now on nothing is read from this connection and nothing is written to it.
+    /// Cuts the connection: every later read or write fails.
     pub(super) fn throw(&self) {
         self.0.store(true, Ordering::SeqCst);
     }
 
-    /// Whether it was thrown.
+    /// Whether the connection has been cut.
     pub fn is_thrown(&self) -> bool {
         self.0.load(Ordering::SeqCst)
     }

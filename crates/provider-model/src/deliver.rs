@@ -1,4 +1,6 @@
-//! The endpoints of delivery news: where they go and whether by themselves, and one at a time on order.
+//! The control endpoints for provider events, such as "delivered" or "bounced".
+//!
+//! `POST /_/webhook` sets where the fake provider posts its events. `POST /_/deliver` posts one event immediately.
 
 use std::sync::Arc;
 
@@ -29,7 +31,7 @@ async fn webhook(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
         Ok(webhook) => webhook,
         Err(reason) => return senseless(&reason),
     };
-    // A secret that cannot sign is found now, not with the first news.
+    // Report an invalid secret here, rather than when the first event is signed.
     if let Err(error) = sign(&webhook.secret, "check", 0, "") {
         return senseless(&error.to_string());
     }
@@ -38,25 +40,26 @@ async fn webhook(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
     response
 }
 
-/// Delivery news to send.
+/// The body of `POST /_/deliver`, which describes the event to post.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct DeliverRequest {
     /// The provider's message id.
     id: String,
-    /// `email.delivered` and the like.
+    /// The event type, such as `email.delivered`.
     #[serde(rename = "type")]
     kind: String,
-    /// Whom of the mail's recipients it is about; the first otherwise.
+    /// The recipient that the event is about. The default is the first.
     recipient: Option<String>,
-    /// Laid over the event's data; a null takes a field out.
+    /// Fields that override the event's data. A null removes a field.
     #[serde(default)]
     data: Map<String, Value>,
-    /// The id of an earlier delivery, to send the same one again; a fresh one otherwise.
+    /// The id of an earlier event, to simulate a redelivery. The default is a new id.
     svix_id: Option<String>,
-    /// The signed time in Unix seconds; now on the machine's clock otherwise, because the receiver compares it with its own.
+    /// The signed time in Unix seconds. The default is the real time, because the receiver compares it with its own
+    /// clock.
     timestamp_s: Option<i64>,
-    /// Another secret than the configured one, to send news that must be refused.
+    /// Overrides the configured secret, to test that the receiver refuses a wrong signature.
     secret: Option<String>,
 }
 

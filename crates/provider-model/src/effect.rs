@@ -1,13 +1,13 @@
-//! What a fault makes of a response, and what the wire does with it.
+//! Builds the response for a request that an injected fault hits, and decides whether the client receives it.
 
 use super::fault::{Fault, FaultKind, RetryAfter};
 use super::rate::rate_limit_exceeded;
 use super::response::{ErrorName, Refusal, Reply};
 
-/// What happens to the response on its way.
+/// How the network delivers a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wire {
-    /// It arrives.
+    /// The response arrives completely.
     Whole,
     /// The connection closes and nothing arrives.
     Cut,
@@ -15,22 +15,24 @@ pub enum Wire {
     Stall,
     /// The status and the headers arrive, half of the body at most, and the connection stays open.
     StallBody,
-    /// It arrives after a release.
+    /// The response arrives after the test releases it (`POST /_/release`).
     AfterRelease,
 }
 
-/// The limit that a 429 by fault names when the model itself has none: Resend's default, in requests a second.
+/// The requests per second that an injected 429 names if the model has no rate limit.
 const USUAL_LIMIT: u32 = 10;
-/// The `Retry-After` of a 429 by fault when the rule names none, in seconds: Resend's window.
+/// The default `Retry-After` of an injected 429, in seconds. It is the length of Resend's rate limit window.
 const USUAL_RETRY_AFTER_S: u64 = 1;
 
-/// The response to a request under a fault. `honest` is what the model would answer without it, for the kinds that let
-/// the mail through; `to` is repeated by the kinds that repeat a recipient.
+/// Returns the response to a request that `fault` hits.
+///
+/// `normal` is the response without the fault, which the kinds that accept the mail need. `to` and `per_second` are
+/// quoted in error messages.
 pub fn respond(fault: &Fault, honest: Option<Reply>, to: &[String], per_second: u32) -> (Reply, Wire) {
     let recipient = to.first().map_or("", String::as_str);
     let limit = if per_second == 0 { USUAL_LIMIT } else { per_second };
     let error = |status, name, message: &str| Refusal::new(status, name, message).reply();
-    // A kind that always lets the mail through is never asked without an honest answer.
+    // The fallback is never used: callers pass a normal response for every kind that reads it.
     let honest = || honest.clone().unwrap_or_else(|| Reply::empty(200));
     let (reply, wire) = match fault.kind {
         FaultKind::Slow | FaultKind::Hold => (honest(), Wire::Whole),
@@ -111,7 +113,7 @@ pub fn respond(fault: &Fault, honest: Option<Reply>, to: &[String], per_second: 
     }
 }
 
-/// 409 while the first request under the key runs.
+/// The 409 for an idempotency key whose first request is still in progress.
 pub fn concurrent() -> Refusal {
     Refusal::new(
         409,
@@ -120,7 +122,7 @@ pub fn concurrent() -> Refusal {
     )
 }
 
-/// 409 for other bytes under a used key.
+/// The 409 for an idempotency key that was already used with a different body.
 pub fn other_payload() -> Refusal {
     Refusal::new(
         409,
@@ -139,7 +141,6 @@ pub fn half(text: &str) -> String {
 mod tests {
     use super::*;
 
-    /// Status, error name (empty for none) and wire of each kind that never accepts.
     #[test]
     fn each_refusal_has_the_status_and_name_of_the_real_one() {
         let cases = [

@@ -1,4 +1,4 @@
-//! The accepted mails and their events, for the inbox in `npm/local/inbox/`.
+//! Passes the mails that the fake provider accepted, and their events, to the local inbox in `npm/local/inbox/`.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use serde_json::json;
 use super::ledger::{Change, SentLine};
 use super::shared::Shared;
 
-/// Hands each accepted mail over once, and later its events. It costs nothing while nobody asks.
+/// Returns each accepted mail once, and later its events. It does no work unless it is polled.
 #[derive(Debug)]
 pub struct Feed(pub(super) Arc<Shared>);
 

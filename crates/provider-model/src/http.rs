@@ -1,4 +1,5 @@
-//! The server in front of the model: Resend's endpoints.
+//! The HTTP server of the fake provider. It passes requests for Resend's endpoints and Cloudflare's binding to the
+//! model, and carries out the delays, stalls and closed connections that injected faults require.
 
 use std::convert::Infallible;
 use std::io;
@@ -27,13 +28,13 @@ use super::{control, platform, postman};
 
 /// Resend's limit on a mail with its attachments in base64, in bytes.
 const BODY_BYTES_MAX: usize = 40 * 1024 * 1024;
-/// The length that a response promises which stops after its headers, in bytes.
+/// The `Content-Length` that a response declares if it stalls after its headers.
 const PROMISED_BYTES: usize = 64;
 
 /// Runs the provider model on a listener until the future is dropped.
 ///
 /// # Errors
-/// What the listener reports when it can no longer accept.
+/// The listener's error, if it cannot accept connections.
 #[cfg(not(target_arch = "wasm32"))]
 pub async fn serve(listener: tokio::net::TcpListener, options: Options) -> io::Result<()> {
     use axum::extract::ConnectInfo;
@@ -54,8 +55,9 @@ pub async fn serve(listener: tokio::net::TcpListener, options: Options) -> io::R
     }
 }
 
-/// The provider model as a service, its mails for an inbox, and what brings its news for as long as it is polled. Each request
-/// has a [`Cut`] among its extensions.
+/// Returns the router, the feed of accepted mails, and a future that posts provider events while it is polled.
+///
+/// The caller must put a [`Cut`] into the extensions of each request.
 pub fn server(options: Options) -> (Router, Feed, impl Future<Output = Infallible>) {
     let shared = Shared::new(options);
     let app = Router::new()
@@ -70,7 +72,7 @@ pub fn server(options: Options) -> (Router, Feed, impl Future<Output = Infallibl
     (app, Feed(Arc::clone(&shared)), postman::rounds(shared))
 }
 
-/// The headers that the rules look at, as text; bytes that are none become marks, which no rule takes for a key.
+/// The headers that the model reads, and which endpoint was called. Invalid UTF-8 becomes replacement characters.
 #[derive(Debug)]
 struct Asking {
     authorization: Option<String>,
@@ -123,7 +125,7 @@ async fn send_list(State(shared): State<Arc<Shared>>, Extension(cut): Extension<
     take(shared, cut, asking, request).await
 }
 
-/// What Cloudflare's binding does, for a Worker on this machine.
+/// `POST /binding`: stands in for Cloudflare's email binding when the Worker runs locally.
 async fn send_bound(State(shared): State<Arc<Shared>>, Extension(cut): Extension<Cut>, request: Request) -> Response {
     let asking = Asking {
         authorization: Some("Bearer re_binding".to_owned()),
@@ -161,14 +163,14 @@ async fn take(shared: Arc<Shared>, cut: Cut, asking: Asking, request: Request) -
                 .turn_away(shared.now(), &call, "POST", endpoint, &refusal),
         );
     };
-    // A task of its own: the provider goes on when the client hangs up.
+    // A separate task, because a real provider finishes the send even if the client disconnects.
     match platform::apart(work(Arc::clone(&shared), asking, body)).await {
         Some(outcome) => deliver(&shared, &cut, outcome).await,
         None => closed(&cut),
     }
 }
 
-/// The body, unless it is too large or breaks off. One that says beforehand that it is too large is not read.
+/// Reads the body. Returns `None` if it breaks off or is too large, which `Content-Length` may show without reading.
 async fn whole_body(request: Request) -> Option<Bytes> {
     let declared = request
         .headers()
@@ -183,7 +185,7 @@ async fn whole_body(request: Request) -> Option<Bytes> {
     axum::body::to_bytes(request.into_body(), BODY_BYTES_MAX).await.ok()
 }
 
-/// One send from arrival to respond.
+/// Runs one send through the model, and waits wherever the latency or a fault requires it.
 async fn work(shared: Arc<Shared>, asking: Asking, body: Bytes) -> Outcome {
     let Ok(id) = fresh_id() else {
         let text = "The machine has no randomness to give.";
@@ -203,7 +205,8 @@ async fn work(shared: Arc<Shared>, asking: Asking, body: Bytes) -> Outcome {
         shared.hold().await;
     }
     let outcome = shared.model().finish(shared.now(), ticket, &id);
-    // The id is this send's own: where it went to a mail, the mail is new.
+    // Schedule events for every id that this send may have assigned. Unused ids, as after a repeated request, are
+    // ignored.
     let mails = if asking.is_list { MAILS_MAX } else { 1 };
     for place in 0..mails {
         shared.follow(&id_at(&id, place));
@@ -268,7 +271,7 @@ fn turn_away(shared: &Shared, method: &Method, uri: &Uri, headers: &HeaderMap, r
     whole(reply)
 }
 
-/// Puts an outcome on the wire, or keeps it from it.
+/// Sends the response, or closes or stalls the connection, as `outcome.wire` specifies.
 async fn deliver(shared: &Arc<Shared>, cut: &Cut, outcome: Outcome) -> Response {
     match outcome.wire {
         Wire::Whole | Wire::AfterRelease => whole(outcome.reply),
@@ -281,13 +284,13 @@ async fn deliver(shared: &Arc<Shared>, cut: &Cut, outcome: Outcome) -> Response 
     }
 }
 
-/// Closes the connection: the response that the handler must give never leaves.
+/// Closes the connection. The returned response only satisfies the handler's type, and is never sent.
 fn closed(cut: &Cut) -> Response {
     cut.throw();
     StatusCode::SERVICE_UNAVAILABLE.into_response()
 }
 
-/// A reply as a response. A header that HTTP cannot carry is left out; the fault rules check theirs before.
+/// Converts the model's reply to an HTTP response. Invalid header values are omitted.
 pub(super) fn whole(reply: Reply) -> Response {
     let body = reply.body.clone();
     with_body(&reply, Body::from(body))
@@ -305,7 +308,7 @@ fn with_body(reply: &Reply, body: Body) -> Response {
     response
 }
 
-/// A response that promises its whole body, sends half of it and then waits.
+/// Returns a response that declares its full length, sends half of its body and then stalls.
 fn stalling(shared: &Arc<Shared>, reply: Reply) -> Response {
     let promised = if reply.body.is_empty() {
         PROMISED_BYTES

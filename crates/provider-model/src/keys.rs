@@ -1,9 +1,10 @@
-//! The memory of idempotency keys.
+//! The idempotency keys that the fake provider remembers.
 //!
-//! What Resend documents: a key lives 24 hours; the same key with the same payload gives the same response and sends
-//! nothing; another payload is refused; while the first request runs, a second one is refused for the moment.
-//! What it does not document, this model decides in the way that forgives least: the payload is the same only when it
-//! is byte-identical, and a request that was refused leaves its key free.
+//! Resend documents that a key lasts 24 hours. The same key with the same payload returns the same response and sends
+//! nothing. A different payload is refused, and so is a second request while the first is in progress.
+//!
+//! Where Resend documents nothing, the model is as unforgiving as possible: payloads are equal only if they are
+//! byte-identical, and a refused request leaves its key unused.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -11,7 +12,7 @@ use sealpost::mail::time::Millis;
 
 /// How long Resend keeps a key, in milliseconds, counted from the acceptance.
 pub const KEY_LIFE_MS: i64 = 24 * 60 * 60 * 1_000;
-/// Keys kept at once. Forgetting one would make the model lie, so beyond this it refuses new ones loudly.
+/// The maximum number of stored keys. Beyond it new keys are refused, because evicting one could cause a second mail.
 pub const KEYS_MAX: usize = 1_000_000;
 /// Resend's limit on a key, in characters.
 pub const KEY_CHARS_MAX: usize = 256;
@@ -19,16 +20,16 @@ pub const KEY_CHARS_MAX: usize = 256;
 /// SHA-256 of a request body, in lower-case hexadecimal.
 pub type BodyHash = String;
 
-/// What the provider knows of a key when a request comes in.
+/// The state of an idempotency key when a request arrives.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Known {
-    /// Never seen, or longer ago than a key lives.
+    /// The key is new or has expired.
     Free,
-    /// The first request under it still runs.
+    /// The first request with this key is still in progress.
     Running,
-    /// Used with the same bytes: the id of the mail that went out then.
+    /// The key was used with the same body. Holds that mail's id, or the response body of a batch.
     Same(String),
-    /// Used with other bytes.
+    /// The key was used with a different body.
     Other,
 }
 
@@ -38,7 +39,7 @@ enum Entry {
     Done { body: BodyHash, id: String, at: Millis },
 }
 
-/// All keys that are alive.
+/// The stored idempotency keys.
 #[derive(Debug, Default)]
 pub struct Keys {
     entries: BTreeMap<String, Entry>,
@@ -47,7 +48,7 @@ pub struct Keys {
 }
 
 impl Keys {
-    /// What is known of this key at this time.
+    /// Returns the state of `key` for a request whose body has the hash `body`.
     pub fn look_up(&self, now: Millis, key: &str, body: &str) -> Known {
         match self.entries.get(key) {
             None => Known::Free,
@@ -58,7 +59,7 @@ impl Keys {
         }
     }
 
-    /// Whether there is no room for one more key.
+    /// Whether the maximum number of keys is stored.
     pub fn is_full(&self) -> bool {
         self.entries.len() >= KEYS_MAX
     }
@@ -82,12 +83,12 @@ impl Keys {
         self.by_age.push_back((now, key.to_owned()));
     }
 
-    /// Gives a key back under which nothing went out.
+    /// Unlocks a key whose request sent no mail.
     pub fn free(&mut self, key: &str) {
         self.entries.remove(key);
     }
 
-    /// Drops keys whose life is over. A clock that was moved back only delays this; look-ups judge for themselves.
+    /// Deletes expired keys. Moving the clock back only delays the deletion, and `look_up` checks expiry itself.
     fn forget_old(&mut self, now: Millis) {
         while let Some((at, key)) = self.by_age.front() {
             if !is_over(now, *at) {

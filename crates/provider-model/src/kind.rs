@@ -1,4 +1,4 @@
-//! The kinds of fault, and which of them let the mail through.
+//! The faults that a test can inject into the fake provider, and whether the mail is accepted despite each.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,9 +16,10 @@ pub enum FaultKind {
     StallBodyAccepted,
     /// The mail is accepted, the response is 200 with half of its JSON.
     TruncatedJson,
-    /// Nothing is accepted before a release; then all goes on as if nothing had been.
+    /// The request waits until the test releases it (`POST /_/release`), and is then handled normally.
     Hold,
-    /// The mail is accepted at once, the response waits for a release; until then its key counts as running.
+    /// The mail is accepted at once. The response waits for the release, and the idempotency key stays locked until
+    /// then.
     HoldAccepted,
     /// 200 with `{}`.
     OkWithoutId,
@@ -62,18 +63,19 @@ pub enum FaultKind {
     TestingAddress,
     /// 451 `security_error`: this mail looks wrong.
     SecurityError,
-    /// 422 `validation_error` whose text calls the recipient invalid and repeats it, unless the request was accepted before.
+    /// 422 `validation_error` that quotes the recipient as invalid. A request that was accepted before gets another
+    /// message.
     Refuse,
 }
 
-/// Whether a kind lets the mail through before it spoils the response.
+/// Whether the provider accepts the mail despite a kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Accepts {
-    /// By its meaning.
+    /// The mail is always accepted.
     Always,
-    /// By its meaning not.
+    /// The mail is never accepted.
     Never,
-    /// The rule may say so; this is what holds when it does not.
+    /// The fault rule's `accepts` field decides. The value here is the default.
     Unless(bool),
 }
 
@@ -88,9 +90,9 @@ impl FaultKind {
             | Self::TruncatedJson
             | Self::Hold
             | Self::HoldAccepted => Accepts::Always,
-            // JSON of the provider's own: it did its work and forgot to say under which id.
+            // A 200 with JSON comes from the provider itself, which accepted the mail but omitted its id.
             Self::OkWithoutId | Self::OkNullId => Accepts::Unless(true),
-            // Something in front of the provider, or the provider before it did its work.
+            // These responses usually come from a proxy, or from the provider before it accepted the mail.
             Self::OkHtml
             | Self::NoContent
             | Self::InternalError

@@ -1,17 +1,20 @@
-//! The provider model: answers like Resend, keeps its key rule, and can be told to fail.
+//! The provider model: a fake mail provider for tests and local development. It imitates Resend's API and Cloudflare's
+//! email binding, and fails on request.
 //!
-//! Two halves. The rules are pure: no IO, no clock, no randomness of their own, so a simulation runs the very code
-//! that the server runs.
+//! The core has no IO, clock or randomness of its own, so in-process tests and the simulation run the same code as the
+//! server:
 //!
-//! - [`model`]: a send in two steps, arrival and acceptance; [`call`] is what goes in and comes out; [`access`],
-//!   [`rate`], [`keys`], [`mail`] and [`list`] are its rules, [`ledger`] its memory, [`read`] the reading back.
-//! - [`fault`]: the rules by which a test makes it fail; [`kind`]: the ways to fail; [`effect`]: what each does to an
-//!   answer.
-//! - [`webhook`]: delivery news and their signature; [`courier`]: which follow a mail by themselves, and their tries.
-//! - [`response`]: answers and error bodies; [`binding`]: the same as Cloudflare Email Service.
+//! - [`model`] handles a send in two steps, arrival and acceptance. [`call`] has its input and output types.
+//! - [`access`], [`rate`], [`keys`], [`mail`] and [`list`] check the API key, the rate limit, the idempotency key, a
+//!   single mail and a batch. [`response`] builds the responses.
+//! - [`ledger`] records requests and accepted mails, and [`read`] serves the mails through Resend's `GET` endpoints.
+//! - [`fault`] has the rules with which a test injects failures, [`kind`] lists the failures, and [`effect`] applies
+//!   them to a response.
+//! - [`webhook`] builds and signs provider events, such as "delivered". [`courier`] schedules and retries them.
+//! - [`binding`] translates between the formats of Cloudflare Email Service and Resend.
 //!
-//! The other half is the server, [`serve`]: Resend's endpoints, the endpoints under `/_/` that only a model has, the mails for
-//! the inbox ([`Feed`]), and connections that can be closed without a response.
+//! The HTTP server, [`serve`], wraps the core. It adds control endpoints under `/_/`, a [`Feed`] of accepted mails for
+//! the local inbox, and connections that can be closed without a response.
 
 pub mod access;
 mod attachment;

@@ -1,4 +1,5 @@
-//! Brings delivery news to their receiver: one that was ordered, or those that follow mails by themselves.
+//! The background loop of the fake provider, which signs the provider events that are due and posts them to the
+//! configured webhook.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -13,15 +14,15 @@ use super::platform::{SignedEvent, post, sleep, wall_ms};
 use super::shared::Shared;
 use super::webhook::sign;
 
-/// Events on their way at once: enough that a slow one holds the others up little, few enough for a Worker on the same
-/// small machine.
+/// The maximum number of concurrent posts. One slow post should not block the others, but the receiving Worker runs on
+/// the same machine and must not be overloaded.
 const POSTS_AT_ONCE_MAX: usize = 4;
-/// Where the local Worker takes what Cloudflare would put into a queue.
+/// The path at which the local Worker receives the events that Cloudflare would put into a queue.
 const EVENTS_PATH: &str = "/_/events";
-/// How long the round rests where nothing waits, in milliseconds. New events and a moved clock end the rest at once.
+/// The longest sleep of the loop, in milliseconds. A new event or a change of the clock wakes it earlier.
 const REST_MS_MAX: i64 = 60_000;
 
-/// Where an event goes: those of [`super::binding`] would come through a queue.
+/// Returns the URL for an event: the webhook for Resend, or `EVENTS_PATH` on the same origin for Cloudflare's binding.
 pub(super) fn place(webhook: String, is_binding: bool) -> String {
     if !is_binding {
         return webhook;
@@ -36,14 +37,14 @@ pub(super) fn fresh_event_id() -> Option<String> {
     Some(format!("msg_{}", id.replace('-', "")))
 }
 
-/// The machine's time in Unix seconds, whatever the provider's own clock says: the receiver compares it with its own.
+/// The real time in Unix seconds. The model's movable clock would fail the receiver's check of the timestamp.
 pub(super) fn signing_time_s() -> i64 {
     wall_ms().div_euclid(1_000)
 }
 
-/// Posts the events that are due, again and again, for as long as the server lives.
+/// Posts events as they become due, until the future is dropped.
 pub(super) async fn rounds(shared: Arc<Shared>) -> Infallible {
-    // Ends with this future, and its posts with it.
+    // The posts are not spawned, so dropping this future cancels them.
     let mut posts = FuturesUnordered::new();
     loop {
         while posts.len() < POSTS_AT_ONCE_MAX {
@@ -69,7 +70,7 @@ fn rest(shared: &Shared) -> Duration {
     Duration::from_millis(u64::try_from(ms.clamp(0, REST_MS_MAX)).unwrap_or_default())
 }
 
-/// One try of one event. A secret that does not sign, or no receiver, is no response.
+/// Makes one attempt to post an event. A missing webhook or an invalid secret counts as an attempt without a response.
 async fn run(shared: Arc<Shared>, errand: Errand) {
     let number = errand.number;
     let status = match event_of(&shared, errand) {

@@ -1,4 +1,4 @@
-//! The rate limit: so many requests in a window of one second, for the whole account.
+//! The fake provider's rate limit: a number of requests per one-second window, for the whole account.
 
 use super::response::{ErrorName, Refusal, Reply};
 use sealpost::mail::time::Millis;
@@ -14,7 +14,7 @@ pub struct Rate {
     used: u32,
 }
 
-/// What the limit says to one request, and what its headers will say.
+/// The rate limit's decision about one request, and the values for its `ratelimit-*` headers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pass {
     /// Whether the request may go on.
@@ -57,7 +57,7 @@ impl Rate {
 }
 
 impl Pass {
-    /// For a request that never got as far as the pace.
+    /// The result for a request that was refused before the rate limit was checked.
     pub const fn none() -> Self {
         Self {
             allowed: false,
@@ -67,7 +67,7 @@ impl Pass {
         }
     }
 
-    /// Adds the `ratelimit-*` headers; with the limit off there is nothing to say.
+    /// Adds the `ratelimit-*` headers, unless the limit is off.
     #[must_use]
     pub fn mark(self, reply: Reply) -> Reply {
         if self.limit == 0 {

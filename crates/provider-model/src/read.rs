@@ -1,4 +1,4 @@
-//! Reading back: `GET /emails/{id}` and `GET /emails`.
+//! The fake provider's `GET /emails/{id}` and `GET /emails`, which return accepted mails in Resend's format.
 
 use serde_json::{Map, Value, json};
 
@@ -10,10 +10,10 @@ use sealpost::mail::time::Millis;
 
 /// Resend's limit on a page, in mails.
 pub const PAGE_MAX: usize = 100;
-/// A page when the request names no limit, in mails.
+/// The default page size.
 const PAGE_USUAL: usize = 20;
 
-/// The query of a list, as received.
+/// The query parameters of `GET /emails`, not yet validated.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PageQuery {
     /// 1 to [`PAGE_MAX`].
@@ -40,7 +40,7 @@ impl Model {
         self.read(now, call, "/emails".to_owned(), |model| model.page(query))
     }
 
-    /// A request that got no further than its method, its path or its size.
+    /// Records and refuses a request with a wrong method, path or size. Authentication and the rate limit come first.
     pub fn turn_away(&mut self, now: Millis, call: &Call<'_>, method: &str, path: &str, refusal: &Refusal) -> Reply {
         self.look(now, call, method, path.to_owned(), |_| Err(refusal.clone()))
     }
@@ -55,7 +55,7 @@ impl Model {
         self.look(now, call, "GET", path, respond)
     }
 
-    /// Writes the request down, lets it in or not, and answers it.
+    /// Records the request, checks its API key and the rate limit, and calls `respond` if both pass.
     fn look(
         &mut self,
         now: Millis,
@@ -103,7 +103,7 @@ impl Model {
                 .ok_or_else(|| Refusal::new(404, ErrorName::NotFound, "Email not found"))
         };
         let sent = self.ledger.sent();
-        // Places count from the oldest; a page is read from its newest mail down.
+        // `sent` is ordered oldest first, and `oldest..end` are the candidates. The page lists them newest first.
         let (oldest, end) = match (&query.after, &query.before) {
             (Some(_), Some(_)) => {
                 return Err(Refusal::field(
@@ -115,7 +115,7 @@ impl Model {
             (None, Some(before)) => (place(before)?.saturating_add(1), sent.len()),
         };
         let size = end.saturating_sub(oldest).min(limit);
-        // Before a mail: its nearest younger neighbours, not the newest of all.
+        // With `before`, the page holds the mails next to the cursor, rather than the newest of all.
         let start = if query.before.is_some() {
             oldest
         } else {
@@ -131,7 +131,7 @@ impl Model {
     }
 }
 
-/// A mail as it stands in a list.
+/// The fields of a mail in `GET /emails`.
 fn line(sent: &Sent) -> Map<String, Value> {
     let mail = &sent.mail;
     let list = |addresses: &[String]| {
@@ -160,7 +160,7 @@ fn line(sent: &Sent) -> Map<String, Value> {
         .collect()
 }
 
-/// A mail as it is read alone.
+/// The fields of a mail in `GET /emails/{id}`.
 fn whole(sent: &Sent) -> Value {
     let mut fields = line(sent);
     fields.insert("object".to_owned(), json!("email"));
@@ -172,7 +172,7 @@ fn whole(sent: &Sent) -> Value {
     Value::Object(fields)
 }
 
-/// Resend's own way to write a time: `2023-04-03 22:13:42.674981+00`.
+/// Formats a time as Resend does: `2023-04-03 22:13:42.674981+00`.
 fn created_at(at: Millis) -> String {
     match jiff::Timestamp::from_millisecond(at.get()) {
         Ok(timestamp) => timestamp.strftime("%Y-%m-%d %H:%M:%S.%6f+00").to_string(),
@@ -220,6 +220,7 @@ mod tests {
         model
     }
 
+    /// Returns the ids on a page, and its `has_more`.
     fn list(model: &mut Model, limit: &str, after: Option<&str>, before: Option<&str>) -> (Vec<String>, bool) {
         let query = PageQuery {
             limit: Some(limit.into()),

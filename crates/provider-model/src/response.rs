@@ -1,8 +1,8 @@
-//! What the model says: whole responses, and the error bodies of Resend's API.
+//! The fake provider's HTTP responses, including the error bodies of Resend's API.
 
 use serde::Serialize;
 
-/// One HTTP answer, ready for the wire or for a simulated one.
+/// An HTTP response as a plain value, for both the server and in-process tests.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reply {
     /// HTTP status.
@@ -11,17 +11,17 @@ pub struct Reply {
     pub content_type: Option<&'static str>,
     /// Further headers, names in lower case.
     pub headers: Vec<(&'static str, String)>,
-    /// The body as it goes out, whole or not.
+    /// The body, which a fault may have truncated.
     pub body: String,
 }
 
-/// `Content-Type` of every regular answer.
+/// The `Content-Type` of the API's own responses.
 const JSON: &str = "application/json; charset=utf-8";
-/// `Content-Type` of the responses that something in front of the provider gives.
+/// The `Content-Type` of a proxy's error pages.
 const HTML: &str = "text/html; charset=utf-8";
 
 impl Reply {
-    /// A JSON answer.
+    /// A JSON response.
     pub fn json(status: u16, body: impl Into<String>) -> Self {
         Self {
             status,
@@ -31,7 +31,7 @@ impl Reply {
         }
     }
 
-    /// An HTML answer, as load balancers and captive portals give them.
+    /// An HTML page, as a load balancer or captive portal returns it.
     pub fn html(status: u16, title: &str) -> Self {
         let body =
             format!("<!doctype html><html><head><title>{title}</title></head><body><h1>{title}</h1></body></html>");
@@ -43,7 +43,7 @@ impl Reply {
         }
     }
 
-    /// A plain text answer, as the network in front of the provider gives it.
+    /// A plain text response, as the proxy in front of the provider returns it.
     pub fn text(status: u16, body: &str) -> Self {
         Self {
             status,
@@ -95,11 +95,11 @@ pub enum ErrorName {
     MissingApiKey,
     /// 401: a key that may only send was used to read.
     RestrictedApiKey,
-    /// 403: a wrong key, as Resend named it before it answered 401 `validation_error`.
+    /// 403: a wrong API key. This is Resend's older form of 401 `validation_error`.
     InvalidApiKey,
-    /// 404: no such mail or no such address.
+    /// 404: no such mail or endpoint.
     NotFound,
-    /// 405: the address knows other methods only.
+    /// 405: the endpoint does not support the method.
     MethodNotAllowed,
     /// 409: the key was used with another body.
     InvalidIdempotentRequest,
@@ -123,12 +123,12 @@ pub enum ErrorName {
     SecurityError,
     /// 500: the provider failed.
     InternalServerError,
-    /// 503: the provider is not there for the moment.
+    /// 503: the provider is temporarily unavailable.
     ServiceUnavailable,
 }
 
 impl ErrorName {
-    /// The name as it stands in the body.
+    /// The value of `name` in the error body.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::InvalidIdempotencyKey => "invalid_idempotency_key",
@@ -157,9 +157,9 @@ impl ErrorName {
 /// An error of the API: the status and the body that go out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
-    /// HTTP status; also stands in the body.
+    /// The HTTP status, which the body repeats.
     pub status: u16,
-    /// The stable part of the body.
+    /// The machine-readable error name.
     pub name: ErrorName,
     /// The text for a person. As with the real provider it may repeat an address from the request.
     pub message: String,
@@ -184,7 +184,7 @@ impl Refusal {
         }
     }
 
-    /// 422 `validation_error`: a field is there and wrong.
+    /// 422 `validation_error`: a field has an invalid value.
     pub fn field(message: impl Into<String>) -> Self {
         Self::new(422, ErrorName::ValidationError, message)
     }

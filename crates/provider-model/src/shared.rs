@@ -1,4 +1,7 @@
-//! What the server's endpoints share: the model behind a lock, the clock that can be moved, and the requests that wait.
+//! The state that all handlers of the fake provider's server share: the model, a movable clock, and the webhook.
+//!
+//! It also suspends requests for injected faults. A *held* request continues when the test calls `POST /_/release`. A
+//! *stalled* request never gets a complete response.
 
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -12,21 +15,21 @@ use super::platform::{sleep, wall_ms};
 use super::postman::fresh_event_id;
 use sealpost::mail::time::Millis;
 
-/// The longest that a request is held or stalled, in milliseconds: no client waits so long, and none is kept for ever.
+/// The longest time that a request is held or stalled, in milliseconds. It exceeds every client's timeout.
 const WAIT_MS_MAX: u64 = 600_000;
 
-/// How the server starts, and what a reset brings back.
+/// The server's initial configuration, which a reset restores.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
     /// The provider's own settings.
     pub settings: Settings,
     /// How long each request takes at least, in milliseconds.
     pub latency_ms: u64,
-    /// Where delivery news go, if anywhere.
+    /// The receiver of provider events, if any.
     pub webhook: Option<Webhook>,
 }
 
-/// Where delivery news go, and with which secret they are signed.
+/// The URL to which provider events are posted, and the secret that signs them.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Webhook {
@@ -34,24 +37,24 @@ pub struct Webhook {
     pub url: String,
     /// As Svix writes it: `whsec_` and base64.
     pub secret: String,
-    /// Whether news follow every accepted mail by themselves; otherwise each is ordered.
+    /// Whether every accepted mail gets its events automatically. Otherwise each event needs a `POST /_/deliver`.
     #[serde(default)]
     pub auto: bool,
 }
 
-/// What waiting requests listen for; both only count up.
+/// Counts releases and resets. A suspended request wakes when a counter changes.
 #[derive(Clone, Copy, Debug, Default)]
 struct Signals {
     releases: u64,
     resets: u64,
 }
 
-/// Requests that wait now.
+/// The numbers of currently suspended requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub(super) struct Waiting {
-    /// For a release.
+    /// Requests that wait for a release.
     pub(super) held: u64,
-    /// For nothing: they never get a response.
+    /// Requests that never get a complete response.
     pub(super) stalled: u64,
 }
 
@@ -64,13 +67,13 @@ pub(super) struct Shared {
     clock_offset_ms: AtomicI64,
     latency_ms: AtomicU64,
     signals: watch::Sender<Signals>,
-    /// Wakes the postman: new events, or another time.
+    /// Wakes the loop that posts events, when events are added or the clock is moved.
     provider_event: Notify,
     held: AtomicU64,
     stalled: AtomicU64,
 }
 
-/// Counts a waiting request for as long as it exists.
+/// A guard that increments a counter of suspended requests, and decrements it when dropped.
 struct Counted<F: Fn(&Shared) -> &AtomicU64> {
     shared: Arc<Shared>,
     counter: F,
@@ -104,7 +107,7 @@ impl Shared {
         })
     }
 
-    /// The model. A poisoned lock is taken all the same: its rules leave no half-made state behind.
+    /// Locks the model. A poisoned lock is ignored, because the model leaves no partial updates behind.
     pub(super) fn model(&self) -> MutexGuard<'_, Model> {
         self.model.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -117,7 +120,7 @@ impl Shared {
     /// Moves the provider's clock forward, or back.
     pub(super) fn advance_clock(&self, by_ms: i64) {
         let add = |offset: i64| Some(offset.saturating_add(by_ms));
-        // The closure always gives a value, so there is no failure to look at.
+        // The closure always returns `Some`, so the update cannot fail.
         let _ = self
             .clock_offset_ms
             .fetch_update(Ordering::SeqCst, Ordering::SeqCst, add);
@@ -139,7 +142,7 @@ impl Shared {
         self.latency_ms.store(ms, Ordering::SeqCst);
     }
 
-    /// A request's time on its way: the latency and what a rule adds.
+    /// Sleeps for the configured latency plus `extra_ms`, the delay of an injected fault.
     pub(super) async fn travel(&self, extra_ms: u64) {
         let ms = self.latency_ms().saturating_add(extra_ms);
         if ms > 0 {
@@ -155,7 +158,7 @@ impl Shared {
         *self.webhook.lock().unwrap_or_else(PoisonError::into_inner) = webhook;
     }
 
-    /// Lets news follow the mail that went out under this id, where they do so by themselves. Nothing where none did.
+    /// Schedules the events of an accepted mail, if automatic events are on. An unknown id is ignored.
     pub(super) fn follow(&self, id: &str) {
         if self.webhook().is_some_and(|webhook| webhook.auto) {
             self.model().follow(self.now(), id, fresh_event_id);
@@ -163,7 +166,7 @@ impl Shared {
         }
     }
 
-    /// Waits until there are new events, or another time.
+    /// Waits until events are added or the clock is moved.
     pub(super) async fn event_stirred(&self) {
         self.provider_event.notified().await;
     }
@@ -175,7 +178,7 @@ impl Shared {
         }
     }
 
-    /// Lets every request go on that is counted as held now.
+    /// Resumes all held requests, and returns their number.
     pub(super) fn release(&self) -> u64 {
         let held = self.waiting().held;
         self.signals
@@ -183,7 +186,7 @@ impl Shared {
         held
     }
 
-    /// As it was at the start; requests that wait are cut.
+    /// Restores the initial state, and closes the connections of suspended requests.
     pub(super) fn reset(&self) {
         let mut model = self.model();
         model.set_rate_limit(self.options.settings.per_second);
@@ -196,9 +199,10 @@ impl Shared {
             .send_modify(|signals| signals.resets = signals.resets.saturating_add(1));
     }
 
-    /// Waits for a release, a reset or the longest wait.
+    /// Waits for a release or a reset, at most for `WAIT_MS_MAX`.
     pub(super) async fn hold(self: &Arc<Self>) {
-        // Listens before it is counted: who sees it counted can release it.
+        // Subscribe before counting. A test may release as soon as it sees the count, and that signal must not be
+        // missed.
         let listener = self.signals.subscribe();
         let _counted = Counted::new(Arc::clone(self), |shared: &Self| &shared.held);
         let start = *listener.borrow();
@@ -208,7 +212,7 @@ impl Shared {
         .await;
     }
 
-    /// Waits for a reset or the longest wait; counts from this call on, whenever the future runs.
+    /// Waits for a reset, at most for `WAIT_MS_MAX`. The request counts as stalled even before the future is polled.
     pub(super) fn stall(self: &Arc<Self>) -> impl Future<Output = ()> + Send + use<> {
         let listener = self.signals.subscribe();
         let counted = Counted::new(Arc::clone(self), |shared: &Self| &shared.stalled);
@@ -221,7 +225,7 @@ impl Shared {
 }
 
 async fn wait(mut listener: watch::Receiver<Signals>, done: impl Fn(&Signals) -> bool) {
-    // Neither the end of the server nor the longest wait is an error: the caller goes on in the same way.
+    // The caller continues in the same way after the signal, a shutdown or the timeout.
     tokio::select! {
         _ = listener.wait_for(|now| done(now)) => {}
         () = sleep(Duration::from_millis(WAIT_MS_MAX)) => {}

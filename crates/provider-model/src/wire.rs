@@ -1,7 +1,7 @@
-//! Connections that can be closed without a response.
+//! TCP connections that the fake provider can close without responding, to simulate a lost response.
 //!
-//! A handler can only answer; what a test needs is a connection that ends before the first byte. So every connection
-//! carries a switch, and once it is thrown, each further read or write fails, which makes the server close it.
+//! An axum handler must always return a response. So every connection has a flag, `Cut`. Once a handler sets it, every
+//! read and write fails, which makes the server close the connection.
 
 use std::io;
 use std::net::SocketAddr;
@@ -40,7 +40,7 @@ impl Listener for CutListener {
 
     async fn accept(&mut self) -> (Self::Io, Self::Addr) {
         let (inner, address) = <TcpListener as Listener>::accept(&mut self.0).await;
-        // Small answers must not wait for more; where the option is refused they only come a little later.
+        // Send small responses without delay. If the option fails, they only arrive a little later.
         let _ = inner.set_nodelay(true);
         (
             CutStream {

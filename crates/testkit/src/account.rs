@@ -1,4 +1,4 @@
-//! Resend's account, as far as requests are passed on to it.
+//! A fake Resend account, which receives the requests that Sealpost proxies to Resend instead of handling them itself.
 
 use std::cell::RefCell;
 
@@ -7,15 +7,15 @@ use sealpost::ports::proxy::{Passed, Proxy, Returned};
 
 use super::clock::HandClock;
 
-/// A request that it got.
+/// A request that the account received.
 pub struct AccountCall {
-    /// The method, the address and the body, with spaces between them.
+    /// The method, the URL and the body, separated by spaces.
     pub line: String,
     pub headers: Vec<(&'static str, String)>,
     pub at: Millis,
 }
 
-/// It gives every request the same response, or none.
+/// Records every request in `calls`, and returns `response`. `None` simulates a missing response.
 pub struct TestAccount {
     clock: HandClock,
     pub response: RefCell<Option<Returned>>,

@@ -1,4 +1,4 @@
-//! The app's endpoint for events.
+//! A fake app that receives the events which Sealpost's webhook posts, and a helper that runs the webhook.
 
 use std::cell::{Cell, RefCell};
 use std::future::poll_fn;
@@ -15,7 +15,7 @@ use serde_json::Value as Json;
 use super::clock::HandClock;
 use super::world::TestWorld;
 
-/// A request that the app got.
+/// A request that the app received.
 pub struct Posted {
     pub url: String,
     pub binding: Option<String>,
@@ -27,14 +27,14 @@ pub struct Posted {
 
 type Responder = Box<dyn Fn(&Posted) -> Result<u16, PostError>>;
 
-/// It accepts everything, unless a test says otherwise. A timeout takes its time.
+/// Responds with 200 unless a test calls `responds`. A simulated timeout advances the clock by the post's time limit.
 pub struct TestApp {
     clock: HandClock,
     response: RefCell<Responder>,
     posted: RefCell<Vec<Posted>>,
-    /// How long the endpoint with this address takes to respond.
+    /// Returns the response time of the endpoint at a URL.
     pub takes: Cell<fn(&str) -> Duration>,
-    /// Each open post has a clone.
+    /// Each post in flight holds a clone, so the reference count shows how many there are.
     open: Rc<()>,
     /// The most posts that were open at once.
     pub open_max: Cell<usize>,
@@ -52,7 +52,7 @@ impl TestApp {
         }
     }
 
-    /// What it has got since this was last asked.
+    /// Returns the requests received since the last call.
     pub fn take_posted(&self) -> Vec<Posted> {
         self.posted.take()
     }
@@ -88,9 +88,10 @@ impl WebhookSender for TestApp {
 }
 
 impl TestWorld {
-    /// A run of the webhook, and those that it starts. Returns what the app got.
+    /// Runs the webhook, including the follow-up runs that it starts, and returns the requests that the app received.
     pub async fn run_webhook(&self) -> Vec<Posted> {
         let started = RefCell::new(vec![RunState::default()]);
+        // The state passes through its text form, as it does when the Worker calls itself to start a run.
         let start = async |next: RunState| started.borrow_mut().extend(RunState::from_text(&next.to_text()));
         let mut runs: Vec<Pin<Box<dyn Future<Output = ()>>>> = Vec::new();
         poll_fn(|context| {

@@ -1,4 +1,4 @@
-//! A clock that moves by hand, and by sleeping.
+//! A virtual clock for tests. Time moves only when a test advances it or a task sleeps, so no test waits in real time.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
@@ -14,22 +14,25 @@ pub const SECOND: Duration = Duration::from_secs(1);
 pub const MINUTE: Duration = Duration::from_secs(60);
 pub const HOUR: Duration = Duration::from_secs(3_600);
 pub const DAY: Duration = Duration::from_secs(86_400);
-/// Rounds for which the next sleeper of all stays in bed, so that whoever is up goes to sleep before time moves.
+/// How often the earliest sleeper yields before it moves the time, so that running tasks can reach their own sleep
+/// first.
 const ROUNDS: u32 = 8;
 
-/// It has the milliseconds since [`START_MS`].
+/// Holds the milliseconds since [`START_MS`], and the sleeping tasks. Clones share both.
 #[derive(Clone, Default)]
 pub struct HandClock(Rc<Cell<i64>>, Rc<Sleepers>);
 
-/// Those who sleep, by the end of their sleep and the order in which they lay down.
+/// The tasks that are sleeping.
 #[derive(Default)]
 struct Sleepers {
+    /// Whether `wake_in_order` was called.
     in_order: Cell<bool>,
     count: Cell<u64>,
+    /// The wake time and sequence number of each sleep. The number comes from `count`, and breaks ties.
     all: RefCell<BTreeSet<(i64, u64)>>,
 }
 
-/// Takes a sleeper out, also where its future is dropped.
+/// Removes its entry from the sleepers when the sleep ends or its future is dropped.
 struct Bed(Rc<Sleepers>, (i64, u64));
 
 impl Drop for Bed {
@@ -43,12 +46,12 @@ impl HandClock {
         Self::default()
     }
 
-    /// The time that every part of the world has.
+    /// The current virtual time.
     pub fn now(&self) -> Millis {
         Millis::new(START_MS + self.0.get())
     }
 
-    /// Sleeping is what moves time: to the end of the sleep, unless another sleeper has moved it further already.
+    /// Yields to other tasks, and then moves the time to the end of the sleep, unless it is already later.
     pub async fn sleep(&self, duration: Duration) {
         let until = self.now().plus(duration).get();
         self.1.count.set(self.1.count.get() + 1);
@@ -58,6 +61,7 @@ impl HandClock {
         while rounds < ROUNDS {
             tokio::task::yield_now().await;
             let is_next = self.1.all.borrow().first() == Some(&bed.1);
+            // Without ordering, one yield is enough. With it, this sleep must be the earliest `ROUNDS` times in a row.
             rounds = match (self.1.in_order.get(), is_next) {
                 (false, _) => ROUNDS,
                 (true, true) => rounds + 1,
@@ -71,12 +75,14 @@ impl HandClock {
         self.0.set(self.0.get() + i64::try_from(by.as_millis()).unwrap());
     }
 
-    /// Those who sleep now never wake, as in an invocation that the platform has ended.
+    /// Abandons the current sleeps, as if the platform had ended their invocations. With `wake_in_order`, they never
+    /// end.
     pub fn forget_sleepers(&self) {
         self.1.all.borrow_mut().clear();
     }
 
-    /// From now on whoever wakes first wakes first, where several sleep side by side.
+    /// Makes concurrent sleeps end in the order of their wake times. By default, each ends as soon as it is polled
+    /// again.
     pub fn wake_in_order(&self) {
         self.1.in_order.set(true);
     }

@@ -1,10 +1,13 @@
-//! Many rows, made of a few.
+//! Fills a table quickly by copying its rows, for tests that need a large database.
 
 use super::world::{TestWorld, text};
 
-/// Copies each row of a table so many times. The columns that have to differ are given as SQL has a list of texts; the copies'
-/// values end with `x` and a number.
+/// Inserts `copies` copies of each row of a table.
+///
+/// `differ` lists the columns that must stay unique, as SQL strings such as `'id', 'hash'`. In each copy, their values
+/// get the suffix `x1`, `x2` and so on.
 pub async fn copy_rows(world: &TestWorld, table: &str, differ: &str, copies: usize) {
+    // This query returns two SQL fragments: the column names, and the expressions for a copy's values.
     let columns = format!(
         "SELECT group_concat(name), group_concat(CASE WHEN name IN ({differ}) THEN name || '||''x''||n.value' ELSE name END) \
          FROM pragma_table_info(?1) WHERE name <> 'seq'"

@@ -1,6 +1,7 @@
-//! The database of the Rust tests: the embedded engine of libSQL in memory, behind the requests that the program's own
-//! client sends (`src/db/hrana/request.rs`). It answers as a real server does, as far as the client reads the response.
-//! A request of another form stops the test.
+//! The database server of the Rust tests: an in-memory libSQL engine that speaks Hrana, Turso's HTTP protocol.
+//!
+//! It supports only the requests that Sealpost's client sends (`src/db/hrana/request.rs`), and panics on any other. Its
+//! responses match a real server's in every field that the client reads.
 //!
 //! JSON is read with `parse` and written as text: `from_str` and `json!` would be compiled here, unoptimised, and take a
 //! third of the tests' time.
@@ -14,31 +15,31 @@ use rusqlite::types::{ToSqlOutput, ValueRef};
 use rusqlite::{Connection, ErrorCode, Statement, StatementStatus};
 use serde_json::{Value, json};
 
-/// Statements that a connection keeps compiled: more than the program has.
+/// The size of the prepared statement cache, which is large enough for all of Sealpost's statements.
 const KEPT_STATEMENTS_MAX: usize = 500;
 
-/// The longest row or value that a real server takes.
+/// The longest row or value that a real server accepts.
 const ROW_BYTES_MAX: i32 = 5_000_000;
 
-/// The longest argument that a Durable Object takes, except `:long_text`.
+/// The longest argument that a Durable Object accepts, except `:long_text`.
 const ARGUMENT_BYTES_MAX: usize = 2_000_000;
 
-/// The texts and blobs that a real server gives in one answer.
+/// The maximum total size of the texts and blobs in one response of a real server.
 const RESPONSE_BYTES_MAX: usize = 10_000_000;
 
-/// What the statements of one request cost.
+/// The rows read and the bytes returned by the statements of one request.
 #[derive(Default)]
 struct Cost {
     rows_read: u64,
     bytes_given: usize,
 }
 
-/// An empty database.
+/// Opens an empty database.
 pub fn open() -> Connection {
     let connection = Connection::open_in_memory().expect("the engine opens");
     connection.set_prepared_statement_cache_capacity(KEPT_STATEMENTS_MAX);
     connection.set_limit(Limit::SQLITE_LIMIT_LENGTH, ROW_BYTES_MAX);
-    // Plans do not depend on the values that are bound: otherwise every new value would compile the text again.
+    // QPSG makes query plans independent of bound values. Otherwise each new value would recompile the statement.
     connection
         .set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true)
         .and_then(|_| connection.execute_batch("PRAGMA page_size = 4096; PRAGMA foreign_keys = ON"))
@@ -46,7 +47,7 @@ pub fn open() -> Connection {
     connection
 }
 
-/// Where each of so many arguments is bound: by these names, or in order.
+/// Returns the parameter index for each of `count` arguments: by name, or by position if `names` is empty.
 pub fn places(statement: &Statement<'_>, sql: &str, names: &[&str], count: usize) -> Vec<usize> {
     assert_eq!(count, statement.parameter_count(), "every parameter has a value: {sql}");
     let mut places: Vec<usize> = (1..=count).collect();
@@ -90,7 +91,7 @@ fn owned(cell: ValueRef<'_>) -> Sql {
     }
 }
 
-/// Answers the body of one request to `/v3/pipeline`; beside it, how many rows its statements visited.
+/// Executes one request to `/v3/pipeline`. Returns the response body, and the number of rows that were read.
 pub fn respond(connection: &Connection, request: &str) -> (String, u64) {
     let request: Value = request.parse().expect("a request is JSON");
     let [work, close] = request["requests"].as_array().expect("requests").as_slice() else {
@@ -156,7 +157,7 @@ fn holds(condition: &Value, results: &[Option<String>], autocommit: bool) -> boo
 
 fn run(connection: &Connection, step: &Value, cost: &mut Cost) -> rusqlite::Result<String> {
     let sql = text(&step["sql"]);
-    // The engine would pass over what follows the first; a trigger has statements inside.
+    // The engine would silently ignore a second statement. Only a trigger's body may contain semicolons.
     assert!(
         !sql.contains(';') || sql.starts_with("CREATE TRIGGER"),
         "a step is one statement: {sql}"
@@ -181,7 +182,7 @@ fn run(connection: &Connection, step: &Value, cost: &mut Cost) -> rusqlite::Resu
         "a real server refuses so long an answer: {sql}"
     );
     cost.rows_read += u64::from(statement.reset_status(StatementStatus::RowsRead).cast_unsigned());
-    // Only now are they certain: where the schema has changed, the first row compiles a kept statement anew.
+    // Read the column names after execution, because a schema change recompiles a cached statement at its first row.
     let columns = statement.column_names().into_iter();
     let columns = list(columns.map(|name| format!(r#"{{"name":{}}}"#, Value::from(name))));
     let affected = if statement.readonly() { 0 } else { connection.changes() };
@@ -217,7 +218,7 @@ fn cell(value: Sql, cost: &mut Cost) -> String {
     }
 }
 
-/// An error of a statement, by the codes that can come from a database that nobody else uses.
+/// Converts an engine error to Hrana's format. Lock errors need no code, because there is only one connection.
 fn error_of(error: &rusqlite::Error) -> Value {
     let code = match error.sqlite_error_code() {
         Some(ErrorCode::ConstraintViolation) => "SQLITE_CONSTRAINT",

@@ -1,4 +1,4 @@
-//! A file store in memory, which fails where a test wants it to.
+//! An in-memory replacement for the R2 bucket that stores large attachments. Tests can make it slow or unavailable.
 
 use std::cell::{Cell, RefCell};
 use std::time::Duration;

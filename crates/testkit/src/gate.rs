@@ -1,8 +1,8 @@
-//! Visitors as a test wants them.
+//! A fake for the checks that protect public forms: the rate limit per visitor, and the Turnstile bot check.
 
 use sealpost::ports::{Gate, Proof};
 
-/// Lets everybody through who is a person.
+/// Never rate-limits a visitor. The bot check passes only for the token `person`.
 pub struct TestGate;
 
 impl Gate for TestGate {

@@ -1,4 +1,5 @@
-//! Short ways to what many tests begin with, and the test's own hand on the database where no request can do it.
+//! Shortcuts for common test steps, such as recording, claiming or suppressing mails. Some edit the database directly,
+//! because no request has the same effect.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +13,7 @@ use super::requests::{ok, order};
 use super::world::{TestWorld, text};
 
 impl TestWorld {
-    /// Claims what may be claimed of these mails, as a worker does, and gives their ids.
+    /// Claims these mails as a consumer does, by taking a lease under `token`. Returns the ids that could be claimed.
     pub async fn claim(&self, ids: &[&str], token: &str) -> Vec<String> {
         let now = self.clock.now();
         let request = ClaimRequest {
@@ -34,24 +35,24 @@ impl TestWorld {
         mails.into_iter().map(|mail| mail.id).collect()
     }
 
-    /// Records and publishes these mails, and returns their ids.
+    /// Records these mails, puts those that are due into the queue, and returns all their ids.
     pub async fn record(&self, intents: &[Json]) -> Vec<String> {
         let accepted = self.intake(intents).await.expect("the mails are recorded");
         accepted.provider_events.into_iter().map(|receipt| receipt.id).collect()
     }
 
-    /// An operator suppresses an address for every family.
+    /// Suppresses an address for every family, as an operator.
     pub async fn suppress(&self, address: &str) {
         ok(order(self, "/v1/suppressions", &json!({ "address": address })).await);
     }
 
-    /// An app puts a letter into the letterbox in a transaction of its own, as `docs/flows.md` says.
+    /// Inserts an intent into the `letterbox` table, as an app does that shares the database (see `docs/flows.md`).
     pub async fn put_in_letterbox(&self, id: &str, intent: &str) {
         let put = "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, 0) ON CONFLICT (id) DO NOTHING";
         self.sql(put, vec![id.into(), intent.into()]).await;
     }
 
-    /// The stored letter of a mail is lost, or says this instead.
+    /// Overwrites a mail's stored content with `words`, or deletes it if `words` is `None`.
     pub async fn spoil_content(&self, id: &str, words: Option<&str>) {
         match words {
             None => {
@@ -65,7 +66,7 @@ impl TestWorld {
         };
     }
 
-    /// The database refuses to write down that this mail was sent, until it is allowed again.
+    /// Installs a trigger that fails every attempt to mark this mail as `sent`. Removes it if `refuses` is false.
     pub async fn refuse_end(&self, id: &str, refuses: bool) {
         let sql = if refuses {
             format!(
@@ -78,19 +79,19 @@ impl TestWorld {
         self.sql(sql.leak(), vec![]).await;
     }
 
-    /// So many mails are recorded and are not there any more.
+    /// Simulates `count` mails that were recorded and then vanished, by advancing the outbox's sequence number.
     pub async fn lose_mails(&self, count: i64) {
         let lose = "UPDATE sqlite_sequence SET seq = seq + ?1 WHERE name = 'outbox'";
         self.sql(lose, vec![count.into()]).await;
     }
 
-    /// Everything that the database holds, row by row.
+    /// Returns every row of every table as text.
     pub async fn everything(&self) -> BTreeSet<String> {
         let tables = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite_%'";
         let mut rows = BTreeSet::new();
         for table in self.sql(tables, vec![]).await {
             let table = text(&table[0]);
-            // A statement's text is constant in the program; a test may build one.
+            // Statements must be `&'static str`, so the generated one is leaked.
             let all = self.sql(format!("SELECT * FROM {table}").leak(), vec![]).await;
             rows.extend(all.iter().map(|row| format!("{table}: {row:?}")));
         }
@@ -98,7 +99,7 @@ impl TestWorld {
     }
 }
 
-/// The recipient of a mail clicks on its link to get no more of this kind.
+/// Confirms the unsubscribe link of a mail, as its recipient.
 pub async fn click(world: &TestWorld, id: &str) {
     let path = format!("/v1/unsubscribe/{}", token(&world.config.recipient_secret, id));
     let request = Request {

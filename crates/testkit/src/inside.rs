@@ -1,5 +1,7 @@
-//! Internals that a few tests use. A test of what users see needs none of them: see [`super::TestWorld`]. If you
-//! replace one, change this list and its tests.
+//! Re-exports the internals of Sealpost that a few tests need, so that a refactoring can see which ones tests depend
+//! on.
+//!
+//! Tests of user-visible behaviour should use only [`super::TestWorld`].
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;

@@ -1,6 +1,8 @@
-//! What the native tests share: the Worker's own code in one process, with the real database engine, the provider model, a clock
-//! that the test moves, and a way to make each of them fail.
-// It has no tests of its own, and `cargo test --lib` would compile it a second time to find that out.
+//! The shared harness of the native Rust tests. Start reading at `TestWorld`.
+//!
+//! It runs the Worker's code in one process, with a real database engine, a fake provider, an in-memory queue and a
+//! clock that the test moves. Tests can inject failures into them.
+// This crate has no tests of its own, and `cargo test --lib` would compile it a second time to find that out.
 #![cfg(not(test))]
 #![allow(
     missing_docs,
@@ -73,6 +75,6 @@ pub use uploads::Sending;
 pub use world::{TestWorld, integer, notice_to, notice_with_key, state, text};
 pub use zones::BundledZones;
 
-// The usual one is slower, and more so the more the database holds.
+// The system allocator is slower, especially with a large database.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -1,4 +1,4 @@
-//! Keeps the log lines and the posted alarms of a test.
+//! Captures a test's log lines and posted alarms. It also asserts that each line's level and fields are documented.
 
 use std::cell::{Cell, RefCell};
 
@@ -7,10 +7,11 @@ use sealpost::ports::{AlarmSink, Field, LINE_MEMBERS, Level, Log, line};
 
 #[derive(Default)]
 pub struct Notes {
+    /// The level, code and full text of each line.
     lines: RefCell<Vec<(Level, &'static str, String)>>,
-    /// Whether the other system refuses alarms.
+    /// Whether the alarm URL refuses every post.
     pub refuses: Cell<bool>,
-    /// What was posted there, refused or not: address and body.
+    /// The URL and body of every alarm post, including refused ones.
     pub carried: RefCell<Vec<(String, String)>>,
 }
 
@@ -24,7 +25,7 @@ impl Notes {
             .count()
     }
 
-    /// Alarms so far.
+    /// The codes of the lines that were logged at the alarm level.
     pub fn alarms(&self) -> Vec<&'static str> {
         self.lines
             .borrow()
@@ -34,12 +35,12 @@ impl Notes {
             .collect()
     }
 
-    /// The same as [`Self::text`], and forgets it.
+    /// Returns [`Self::text`], and clears the log.
     pub fn take(&self) -> String {
         self.lines.take().into_iter().map(|(_, _, line)| line + "\n").collect()
     }
 
-    /// Everything that was written, as it stands in the log of the Worker.
+    /// All lines, formatted as in the Worker's log.
     pub fn text(&self) -> String {
         self.lines
             .borrow()
@@ -51,9 +52,10 @@ impl Notes {
 
 impl Log for Notes {
     fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
+        // A field must not have the name of a member that every line has, or one of the two would be lost.
         let lost = fields.iter().find(|(name, _)| LINE_MEMBERS.contains(name));
         assert_eq!(lost, None, "the line of {code} has a member of this name");
-        // What the docs say of this line. They explain the three common fields once for all lines.
+        // Find this code's text in the manual. The three common fields below are documented once for all codes.
         let (text, _) = LogCode::ROWS
             .iter()
             .find(|(_, codes)| codes.contains(&code))
@@ -84,7 +86,7 @@ impl AlarmSink for Notes {
     }
 }
 
-/// Whether the chat at this address shows the message; any other address takes everything. The names of the hosts are ours.
+/// Whether the chat service that this test host stands for would accept the message. Other hosts accept anything.
 fn chat_shows(url: &str, body: &serde_json::Value) -> bool {
     let chars = |member: &str| body[member].as_str().map_or(0, |text| text.chars().count());
     let card = &body["attachments"][0];

@@ -1,4 +1,5 @@
-//! The provider model in process, over the world's clock.
+//! The `Mailer` of the tests. It calls the provider model, a fake Resend and Cloudflare, in process and in virtual
+//! time. Tests use it to inject provider faults, and to inspect the calls and the accepted mails.
 
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
@@ -20,24 +21,24 @@ pub struct ModelMailer {
     pub latency: Cell<Duration>,
     /// The time limit of a call.
     pub timeout: Cell<Duration>,
-    /// The message id of the next mail, instead of a fresh one: a provider that errs.
+    /// Overrides the next mail's message id, to simulate a provider that returns a wrong one.
     pub next_id: RefCell<Option<String>>,
-    /// The next call waits on its way back, until it is let go.
+    /// Holds back the response of the next call until `let_go` is set.
     pub hold_next: Cell<bool>,
-    /// Lets the held call go.
+    /// Releases the response that `hold_next` held back.
     pub let_go: Cell<bool>,
     running: Cell<usize>,
-    /// The most calls that ran side by side.
+    /// The highest number of concurrent calls so far.
     pub most_at_once: Cell<usize>,
-    /// Answers to the next sends, instead of the model's, which takes them all the same.
+    /// Overrides the responses to the next sends. The model still processes those sends.
     pub responses: RefCell<VecDeque<CallResult>>,
-    /// Answers to the next look-ups, instead of the model's.
+    /// Overrides the responses to the next look-ups.
     pub look_up_results: RefCell<VecDeque<CallResult>>,
     /// The look-ups that were made, with their times.
     pub looked_up: RefCell<Vec<(i64, String)>>,
-    /// Providers whose every call meets a fault, by its name.
+    /// Maps a provider's name to the fault that hits all its sends.
     pub outages: RefCell<BTreeMap<&'static str, &'static str>>,
-    /// Every call stops the test.
+    /// Makes every call panic, for tests in which nothing may be sent.
     pub is_forbidden: Cell<bool>,
 }
 
@@ -62,7 +63,7 @@ impl ModelMailer {
         }
     }
 
-    /// The next `count` calls (-1: all) meet this fault, by its name in `docs/local-stack.md`.
+    /// Injects a fault into the next `count` calls, or into all for -1. `docs/local-stack.md` lists the kinds.
     pub fn fault(&self, kind: &str, count: i64) {
         self.rule(&json!({ "kind": kind, "count": count }));
     }
@@ -77,7 +78,7 @@ impl ModelMailer {
         self.model.borrow_mut().faults().clear();
     }
 
-    /// The binding takes nothing of its next call, and throws this code.
+    /// Makes the next call to Cloudflare's binding throw this error code, without accepting the mail.
     pub fn throws(&self, code: &str) {
         self.fault("refuse", 1);
         self.responses.borrow_mut().push_back(CallResult::Response {
@@ -87,7 +88,7 @@ impl ModelMailer {
         });
     }
 
-    /// Mails that went out.
+    /// The number of mails that the provider accepted.
     pub fn accepted(&self) -> usize {
         self.model.borrow().ledger().sent().len()
     }
@@ -113,24 +114,24 @@ impl ModelMailer {
         serde_json::from_str(&self.model.borrow().ledger().accepted_json()).expect("a list")
     }
 
-    /// The sends that were called for.
+    /// All send requests that the provider received, whether or not it accepted them.
     pub fn sends(&self) -> Vec<Seen> {
         let model = self.model.borrow();
         let seen = model.ledger().requests().iter();
         seen.filter(|seen| seen.method == "POST").cloned().collect()
     }
 
-    /// Their number.
+    /// The number of send requests.
     pub fn calls(&self) -> usize {
         self.sends().len()
     }
 
-    /// Their paths.
+    /// The path of each send request.
     pub fn paths(&self) -> Vec<String> {
         self.sends().into_iter().map(|seen| seen.path).collect()
     }
 
-    /// For each key the hashes of the bodies that the provider saw under it.
+    /// Maps each idempotency key to the hashes of the request bodies that were sent with it.
     pub fn hashes_by_key(&self) -> BTreeMap<String, Vec<String>> {
         let mut seen: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for request in self.model.borrow().ledger().requests() {
@@ -146,7 +147,7 @@ impl ModelMailer {
     }
 
     async fn call(&self, request: MailRequest<'_>) -> CallResult {
-        // The request is on its way; who dies here never reaches the provider.
+        // A crash at this `await` means that the request never reaches the provider.
         tokio::task::yield_now().await;
         let held = self.hold_next.take();
         if let Some(kind) = self.outages.borrow().get(request.provider) {
@@ -154,7 +155,7 @@ impl ModelMailer {
         }
         let (key, body) = (Some(request.idempotency_key), request.body.whole());
         let next = provider::arrive(&mut self.model.borrow_mut(), self.clock.now(), &request, key, &body);
-        // A health check is refused before it meets a fault that follows an acceptance.
+        // The model refuses a health check without using up a fault that needs an accepted mail. Remove the leftover.
         if self.outages.borrow().contains_key(request.provider) {
             self.clear_faults();
         }
@@ -170,7 +171,7 @@ impl ModelMailer {
             Ok(outcome) => outcome,
             Err(mut working) => working.finish().expect("it is finished once"),
         };
-        // The response is on its way; who dies here never reads it.
+        // A crash at this `await` loses the response, after the provider has processed the request.
         tokio::task::yield_now().await;
         if held {
             while !self.let_go.get() {
@@ -188,7 +189,7 @@ impl ModelMailer {
     }
 }
 
-/// A send that the provider works on. It ends its work even when nobody waits for the response any more.
+/// A send that the provider is processing. Dropping it finishes the send, as a provider does after its caller crashed.
 struct Working<'a> {
     mailer: &'a ModelMailer,
     ticket: Option<Ticket>,
@@ -213,7 +214,7 @@ impl Drop for Working<'_> {
     }
 }
 
-/// One call in the count of those that run.
+/// A guard that counts one call as in flight.
 struct Running<'a>(&'a ModelMailer);
 
 impl<'a> Running<'a> {

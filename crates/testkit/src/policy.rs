@@ -1,9 +1,9 @@
-//! Families and settings for tests of pace and order.
+//! Configuration helpers for tests that change a mail family's limits, or check rate limits and the order of sends.
 
 use sealpost::config::policy::Policy;
 use sealpost::mail::family::Family;
 
-/// The usual families, each changed as the test wants.
+/// Returns the built-in families, with `change` applied to each.
 pub fn policy_with(change: impl Fn(&mut Family)) -> &'static Policy {
     let mut kinds = Policy::built_in_kinds();
     for kind in &mut kinds {
@@ -12,7 +12,8 @@ pub fn policy_with(change: impl Fn(&mut Family)) -> &'static Policy {
     Box::leak(Box::new(Policy::of(kinds)))
 }
 
-/// One call at a time, so that the hand-driven clock wakes them in the order of their slots; and room for a whole batch.
+/// Settings for one provider call at a time, so that calls happen in the order of their rate limit slots. The other
+/// values leave enough time and subrequests for a whole queue batch.
 pub const ONE_BY_ONE: &[(&str, &str)] = &[
     ("CALLS_AT_ONCE", "1"),
     ("PROVIDER_TIMEOUT_MS", "5000"),

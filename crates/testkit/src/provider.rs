@@ -1,4 +1,4 @@
-//! The calls of the port `Mailer` as the provider model takes and answers them.
+//! Converts between Sealpost's `Mailer` calls and the provider model, the fake provider that tests call in process.
 
 use sealpost::mail::time::Millis;
 use sealpost::ports::{CallResult, LookUp, MailRequest};
@@ -28,7 +28,8 @@ pub fn is_binding(request: &MailRequest<'_>) -> bool {
     request.provider == "cloudflare"
 }
 
-/// A send arrives with this key and body.
+/// Starts a send in the model, with this idempotency key and body. A call to Cloudflare's binding is converted to
+/// Resend's format, and has no key.
 pub fn arrive(model: &mut Model, now: Millis, request: &MailRequest<'_>, key: Option<&str>, body: &str) -> Next {
     let is_binding = is_binding(request);
     let bound = is_binding.then(|| request_of(body.as_bytes()).expect("the binding takes it"));
@@ -43,7 +44,8 @@ pub fn arrive(model: &mut Model, now: Millis, request: &MailRequest<'_>, key: Op
     model.arrive(now, &call).next
 }
 
-/// What the Worker gets of the reply to a send, and whether it gets that only when its time limit is over.
+/// Converts the model's reply to the result that the Worker sees. The flag is true if the call stalls until its
+/// timeout.
 pub fn respond(request: &MailRequest<'_>, reply: Reply, wire: Wire) -> (CallResult, bool) {
     let mut reply = if is_binding(request) { result_of(&reply) } else { reply };
     let body = std::mem::take(&mut reply.body);
@@ -55,7 +57,7 @@ pub fn respond(request: &MailRequest<'_>, reply: Reply, wire: Wire) -> (CallResu
     }
 }
 
-/// The head of a reply with this body.
+/// Builds a result from the reply's status and `Retry-After`, with this body.
 pub fn response(reply: &Reply, body: Option<String>) -> CallResult {
     CallResult::Response {
         status: reply.status,
@@ -64,7 +66,7 @@ pub fn response(reply: &Reply, body: Option<String>) -> CallResult {
     }
 }
 
-/// A look-up arrives.
+/// Reads one accepted mail, or a page of them, from the model.
 pub fn look_up(model: &mut Model, now: Millis, query: LookUp<'_>) -> Reply {
     let call = Call {
         authorization: Some("Bearer re_full"),

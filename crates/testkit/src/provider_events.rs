@@ -1,4 +1,5 @@
-//! Signed events of the provider about mails that it accepted.
+//! Test helpers that deliver provider events, such as "delivered" or "bounced", to the Worker: by signed webhook for
+//! Resend, and by queue for Cloudflare.
 
 use sealpost::http::Request;
 use sealpost::http::Response;
@@ -12,7 +13,7 @@ use serde_json::{Map, Value as Json};
 use super::settings::WEBHOOK_SECRET;
 use super::world::TestWorld;
 
-/// Posts an event with a right signature.
+/// Posts an event to the webhook endpoint for Resend, with a valid signature.
 pub async fn post_event(world: &TestWorld, event_id: &str, body: &str) -> Response {
     let now_s = world.clock.now().get().div_euclid(1_000);
     let signature = sign(WEBHOOK_SECRET, event_id, now_s, body).expect("it signs");
@@ -32,7 +33,7 @@ pub async fn post_event(world: &TestWorld, event_id: &str, body: &str) -> Respon
     world.ask(&request).await
 }
 
-/// The event that the provider model sends about a mail that it accepted; `extra` is laid over its data.
+/// Builds the body of an event about an accepted mail. The fields of `extra` override its data.
 pub fn event(world: &TestWorld, message_id: &str, kind: &str, extra: &Json) -> String {
     let extra: Map<String, Json> = extra.as_object().cloned().unwrap_or_default();
     let mut model = world.mailer.model.borrow_mut();
@@ -41,7 +42,7 @@ pub fn event(world: &TestWorld, message_id: &str, kind: &str, extra: &Json) -> S
         .expect("the model knows the mail")
 }
 
-/// Posts the provider model's event, expects that it is taken, and returns the response's `result`.
+/// Builds and posts an event, expects 200, and returns the response's `result`.
 pub async fn post_provider_event(
     world: &TestWorld,
     event_id: &str,
@@ -55,7 +56,7 @@ pub async fn post_provider_event(
     response.body["result"].as_str().expect("a result").to_owned()
 }
 
-/// Delivers an event of Cloudflare Email Service about a mail that it accepted; `kind` is Resend's word for it.
+/// Delivers an event of Cloudflare Email Service. `kind` is Resend's name for the event type, such as `email.bounced`.
 pub async fn queue_provider_event(world: &TestWorld, message_id: &str, kind: &str) -> AckOrRetry {
     let id = format!("{message_id}-{kind}");
     let event = event_of(&event(world, message_id, kind, &Json::Null), &id).expect("it tells that");

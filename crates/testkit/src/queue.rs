@@ -1,4 +1,6 @@
-//! The queue of a test, which can refuse, and the ways to have its messages delivered as the platform does it.
+//! An in-memory queue for tests, and helpers that deliver its messages to the consumer as Cloudflare Queues does.
+//!
+//! A *tick* is one run of the relay, the job that queues the due mails every minute.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -11,7 +13,7 @@ use sealpost_in_memory::queue::{Message, Queue, received};
 use super::clock::{HandClock, SECOND};
 use super::world::TestWorld;
 
-/// The message that the queue carries for a row.
+/// The body of the queue message for the mail with this id.
 pub fn envelope(id: &str) -> String {
     Envelope::to_row(id).to_body()
 }
@@ -21,9 +23,9 @@ pub struct TestBroker {
     clock: HandClock,
     queue: Queue,
     refuses: Cell<bool>,
-    /// Batches that were handed over, refused ones included.
+    /// The number of calls to `send_batch`, including refused ones.
     pub batches: Cell<usize>,
-    /// The Worker has no binding of the queue.
+    /// Simulates a Worker without a queue binding.
     pub is_missing: Cell<bool>,
 }
 
@@ -39,7 +41,7 @@ impl TestBroker {
         self.refuses.set(refuses);
     }
 
-    /// All messages, due or not, which are gone then.
+    /// Removes and returns all messages, whether or not they are due.
     pub fn take(&self) -> Vec<Message> {
         self.queue.0.take()
     }
@@ -59,6 +61,7 @@ impl Broker for TestBroker {
 
     async fn send_batch(&self, messages: Vec<QueueMessage>) -> Result<(), BrokerError> {
         self.batches.set(self.batches.get() + 1);
+        // Enforce the limits of Cloudflare Queues, which adds about 100 bytes of metadata to each message.
         assert!((1..=100).contains(&messages.len()), "a batch of {}", messages.len());
         let bytes: usize = messages.iter().map(|message| message.body.len() + 100).sum();
         assert!(bytes < 256_000, "a batch of {bytes} bytes");
@@ -78,7 +81,7 @@ impl Broker for TestBroker {
 }
 
 impl TestWorld {
-    /// Delivers one batch of what is due, and keeps what is to come again. Returns how many messages it had.
+    /// Delivers one batch of due messages, and requeues those that the consumer retries. Returns the batch's size.
     pub async fn deliver_due(&self) -> usize {
         let (messages, decisions) = self.broker.queue.deliver(self, &self.config).await;
         assert_eq!(decisions.len(), messages, "one decision for each message");
@@ -90,13 +93,14 @@ impl TestWorld {
         messages
     }
 
-    /// Delivers all that is due now.
+    /// Delivers batches until no message is due.
     pub async fn deliver_all_due(&self) {
         while self.deliver_due().await > 0 {}
     }
 
-    /// Lets a Worker run one batch and die at the first await at which `marker` is true. Its messages come again after
-    /// `delay`. Returns whether it died.
+    /// Delivers one batch, and crashes the consumer at the first `await` at which `marker` returns true.
+    ///
+    /// Returns whether the crash happened. If so, the messages are redelivered after `delay`.
     pub async fn die_in_batch_when(&self, marker: impl FnMut() -> bool, delay: Duration) -> bool {
         let batch = self.broker.queue.take_due(self.clock.now());
         let decisions = super::die_when(marker, consume(self, &self.config, &received(&batch))).await;
@@ -106,7 +110,7 @@ impl TestWorld {
         died
     }
 
-    /// Lets time run without the relay, as between two ticks: each second, all deliveries that are due.
+    /// Advances the clock second by second and delivers the due messages, without running the relay.
     pub async fn run_without_ticks(&self, time: Duration) {
         let end = self.clock.now().plus(time);
         self.deliver_all_due().await;
@@ -116,7 +120,7 @@ impl TestWorld {
         }
     }
 
-    /// Lets time run: after each step a tick of the relay, and all deliveries that are due.
+    /// Advances the clock by `time`. After each `step`, runs a tick and delivers the due messages.
     pub async fn run_queue_for(&self, time: Duration, step: Duration) {
         let end = self.clock.now().plus(time);
         while self.clock.now() < end {

@@ -1,4 +1,4 @@
-//! Numbers that look random and are the same in every run.
+//! A seeded random number generator, which makes tests reproducible.
 
 use std::cell::Cell;
 
@@ -11,14 +11,14 @@ impl Seeded {
         Self(Cell::new(seed))
     }
 
-    /// splitmix64.
+    /// Returns the next number of the splitmix64 sequence.
     pub fn number(&self) -> u64 {
         self.0.set(self.0.get().wrapping_add(0x9e37_79b9_7f4a_7c15));
         mix(self.0.get())
     }
 }
 
-/// One number from another, with nothing left of their order.
+/// Scrambles a number with the output function of splitmix64.
 pub fn mix(state: u64) -> u64 {
     let mut mixed = state;
     mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);

@@ -1,5 +1,8 @@
-//! A release of many bulk mails at once, with one consumer, a tick each minute and an urgent mail beside each tick: what it
-//! took, and what it cost from its first rows to its last.
+//! A load scenario that sends many bulk mails under rate limits, and measures throughput and database cost.
+//!
+//! One consumer works through the queue. Each minute the relay runs (a *tick*), and one urgent mail is submitted to see
+//! whether bulk mail delays it. Costs are measured for each tenth of the mails, to show whether they grow during the
+//! run.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -14,13 +17,14 @@ pub const PER_SECOND: usize = 5;
 pub const FAMILY_PER_MINUTE: usize = 60;
 pub const DOMAIN_PER_MINUTE: usize = 120;
 
-/// What so many rows cost, one after the other.
+/// The cost of sending about a tenth of the mails.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Part {
+    /// The number of mails sent.
     pub rows: usize,
-    /// Round trips of consumers, ticks and urgent mails' intakes left out.
+    /// The consumer's database round trips. Ticks and the submission of urgent mails are not counted.
     pub consumer: usize,
-    /// Rows that the engine visited for consumers and ticks.
+    /// The database rows that the consumer and the ticks read.
     pub visited: u64,
     /// The bytes of the largest request with its response.
     pub largest: usize,
@@ -28,37 +32,42 @@ pub struct Part {
     pub took: Duration,
 }
 
-/// What a release came to.
+/// The measurements of a whole run.
 #[derive(Debug)]
 pub struct Release {
+    /// The number of bulk mails.
     pub rows: usize,
     pub calls: usize,
-    /// Business keys of which more than one mail went out.
+    /// The number of recipients for whom the provider was called more than once.
     pub twice: usize,
-    /// Bulk rows that are not sent at the end.
+    /// The number of bulk mails that are not `sent` at the end.
     pub unsent: i64,
+    /// The virtual time until the last call.
     pub took: Duration,
-    /// At most so many calls in any second and in any minute, of the paced family and of one domain in any minute.
+    /// The most provider calls in any second.
     pub second: usize,
+    /// The most provider calls in any minute.
     pub minute: usize,
+    /// The most calls for the rate-limited family in any minute.
     pub family: usize,
+    /// The most calls for one recipient domain in any minute.
     pub domain: usize,
     pub most_queued: usize,
     pub ticks: u64,
     pub batches: usize,
-    /// From the record of an urgent mail to its call, the slowest.
+    /// The longest time from recording an urgent mail to its provider call.
     pub urgent: Duration,
-    /// Tenths of the rows.
+    /// The cost of each tenth of the mails.
     pub parts: Vec<Part>,
 }
 
 impl Release {
-    /// The time at the set pace, and nothing else.
+    /// The time that the calls would take if only the rate limit delayed them.
     pub fn bare(&self) -> Duration {
         Duration::from_secs_f64(self.calls as f64 / PER_SECOND as f64)
     }
 
-    /// How much of the set pace was used.
+    /// The fraction of the rate limit that was used.
     pub fn share(&self) -> f64 {
         self.bare().as_secs_f64() / self.took.as_secs_f64()
     }
@@ -67,7 +76,7 @@ impl Release {
         part.consumer as f64 * 100.0 / part.rows.max(1) as f64
     }
 
-    /// One line.
+    /// A one-line summary.
     pub fn line(&self) -> String {
         let most = |of: fn(&Part) -> f64| self.parts.iter().map(of).fold(0.0, f64::max);
         format!(
@@ -93,7 +102,7 @@ impl Release {
     }
 }
 
-/// The most calls that any window of `length` ms has, by the provider's own account.
+/// Returns the highest number of `times` that fall into any window of `length` milliseconds.
 pub fn most_within(times: &mut [i64], length: i64) -> usize {
     times.sort_unstable();
     let (mut most, mut first) = (0, 0);
@@ -106,6 +115,7 @@ pub fn most_within(times: &mut [i64], length: i64) -> usize {
     most
 }
 
+/// Creates a world with the rate limits, and records `count` bulk mails in it.
 async fn recorded(count: usize) -> TestWorld {
     let mut settings = vec![
         ("PACE_PER_SECOND", "5"),
@@ -119,7 +129,7 @@ async fn recorded(count: usize) -> TestWorld {
         if family.name == "announcement" {
             family.rate_per_minute = 60;
         }
-        // At any hour, and each mail by its own call.
+        // Send at any hour, with one provider call per mail.
         (family.quiet_hours, family.batch) = (None, false);
     });
     let intents: Vec<Json> = (0..count)
@@ -137,8 +147,8 @@ async fn recorded(count: usize) -> TestWorld {
     world
 }
 
-/// Releases so many campaign mails to forty domains (a quarter of them to one); a tenth of them are of a family with its
-/// own pace. One consumer takes a batch after the other.
+/// Runs the scenario with `count` bulk mails. A quarter of them go to one domain, and the rest to thirty others. A
+/// tenth belong to a family with its own rate limit.
 #[allow(
     clippy::disallowed_methods,
     reason = "what it takes on this machine is measured by the machine's clock"

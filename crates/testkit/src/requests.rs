@@ -1,4 +1,4 @@
-//! Requests to the Worker, as producers and operators make them.
+//! Test helpers that send HTTP requests to the Worker, as an app or as an operator.
 
 use std::time::Duration;
 
@@ -11,20 +11,20 @@ use serde_json::{Value as Json, json};
 
 use super::world::{TestWorld, notice_with_key};
 
-/// The `Authorization` header of a producer.
+/// The `Authorization` header of an app.
 pub const PRODUCER: &str = "Bearer producer";
 /// The `Authorization` header of an operator.
 pub const OPERATOR: &str = "Bearer operator";
 
 impl TestWorld {
-    /// Answers a request, and does what follows.
+    /// Handles a request, including the background work that follows the response.
     pub async fn ask(&self, request: &Request<'_>) -> Response {
         let response = respond_whole(self, &self.config, request).await;
         self.finish(&response).await;
         response
     }
 
-    /// What the Worker does after a response: it hands new and woken mails to the queue.
+    /// Runs the Worker's background work for a response, which queues new mails and mails that have stopped waiting.
     pub async fn finish(&self, response: &Response) {
         if !response.to_publish.is_empty() {
             publish_and_send(self, &self.broker, &self.config, &response.to_publish).await;
@@ -65,7 +65,7 @@ impl TestWorld {
         self.ask(&request).await
     }
 
-    /// A request of a producer with a JSON body and further headers, as Resend's SDKs make it.
+    /// Sends a request with a JSON body and extra headers, as Resend's SDKs do.
     pub async fn call(&self, method: &str, path: &str, token: &str, headers: &[(&str, &str)], body: &Json) -> Response {
         let body = body.to_string();
         let request = Request {
@@ -85,7 +85,7 @@ impl TestWorld {
         self.post("/v1/intents", token, &json!({ "intents": intents })).await
     }
 
-    /// What `GET /v1/intents/{id}` answers.
+    /// Returns the body of `GET /v1/intents/{id}`, and resets the count of database requests.
     pub async fn intent(&self, id: &str) -> Json {
         let response = self.get(&format!("/v1/intents/{id}"), PRODUCER).await;
         assert_eq!(response.status, 200, "{}", response.body);
@@ -103,7 +103,7 @@ impl TestWorld {
             .collect()
     }
 
-    /// An operator pauses a family, or everything (`*`).
+    /// Pauses a family, or all mail (`*`), as an operator.
     pub async fn pause(&self, scope: &str, lasts: Duration) {
         let until = self.clock.now().plus(lasts).to_string();
         let pause = json!({ "scope": scope, "until": until, "reason": "maintenance" });
@@ -111,7 +111,7 @@ impl TestWorld {
         self.transport.take_requests();
     }
 
-    /// An operator lifts a pause: how many mails that woke, and how many are still to be woken.
+    /// Lifts a pause, as an operator. Returns how many waiting mails were resumed, and how many remain.
     pub async fn lift(&self, scope: &str) -> (i64, i64) {
         let response = order(self, &format!("/v1/pauses/{scope}/lift"), &json!({})).await;
         assert_eq!(response.status, 200, "{}", response.body);
@@ -119,7 +119,7 @@ impl TestWorld {
         (number("woken"), number("remaining"))
     }
 
-    /// A producer calls a mail off.
+    /// Cancels a mail, as an app.
     pub async fn cancel(&self, id: &str) -> Response {
         self.post(&format!("/v1/intents/{id}/cancel"), PRODUCER, &json!({}))
             .await
@@ -131,22 +131,22 @@ pub fn one_intent() -> Json {
     json!({ "intents": [notice_with_key("n0")] })
 }
 
-/// What a route answers to an operator who looks; the query follows a question mark.
+/// Sends a `GET` with the operator's token. The path may have a query.
 pub async fn look(world: &TestWorld, path: &str) -> Response {
     world.get(path, OPERATOR).await
 }
 
-/// What a route answers to an operator's order.
+/// Sends a `POST` with the operator's token.
 pub async fn order(world: &TestWorld, path: &str, body: &Json) -> Response {
     world.post(path, OPERATOR, body).await
 }
 
-/// An operator judges an unknown mail.
+/// Submits an operator's verdict on a mail in the state `unknown`.
 pub async fn resolve(world: &TestWorld, id: &str, verdict: &Json) -> Response {
     order(world, &format!("/v1/unknown/{id}/resolve"), verdict).await
 }
 
-/// The body of a response that must have the status 200.
+/// Asserts status 200, and returns the body.
 #[track_caller]
 pub fn ok(response: Response) -> Json {
     assert_eq!(response.status, 200, "{}", response.body);
@@ -158,7 +158,7 @@ pub async fn items(world: &TestWorld, path: &str) -> Vec<Json> {
     ok(look(world, path).await)["items"].as_array().expect("a list").clone()
 }
 
-/// The id that a response must have.
+/// Returns the response's `id`, and panics if it has none.
 #[track_caller]
 pub fn id_of(response: &Response) -> String {
     let Some(id) = response.body["id"].as_str() else {

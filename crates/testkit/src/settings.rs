@@ -1,4 +1,4 @@
-//! Settings for tests.
+//! Builds the Worker's configuration for tests, from defaults that each test can override.
 
 use sealpost::config::{Config, Lookup, SettingError};
 use sealpost::mail::message::attachment::Bytes;
@@ -6,7 +6,7 @@ use sealpost::mail::message::attachment::Bytes;
 /// Signs the provider's events.
 pub const WEBHOOK_SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
-/// The settings that a test does not care about.
+/// The default settings. A `PACE_` value of 0 turns that rate limit off.
 const USUAL: &[(&str, &str)] = &[
     ("ENVIRONMENT", "test"),
     ("DATABASE_URL", "http://127.0.0.1:1"),
@@ -43,12 +43,12 @@ pub fn config() -> Config {
     config_with(&[])
 }
 
-/// The usual settings with some changed; an empty value takes one away.
+/// Returns the default settings with these overrides. An empty value unsets a setting.
 pub fn config_with(changes: &[(&str, &str)]) -> Config {
     try_config(changes).expect("the settings of a test are right")
 }
 
-/// The same for settings that may be wrong.
+/// Like `config_with`, but returns the error if a setting is invalid.
 pub fn try_config(changes: &[(&str, &str)]) -> Result<Config, SettingError> {
     Config::read(&Changed(changes))
 }

@@ -1,4 +1,4 @@
-//! Situations in which several modules begin.
+//! Fixtures that several test modules share: prepared worlds, mails in a given state, and sample intents.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -14,7 +14,7 @@ use super::provider_events::message_ids;
 use super::settings::config_with;
 use super::world::{TestWorld, notice_with_key};
 
-/// A world with one mail that the provider accepted and that we know of: the world, the mail's id, its message id.
+/// Creates a world with one `sent` mail. Returns the world, the mail's id and the provider's message id.
 pub async fn one_sent() -> (TestWorld, String, String) {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
@@ -24,7 +24,7 @@ pub async fn one_sent() -> (TestWorld, String, String) {
     (world, id, message_id)
 }
 
-/// A world that sends through this provider, and is set up for both.
+/// Creates a world that sends through this provider, and is configured for both Resend and Cloudflare.
 pub async fn with_provider(provider: &str) -> TestWorld {
     TestWorld::with(config_with(&[("PROVIDER", provider), ("EMAIL", "a binding")])).await
 }
@@ -36,7 +36,8 @@ pub async fn without_quiet_hours(settings: &[(&str, &str)]) -> TestWorld {
     world
 }
 
-/// So many mails that are `unknown`: accepted, their responses lost, and their keys forgotten by the provider since.
+/// Creates `count` mails in the state `unknown`. The provider accepts them, the responses are lost, and after 25 hours
+/// the idempotency keys have expired, so a retry is unsafe.
 pub async fn unknown_rows(world: &TestWorld, count: usize) -> Vec<String> {
     let ids = world.notices(count).await;
     world.mailer.fault("accept_then_drop", -1);
@@ -55,7 +56,7 @@ pub async fn unknown_row(world: &TestWorld) -> String {
     unknown_rows(world, 1).await.remove(0)
 }
 
-/// A version of the program that does not know a family.
+/// Returns `config` without this family, as after a deployment that removed it.
 pub fn without(family: &str, config: &Config) -> Config {
     let mut kinds = Policy::built_in_kinds();
     kinds.retain(|kind| kind.family.name != family);
@@ -65,7 +66,7 @@ pub fn without(family: &str, config: &Config) -> Config {
     }
 }
 
-/// Dead letters of the class `pipeline`: the version that ran did not know their family.
+/// Creates `count` dead letters of the class `pipeline`, by consuming mails while their family is not configured.
 pub async fn unreadable(world: &mut TestWorld, count: usize) -> Vec<String> {
     let known = world.config.clone();
     let ids = world.notices(count).await;
@@ -78,7 +79,7 @@ pub async fn unreadable(world: &mut TestWorld, count: usize) -> Vec<String> {
     ids
 }
 
-/// Mails of a campaign or of another bulk family, recorded.
+/// Records `count` mails of a bulk family, with keys that begin with `prefix`, and returns their ids.
 pub async fn bulk(world: &TestWorld, family: &str, prefix: &str, count: usize) -> Vec<String> {
     let list: Vec<Json> = (0..count)
         .map(|number| {
@@ -98,7 +99,7 @@ pub async fn bulk(world: &TestWorld, family: &str, prefix: &str, count: usize) -
     ids
 }
 
-/// A report of this run with these attachments.
+/// An intent of the family `report` with these attachments. `run` makes its key unique.
 pub fn report(run: &str, attachments: Json) -> Json {
     json!({
         "family": "report",
@@ -109,13 +110,13 @@ pub fn report(run: &str, attachments: Json) -> Json {
     })
 }
 
-/// An attachment of so many bytes.
+/// An attachment of this size.
 pub fn file(name: &str, bytes: usize) -> Json {
     let content: Vec<u8> = (0..bytes).map(|at| u8::try_from(at % 251).unwrap()).collect();
     json!({ "filename": name, "contentType": "application/pdf", "content": BASE64_STANDARD.encode(content) })
 }
 
-/// When each domain was called, in ms since the world's beginning, in the order of the calls.
+/// The times of the provider calls for each recipient domain, in milliseconds since the start of the test.
 pub fn calls_by_domain(world: &TestWorld) -> BTreeMap<String, Vec<i64>> {
     let mut calls: BTreeMap<String, Vec<i64>> = BTreeMap::new();
     for seen in world.mailer.model.borrow().ledger().requests() {

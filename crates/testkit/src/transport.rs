@@ -1,4 +1,5 @@
-//! The database in process, and a wire to it that can fail.
+//! Transports for the database client in tests. `EngineTransport` runs requests on an in-memory database, counts them,
+//! and injects network faults. A second transport returns canned replies.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -18,18 +19,18 @@ use super::engine;
 /// A migrated database without rows, made once for all worlds of the process.
 static MIGRATED: OnceCell<Mutex<Connection>> = OnceCell::const_new();
 
-/// What the wire does to one request.
+/// The network fault that hits one database request.
 #[derive(Clone, Debug)]
 pub enum Wire {
-    /// Nothing.
+    /// No fault.
     Pass,
-    /// It never reaches the server.
+    /// The request never reaches the server.
     Refuse,
     /// The server does its work and the response is lost.
     LoseResponse,
-    /// The server does its work and a gateway answers 502.
+    /// The server does its work and a gateway responds with 502.
     GatewayAfterCommit,
-    /// The server answers with this instead, and does nothing.
+    /// The server executes nothing, and responds with this status and body.
     Instead(u16, String),
     /// The response is cut in half.
     Truncate,
@@ -41,6 +42,7 @@ pub struct EngineTransport(Rc<Inner>);
 struct Inner {
     database: RefCell<Connection>,
     rows_read: Cell<u64>,
+    /// One-time faults, each with the text that a request must contain to trigger it.
     plan: RefCell<VecDeque<(Option<&'static str>, Wire)>>,
     always: RefCell<Option<Wire>>,
     requests: Cell<usize>,
@@ -80,7 +82,7 @@ impl EngineTransport {
         transport
     }
 
-    /// Puts a new database in the place of this one, made by a script.
+    /// Replaces the database with a new one that this SQL script creates.
     pub fn start_anew(&self, script: &str) {
         let database = engine::open();
         database.execute_batch(script).expect("the script runs");
@@ -92,43 +94,43 @@ impl EngineTransport {
         self.0.rows_read.get()
     }
 
-    /// The next request meets this; several calls queue up.
+    /// Injects a fault into the next request. Several calls apply to successive requests.
     pub fn next(&self, wire: Wire) {
         self.0.plan.borrow_mut().push_back((None, wire));
     }
 
-    /// The next request whose body contains `part` meets this.
+    /// Injects a fault into the next request whose body contains `part`.
     pub fn next_with(&self, part: &'static str, wire: Wire) {
         self.0.plan.borrow_mut().push_back((Some(part), wire));
     }
 
-    /// Every request meets this, until it is called with `None`.
+    /// Injects a fault into every request. `None` ends that.
     pub fn always(&self, wire: Option<Wire>) {
         self.0.always.replace(wire);
     }
 
-    /// Requests so far; resets the count.
+    /// Returns the number of requests, and resets the count and the recorded bodies.
     pub fn take_requests(&self) -> usize {
         self.0.bodies.borrow_mut().clear();
         self.0.requests.replace(0)
     }
 
-    /// Requests that the server has worked off since the start, whatever became of their responses.
+    /// The total number of executed requests, including those whose response was lost.
     pub fn executed(&self) -> usize {
         self.0.executed.get()
     }
 
-    /// The bodies of the requests since the last count.
+    /// The bodies of the requests since the last `take_requests`.
     pub fn bodies(&self) -> Vec<String> {
         self.0.bodies.borrow().clone()
     }
 
-    /// Runs a request that its sender has long given up.
+    /// Executes a request that reaches the server after its sender has given up.
     pub fn arrives_late(&self, body: &str) {
         engine::respond(&self.0.database.borrow(), body);
     }
 
-    /// The bytes of the largest request with its response so far; what follows is measured anew.
+    /// Returns and resets the largest size of a request plus its response, in bytes.
     pub fn take_largest(&self) -> usize {
         self.0.largest.replace(0)
     }
@@ -150,7 +152,7 @@ impl Transport for EngineTransport {
         assert_eq!(path, "/v3/pipeline");
         self.0.requests.set(self.0.requests.get() + 1);
         let wire = self.wire_for(&body);
-        // The other futures of the same event run on while a request is under way.
+        // Let other futures run while the request is in flight.
         tokio::task::yield_now().await;
         let run = || {
             self.0.executed.set(self.0.executed.get() + 1);
@@ -188,13 +190,13 @@ impl Transport for EngineTransport {
             }
         };
         self.0.bodies.borrow_mut().push(body);
-        // The response is on its way; who dies here never reads it.
+        // A crash at this `await` loses the response.
         tokio::task::yield_now().await;
         reply
     }
 }
 
-/// A wire that answers what it was told to, and keeps what it saw.
+/// A transport that returns canned replies in order, and records each request's base URL and body.
 #[derive(Default)]
 pub struct Script {
     replies: RefCell<VecDeque<Result<Reply, TransportError>>>,

@@ -1,4 +1,4 @@
-//! Requests whose bodies take their time.
+//! Simulates request bodies that arrive slowly, for tests of upload timeouts and memory limits.
 
 use std::time::Duration;
 
@@ -12,10 +12,10 @@ use super::world::TestWorld;
 /// A body of `POST /emails`, and how it arrives.
 #[derive(Clone)]
 pub struct Sending {
-    /// The token.
+    /// The app's bearer token.
     pub app: &'static str,
     pub body: String,
-    /// `Content-Length`. It may promise more than `body` has, which then never ends.
+    /// The `Content-Length` header, which may declare more bytes than `body` has.
     pub length: Option<usize>,
     /// The bytes that arrive at once.
     pub start: usize,
@@ -61,7 +61,7 @@ impl BodyParts for Parts<'_> {
 }
 
 impl TestWorld {
-    /// The same world with a limit on its memory. Whoever sleeps in it wakes in order.
+    /// Enables the isolate's memory budget, and makes concurrent sleeps end in the order of their wake times.
     pub fn with_memory(mut self) -> Self {
         self.clock.wake_in_order();
         self.memory = Some(Default::default());

@@ -1,4 +1,8 @@
-//! The whole world of one test.
+//! `TestWorld`, the environment in which a test runs the Worker's code: an in-memory database and queue, a fake
+//! provider, a virtual clock and a captured log.
+//!
+//! A typical test records mails with `notices`, runs the consumer with `deliver`, and checks the result with `state`. A
+//! *notice* is a mail of the family `notice`, which needs no template. Other files of this crate add more methods.
 
 use std::time::Duration;
 
@@ -101,12 +105,12 @@ impl<D: Database> World for TestWorld<D> {
 }
 
 impl<D> TestWorld<D> {
-    /// The database, for a test that asks it as a part of the program does.
+    /// The database client, for tests that call Sealpost's database functions directly.
     pub fn database(&self) -> &D {
         &self.database
     }
 
-    /// A world with the database that is made of this transport and the world's clock.
+    /// Creates a world whose database client is built by `database`, from the transport and the world's clock.
     pub fn over(
         transport: EngineTransport,
         database: impl FnOnce(EngineTransport, HandClock) -> D,
@@ -169,7 +173,7 @@ impl TestWorld {
         &self.files.as_ref().expect("a file store").0
     }
 
-    /// Records and publishes, as a request does. Returns what the producer was told.
+    /// Records and queues these intents as `POST /v1/intents` does, but without the HTTP layer.
     pub async fn intake(&self, intents: &[serde_json::Value]) -> Result<Accepted, IntakeError> {
         let body = json!({ "intents": intents }).to_string();
         let accepted = record_intents(self, &self.config, body.as_bytes(), &[]).await?;
@@ -185,7 +189,7 @@ impl TestWorld {
         self.record(&intents).await
     }
 
-    /// Delivers everything that is in the queue as one batch, due or not. What is to come again is lost.
+    /// Delivers all queue messages to the consumer as one batch, due or not. Messages that it retries are not requeued.
     pub async fn deliver(&self) -> Vec<AckOrRetry> {
         let bodies: Vec<String> = self.broker.take().into_iter().map(|message| message.body).collect();
         self.deliver_bodies(&bodies).await
@@ -196,7 +200,7 @@ impl TestWorld {
         consume(self, &self.config, &first_deliveries(bodies)).await
     }
 
-    /// Delivers the envelopes of these rows as one batch.
+    /// Delivers a queue message for each of these mails, as one batch.
     pub async fn deliver_ids(&self, ids: &[&str]) -> Vec<AckOrRetry> {
         let bodies: Vec<String> = ids.iter().map(|id| envelope(id)).collect();
         self.deliver_bodies(&bodies).await
@@ -207,12 +211,13 @@ impl TestWorld {
         consume_dead_letters(self, &self.config, &first_deliveries(bodies)).await
     }
 
-    /// One tick of the schedule.
+    /// Runs the relay once. In production it runs every minute, and queues the mails that are due.
     pub async fn tick(&self) -> Tick {
         tick(self, &self.broker, &self.config).await
     }
 
-    /// Lets time run in steps, with a tick and [`Self::deliver`] after each: only the relay brings a mail back.
+    /// Advances the clock by `time`, with a tick and [`Self::deliver`] after each `step`. The queue redelivers nothing,
+    /// so only the relay retries mails.
     pub async fn run_for(&self, time: Duration, step: Duration) {
         let end = self.clock.now().plus(time);
         while self.clock.now() < end {
@@ -224,7 +229,7 @@ impl TestWorld {
         }
     }
 
-    /// Runs a statement as a test's own look into (or hand on) the database; the count of requests starts again after it.
+    /// Runs SQL directly on the database and returns the rows. Also resets the count of database requests.
     pub async fn sql(&self, sql: &'static str, args: Vec<Value>) -> Vec<Vec<Value>> {
         let results = self
             .database
@@ -235,7 +240,7 @@ impl TestWorld {
         results.into_iter().next().expect("one result").rows
     }
 
-    /// The state and cause of a row.
+    /// The state of a mail, and the cause of that state.
     pub async fn state(&self, id: &str) -> (String, String) {
         let rows = self
             .sql("SELECT status, cause FROM outbox WHERE id = ?1", vec![id.into()])
@@ -260,7 +265,7 @@ impl TestWorld {
         rows.iter().map(|row| text(&row[0])).collect()
     }
 
-    /// How many rows are in each state.
+    /// The number of mails in this state.
     pub async fn count(&self, status: &str) -> i64 {
         let rows = self
             .sql("SELECT count(*) FROM outbox WHERE status = ?1", vec![status.into()])
@@ -307,7 +312,7 @@ pub fn notice_to(key: &str, to: impl Into<serde_json::Value>) -> serde_json::Val
     intent
 }
 
-/// A state and a cause, as [`TestWorld::state`] gives them.
+/// Builds the expected value for a comparison with [`TestWorld::state`].
 pub fn state(status: &str, cause: &str) -> (String, String) {
     (status.to_owned(), cause.to_owned())
 }

@@ -1,4 +1,4 @@
-//! Time zones where there is no platform to ask: a library's own copy of the IANA database.
+//! Time zone offsets for native tests. The Worker gets them from JavaScript's `Intl`, which is not available here.
 
 use jiff::Timestamp;
 use jiff::tz::TimeZoneDatabase;
@@ -6,7 +6,7 @@ use jiff::tz::TimeZoneDatabase;
 use sealpost::mail::time::Millis;
 use sealpost::ports::Zones;
 
-/// The zones of the library.
+/// Looks up time zones in the copy of the IANA database that `jiff` bundles.
 #[derive(Clone, Copy, Debug)]
 pub struct BundledZones;
 

@@ -1,8 +1,8 @@
-//! Delivery news that go out by themselves: which events follow an accepted mail, and when each is sent again.
+//! Schedules the provider events ("sent", "delivered", "bounced") that follow an accepted mail, and their retries.
 //!
-//! As pure as the rest of the model: the caller brings the time, the ids and the receiver's responses. The first tries of
-//! one mail's events go out in their order, one at a time; an event that waits for its next try holds no other back, so
-//! they may well arrive in another order, as the real ones may.
+//! This module has no IO: the caller supplies the time, the event ids and the receiver's responses. The events of one
+//! mail are first attempted in order, one at a time. An event that waits for a retry does not block the others, so
+//! events can arrive out of order, as real ones do.
 
 use std::collections::BTreeMap;
 
@@ -15,18 +15,22 @@ use super::mail::bare_address;
 use super::model::Model;
 use sealpost::mail::time::Millis;
 
-/// How long after a mail's acceptance its first event goes out, in milliseconds. The real provider is no faster; at once,
-/// nearly every event would be there before the receiver has written down the response to its own call.
+/// The delay between a mail's acceptance and its first event, in milliseconds.
+///
+/// The real provider is no faster. Without a delay, nearly every event would arrive before the sender has stored the
+/// response to its send.
 pub const FIRST_WAIT_MS: i64 = 500;
-/// How long after each refusal an event is sent again, in milliseconds; after the last it is given up. The real provider
-/// waits for hours; somebody who looks at this machine does not.
+/// The delay before each retry of an event, in milliseconds. After the last retry the event is dropped.
+///
+/// The real provider retries for hours, which is too slow for local development.
 pub const RETRY_WAITS_MS: [i64; 5] = [1_000, 2_000, 4_000, 8_000, 16_000];
-/// Events that wait at once; those of further mails are given up right away, and counted. They hold a few thousand
-/// bytes each at most, so that a receiver that stays away costs no more than some dozens of megabytes.
+/// The maximum number of pending events. Further events are dropped, and counted in `given_up`.
+///
+/// An event takes a few kilobytes at most, so an unreachable receiver costs only some dozens of megabytes.
 pub const WAITING_MAX: usize = 20_000;
-/// The domain of the addresses that ask for an event; every other address is delivered to.
+/// The domain of Resend's test addresses, which trigger specific events. Mail to any other address is delivered.
 const TEST_DOMAIN: &str = "resend.dev";
-/// The order of the events of a mail whose recipients have different fates.
+/// The order of a mail's events if its recipients have different outcomes.
 const KINDS: [&str; 5] = [
     "email.sent",
     "email.delivered",
@@ -35,8 +39,8 @@ const KINDS: [&str; 5] = [
     "email.suppressed",
 ];
 
-/// Which events follow a mail to this recipient, in their order: what Resend's own test addresses ask for, with or
-/// without a label (`bounced+anything@resend.dev`).
+/// Returns the event types for this recipient, in order. Resend's test addresses may have a label, as in
+/// `bounced+anything@resend.dev`.
 pub fn events_for(recipient: &str) -> &'static [&'static str] {
     let address = bare_address(recipient).to_ascii_lowercase();
     let name = address
@@ -44,7 +48,7 @@ pub fn events_for(recipient: &str) -> &'static [&'static str] {
         .filter(|(_, domain)| *domain == TEST_DOMAIN)
         .map(|(local, _)| local.split_once('+').map_or(local, |(name, _label)| name));
     match name {
-        // The one that takes no label.
+        // `suppressed@` is the only test address that does not support a label.
         Some("suppressed") if !address.starts_with("suppressed@") => &["email.sent", "email.delivered"],
         Some("bounced") => &["email.sent", "email.bounced"],
         Some("complained") => &["email.sent", "email.delivered", "email.complained"],
@@ -53,39 +57,39 @@ pub fn events_for(recipient: &str) -> &'static [&'static str] {
     }
 }
 
-/// What became of the events so far.
+/// Counters of the automatic events since the last reset.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct EventCounts {
-    /// Events that the receiver answered with 2xx.
+    /// Events to which the receiver responded with 2xx.
     pub sent: u64,
-    /// Tries that had another answer, or none.
+    /// Attempts that got another status, or no response.
     pub refused: u64,
-    /// Events that are not sent again.
+    /// Events that were dropped.
     pub given_up: u64,
-    /// Events that are on their way, or wait for a try.
+    /// Events that are being posted, or wait for an attempt.
     pub waiting: u64,
 }
 
-/// One event.
+/// A pending event. `mail` is the provider's message id.
 #[derive(Debug)]
 struct Event {
     mail: String,
     kind: &'static str,
     recipient: String,
     svix_id: String,
-    /// Made at the first try, and the same at every later one.
+    /// Built at the first attempt, and reused for every retry.
     body: Option<String>,
     refusals: usize,
     state: State,
 }
 
-/// Where an event is.
+/// The delivery state of a pending event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum State {
-    /// It waits for this time.
+    /// The next attempt is due at this time.
     Due(Millis),
-    /// It is on its way.
+    /// The event is being posted.
     OnItsWay,
 }
 
@@ -94,15 +98,15 @@ enum State {
 pub struct Errand {
     /// For [`Model::event_responded`].
     pub number: u64,
-    /// The same at every try.
+    /// The event's id, which is the same in every attempt.
     pub svix_id: String,
-    /// The same bytes at every try.
+    /// The request body, which is the same in every attempt.
     pub body: String,
     /// Whether it is about a mail that came through [`super::binding`].
     pub is_binding: bool,
 }
 
-/// The events that wait. Numbers are never used twice, so a response from before a reset finds nothing.
+/// The pending events, by number. Numbers are never reused, so a late response from before a reset matches no event.
 #[derive(Debug, Default)]
 pub(super) struct Courier {
     waiting: BTreeMap<u64, Event>,
@@ -111,7 +115,7 @@ pub(super) struct Courier {
 }
 
 impl Courier {
-    /// Forgets everything but how far the numbers have come.
+    /// Returns an empty schedule that continues the numbering.
     pub(super) fn forgotten(&self) -> Self {
         Self {
             numbers: self.numbers,
@@ -131,7 +135,7 @@ impl Courier {
         self.counts.given_up = self.counts.given_up.saturating_add(1);
     }
 
-    /// The oldest event that is due and whose mail has no other one on its way.
+    /// Returns the oldest due event whose mail has no other event in flight.
     fn next(&self, now: Millis) -> Option<u64> {
         let is_on_its_way = |mail: &str| {
             self.waiting
@@ -146,11 +150,13 @@ impl Courier {
     }
 }
 
-/// The events of a mail, each with whom it is about. Cloudflare has one for each recipient. Resend has one for each in `to`, and
-/// one for the copies if it has no other of that kind.
+/// Lists a mail's events as (event type, recipient).
+///
+/// Cloudflare sends an event for each recipient. Resend sends one for each address in `to`. For `cc` and `bcc` together
+/// it sends one, and only if nobody in `to` has an event of that type.
 fn events_of(sent: &Sent) -> Vec<(&'static str, String)> {
     let of_kind = |kind: &'static str| {
-        // That a mail was sent is about no one recipient.
+        // `email.sent` occurs once per mail, not once per recipient.
         let has_own =
             move |one: &str| kind != "email.sent" && (sent.is_binding || sent.mail.to.iter().any(|to| to == one));
         let meant = sent
@@ -162,14 +168,15 @@ fn events_of(sent: &Sent) -> Vec<(&'static str, String)> {
             .filter(move |(place, one)| *place == 0 || has_own(one))
             .map(move |(_, one)| (kind, one.to_owned()))
     };
-    // Cloudflare does not tell that a mail was sent.
+    // Cloudflare has no "sent" event.
     let is_told = |kind: &&str| !sent.is_binding || *kind != "email.sent";
     KINDS.into_iter().filter(is_told).flat_map(of_kind).collect()
 }
 
 impl Model {
-    /// Lets the news of an accepted mail follow it; `fresh_id` gives the id of each event, or nothing where there is no
-    /// randomness. A mail that nobody knows has no news.
+    /// Schedules the events of the accepted mail with the id `mail`. An unknown id is ignored.
+    ///
+    /// `fresh_id` generates each event's id. If it returns `None`, that event is dropped.
     pub fn follow(&mut self, now: Millis, mail: &str, mut fresh_id: impl FnMut() -> Option<String>) {
         let Some(events) = self.ledger.find(mail).map(events_of) else {
             return;
@@ -196,7 +203,7 @@ impl Model {
         }
     }
 
-    /// An event to post now, if one is due. It is on its way until [`Model::event_responded`].
+    /// Returns the next due event, which counts as in flight until [`Model::event_responded`].
     pub fn next_event(&mut self, now: Millis) -> Option<Errand> {
         loop {
             let number = self.courier.next(now)?;
@@ -212,7 +219,7 @@ impl Model {
                 }
             };
             let (Some(body), Some(event)) = (body, self.courier.waiting.get_mut(&number)) else {
-                // The mail was forgotten before its news could be written.
+                // The ledger evicted the mail before the event's body was built.
                 self.courier.give_up(number);
                 continue;
             };
@@ -227,7 +234,7 @@ impl Model {
         }
     }
 
-    /// What the receiver answered to an event; `None` where it gave no response.
+    /// Records the result of posting an event, and schedules a retry if needed. `status` is `None` without a response.
     pub fn event_responded(&mut self, now: Millis, number: u64, status: Option<u16>) {
         let Some(event) = self.courier.waiting.get_mut(&number) else {
             return;
@@ -247,7 +254,7 @@ impl Model {
         }
     }
 
-    /// When the next event is due that waits, if one does.
+    /// The time at which the next waiting event is due.
     pub fn next_event_at(&self) -> Option<Millis> {
         let due = self.courier.waiting.values().filter_map(|event| match event.state {
             State::Due(at) => Some(at),
@@ -256,7 +263,7 @@ impl Model {
         due.min()
     }
 
-    /// What became of the events so far.
+    /// The counters of the automatic events.
     pub fn event_counts(&self) -> EventCounts {
         self.courier.counts()
     }

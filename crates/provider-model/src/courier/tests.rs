@@ -1,11 +1,12 @@
-//! The news of a mail, with answers and time moved by hand.
+//! Tests which provider events follow an accepted mail, and how they are retried. The tests supply the time and the
+//! receiver's responses.
 
 use serde_json::{Value, json};
 
 use super::*;
 use crate::model::{Call, Next, Settings};
 
-/// A model that has accepted a mail to each of these, as `id-0`, `id-1`, ..., and lets news follow.
+/// A model that has accepted one mail per recipient, as `id-0`, `id-1` and so on, and has scheduled their events.
 fn model(recipients: &[&str]) -> Model {
     let mut model = Model::new(Settings {
         per_second: 0,
@@ -39,21 +40,21 @@ fn accept_as(model: &mut Model, mut mail: Value, id: &str, is_binding: bool) {
     };
     model.finish(Millis::new(0), ticket, id);
     let mut n = 0;
-    // The first try is due at 0.
+    // Backdate the call, so that the first attempt is due at time 0.
     model.follow(Millis::new(-FIRST_WAIT_MS), id, || {
         n += 1;
         Some(format!("msg_{id}_{n}"))
     });
 }
 
-/// Type of the event and the mail it is about.
+/// Returns the event's type and its mail's id.
 fn about(errand: &Errand) -> (String, String) {
     let event: Value = serde_json::from_str(&errand.body).unwrap();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
     (text(&event["type"]), text(&event["data"]["email_id"]))
 }
 
-/// Takes what is due and has each answered at once; the types in their order.
+/// Responds to every due event with `status`, and returns the event types in order.
 fn post_all(model: &mut Model, now: i64, status: Option<u16>) -> Vec<String> {
     let mut types = Vec::new();
     while let Some(errand) = model.next_event(Millis::new(now)) {
@@ -136,7 +137,7 @@ fn a_refused_event_comes_again_with_its_id_and_its_bytes_and_is_given_up_in_the_
     let mut model = model(&["a@acme.test"]);
     let first = model.next_event(Millis::new(0)).unwrap();
     model.event_responded(Millis::new(0), first.number, Some(500));
-    // The other event of the mail is not held back by it.
+    // The failed event does not block the mail's other event.
     assert_eq!(post_all(&mut model, 0, Some(200)), ["email.delivered"]);
     let mut now = 0;
     for (wait_ms, status) in RETRY_WAITS_MS
@@ -173,7 +174,7 @@ fn a_mail_that_was_refused_or_forgotten_has_no_news() {
     let before = model.next_event(Millis::new(0)).unwrap();
     model.reset();
     accept(&mut model, "b@acme.test", "id-2");
-    // The response of before the reset belongs to nothing that is there now.
+    // A late response from before the reset must not affect the new mail's events.
     model.event_responded(Millis::new(0), before.number, Some(200));
     assert_eq!(model.event_counts().waiting, 2);
     assert_eq!(post_all(&mut model, 0, Some(200)).len(), 2);
@@ -197,7 +198,7 @@ fn with_several(is_binding: bool) -> Model {
     model
 }
 
-/// The type of each event that follows by itself, and what it has at this JSON pointer.
+/// Returns each scheduled event as a pair of its type and its value at this JSON pointer.
 fn told(mut model: Model, pointer: &str) -> Value {
     let mut told = Vec::new();
     while let Some(errand) = model.next_event(Millis::new(0)) {

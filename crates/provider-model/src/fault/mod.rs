@@ -1,22 +1,24 @@
-//! Fault rules: which requests fail, how often, and in which way.
+//! The rules with which a test makes the fake provider fail: which requests fail, how often, and in which way.
+//!
+//! For example, `{"kind":"internal_error","skip":1,"count":2}` fails the second and third request with a 500.
 
 use serde::{Deserialize, Serialize};
 
 pub use super::kind::{Accepts, FaultKind};
 
-/// Rules kept at once: a test needs a handful.
+/// The maximum number of rules. A test needs only a handful.
 pub const RULES_MAX: usize = 1_000;
 /// The longest delay a rule may ask for, in milliseconds: longer than any client waits.
 pub const DELAY_MS_MAX: u64 = 600_000;
 
-/// Which requests a rule is about; a part that is absent fits every request.
+/// Selects the requests to which a rule applies. An absent field matches every request.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Match {
-    /// A part of the idempotency key.
+    /// A substring of the idempotency key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key: Option<String>,
-    /// A part of one recipient.
+    /// A substring of any address in `to`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
 }
@@ -32,7 +34,7 @@ pub enum RetryAfter {
 }
 
 impl RetryAfter {
-    /// As the header carries it.
+    /// Returns the header's value.
     pub fn header(&self) -> String {
         match self {
             Self::Seconds(seconds) => seconds.to_string(),
@@ -41,28 +43,28 @@ impl RetryAfter {
     }
 }
 
-/// One rule, as it is ordered.
+/// A fault rule, in the form that `POST /_/faults` accepts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Fault {
-    /// What happens.
+    /// The way in which the request fails.
     pub kind: FaultKind,
-    /// To how many requests it happens; -1 for all until the rules are cleared.
+    /// The number of requests that fail, or -1 for all until the rules are cleared.
     #[serde(default = "once")]
     pub count: i64,
-    /// How many fitting requests pass first.
+    /// The number of matching requests to skip first.
     #[serde(default)]
     pub skip: u64,
-    /// Which requests.
+    /// The requests to which the rule applies.
     #[serde(default, rename = "match")]
     pub matches: Match,
-    /// How long the request waits before it is looked at, in milliseconds.
+    /// An additional delay of the request, in milliseconds.
     #[serde(default)]
     pub ms: u64,
     /// A `Retry-After` header for the response.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub retry_after: Option<RetryAfter>,
-    /// Whether the mail is accepted all the same, for the kinds that leave it open.
+    /// Whether the mail is accepted despite the fault, for the kinds that allow both.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub accepts: Option<bool>,
 }
@@ -71,7 +73,7 @@ const fn once() -> i64 {
     1
 }
 
-/// Why a rule was not taken.
+/// The reason why a rule is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FaultError {
     /// `count` is neither positive nor -1.
@@ -83,7 +85,7 @@ pub enum FaultError {
     /// `accepts` contradicts the kind.
     #[error("fault_accepts_contradicts_kind")]
     Accepts,
-    /// `retryAfter` holds what no header can carry.
+    /// `retryAfter` is not a valid header value.
     #[error("fault_retry_after_invalid")]
     RetryAfter,
     /// More than [`RULES_MAX`] rules.
@@ -149,21 +151,21 @@ impl Fault {
     }
 }
 
-/// One rule with what it has done so far.
+/// An active rule with its counters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Rule {
-    /// The rule as it was ordered.
+    /// The rule as it was submitted.
     #[serde(flatten)]
     pub fault: Fault,
-    /// Fitting requests that it let pass.
+    /// The number of matching requests that were skipped.
     pub skipped: u64,
-    /// Requests that it hit.
+    /// The number of requests that the fault hit.
     pub hits: u64,
 }
 
 impl Rule {
-    /// Whether it has hit as many requests as it was ordered to.
+    /// Whether the rule has hit `count` requests. With a `count` of -1, it never has.
     pub fn is_used_up(&self) -> bool {
         u64::try_from(self.fault.count).is_ok_and(|count| self.hits >= count)
     }
@@ -179,7 +181,7 @@ impl Faults {
     /// Adds all of these rules, or none of them.
     ///
     /// # Errors
-    /// [`FaultError`] of the first rule that makes no sense.
+    /// The [`FaultError`] of the first invalid rule.
     pub fn add(&mut self, faults: Vec<Fault>) -> Result<(), FaultError> {
         faults.iter().try_for_each(Fault::check)?;
         if self.rules.len().saturating_add(faults.len()) > RULES_MAX {
@@ -193,7 +195,8 @@ impl Faults {
         Ok(())
     }
 
-    /// The fault of this request: the first rule that fits, has skipped enough and is not used up.
+    /// Returns the fault for this request and counts the hit. The first matching rule wins, unless it still skips or is
+    /// used up.
     pub fn take(&mut self, key: Option<&str>, to: &[String]) -> Option<Fault> {
         self.choose(key, to).map(|rule| {
             rule.hits = rule.hits.saturating_add(1);
@@ -201,8 +204,8 @@ impl Faults {
         })
     }
 
-    /// Takes the fault back of a request on which it had no effect, because the provider's own rules refused it: the
-    /// next request that fits gets it.
+    /// Undoes `take` for a request that was refused before the fault had any effect, so that the next matching request
+    /// gets the fault.
     pub fn give_back(&mut self, fault: &Fault) {
         let given = self.rules.iter_mut().find(|rule| rule.hits > 0 && rule.fault == *fault);
         if let Some(rule) = given {
@@ -210,7 +213,7 @@ impl Faults {
         }
     }
 
-    /// Counts the request as skipped where it is, and finds the rule that it falls to.
+    /// Finds the rule that hits the request, and counts the request in each earlier rule that skips it.
     fn choose(&mut self, key: Option<&str>, to: &[String]) -> Option<&mut Rule> {
         for rule in &mut self.rules {
             if rule.is_used_up() || !rule.fault.fits(key, to) {

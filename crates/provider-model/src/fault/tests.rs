@@ -1,4 +1,4 @@
-//! How rules are chosen, counted and refused.
+//! Tests how the fake provider's fault rules are matched, counted and validated.
 
 use super::*;
 
@@ -6,6 +6,7 @@ fn read(json: &str) -> Fault {
     serde_json::from_str(json).unwrap()
 }
 
+/// Makes this many requests, and returns the fault that hit each.
 fn kinds(faults: &mut Faults, requests: usize) -> Vec<Option<FaultKind>> {
     (0..requests)
         .map(|_| faults.take(Some("k"), &[]).map(|fault| fault.kind))

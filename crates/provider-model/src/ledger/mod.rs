@@ -1,4 +1,6 @@
-//! What the model remembers for the test that asks: every request it saw and every mail it accepted.
+//! The fake provider's record of every request that it received and every mail that it accepted.
+//!
+//! Tests inspect it, and the local inbox polls it for changes.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -9,12 +11,12 @@ use super::keys::BodyHash;
 use super::mail::{Attached, Mail, Tag};
 use sealpost::mail::time::Millis;
 
-/// Entries kept of each list; older ones are dropped and counted, never in silence.
+/// The maximum length of each list. Older entries are dropped, and `Counts` reports how many.
 pub const ENTRIES_MAX: usize = 200_000;
-/// Text and files kept of accepted mails together, in bytes; older ones are dropped and counted.
+/// The maximum total size of the stored mails' text and files. Beyond it, the oldest mails are dropped and counted.
 pub const MAIL_BYTES_MAX: usize = 512 * 1024 * 1024;
 
-/// What became of a request.
+/// The outcome of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Fate {
@@ -22,21 +24,21 @@ pub enum Fate {
     Running,
     /// A mail went out.
     Accepted,
-    /// The key had been used with the same bytes: the first id, and no second mail.
+    /// The idempotency key had been used with the same body, so the first id was returned and no mail was sent.
     Replayed,
     /// The provider's own rules refused it.
     Refused,
-    /// A fault answered it; no mail went out.
+    /// An injected fault hit the request, and no mail went out.
     Faulted,
-    /// A read.
+    /// A successful `GET`.
     Read,
 }
 
-/// One request as it was seen.
+/// A recorded request.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Seen {
-    /// Counts up from 1 and never starts again before a reset.
+    /// The request's number, counted from 1 since the last reset.
     pub n: u64,
     /// When it came in.
     #[serde(serialize_with = "rfc3339")]
@@ -53,12 +55,12 @@ pub struct Seen {
     pub status: Option<u16>,
     /// The recipients.
     pub to: Vec<String>,
-    /// What became of it.
+    /// The outcome of the request.
     pub outcome: Fate,
-    /// The rule that hit it.
+    /// The injected fault that hit the request.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fault: Option<FaultKind>,
-    /// The mail it made, or the one it was a replay of.
+    /// The id of the accepted or replayed mail. For a batch, the response body with all ids.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
 }
@@ -78,11 +80,11 @@ pub struct Sent {
     pub last_event: String,
     /// Whether it came through [`super::binding`].
     pub is_binding: bool,
-    /// What was sent.
+    /// The mail's addresses and content.
     pub mail: Mail,
 }
 
-/// A mail in the list of accepted ones.
+/// A mail in the format of `GET /_/accepted`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct SentLine<'a> {
@@ -104,16 +106,16 @@ pub(super) struct SentLine<'a> {
     accepted_at: Millis,
 }
 
-/// What an inbox does not know yet.
+/// A change that the local inbox has not fetched yet.
 #[derive(Debug)]
 pub(super) enum Change<'a> {
     /// A new mail.
     Accepted(&'a Sent),
-    /// A mail that it has, with another `last_event`.
+    /// A mail that was fetched before, and has a new `last_event`.
     Event(&'a Sent),
 }
 
-/// How full the lists are.
+/// The numbers of recorded and dropped entries.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Counts {
@@ -127,7 +129,7 @@ pub struct Counts {
     pub accepted_dropped: u64,
 }
 
-/// Both lists, oldest first.
+/// The lists of requests and accepted mails, each oldest first.
 #[derive(Debug)]
 pub struct Ledger {
     entries_max: usize,
@@ -138,9 +140,9 @@ pub struct Ledger {
     position: BTreeMap<String, u64>,
     counts: Counts,
     sent_bytes: usize,
-    /// Position of the first mail that no inbox has taken.
+    /// The position of the first mail that the inbox has not fetched.
     taken: u64,
-    /// Positions of the mails that have had an event since an inbox took them.
+    /// The positions of the mails that have had an event since the inbox fetched them.
     changed: BTreeSet<u64>,
 }
 
@@ -151,7 +153,7 @@ impl Default for Ledger {
 }
 
 impl Ledger {
-    /// Empty lists that keep at most so many entries each, and so many bytes of mail.
+    /// Creates an empty ledger with these limits on each list's length and on the mails' total size.
     pub fn with_limits(entries_max: usize, mail_bytes_max: usize) -> Self {
         Self {
             entries_max,
@@ -166,7 +168,7 @@ impl Ledger {
         }
     }
 
-    /// Writes a request down; `seen.n` is set here and returned.
+    /// Records a request. Assigns `seen.n` and returns it.
     pub fn open(&mut self, mut seen: Seen) -> u64 {
         self.counts.requests = self.counts.requests.saturating_add(1);
         seen.n = self.counts.requests;
@@ -179,7 +181,7 @@ impl Ledger {
         n
     }
 
-    /// Writes down what became of a request; one that is no longer listed stays so.
+    /// Records the outcome of request `n`, unless that request has been dropped.
     pub fn close(&mut self, n: u64, outcome: Fate, status: Option<u16>, id: Option<&str>) {
         let first = self.counts.requests_dropped.saturating_add(1);
         let index = n.checked_sub(first).and_then(|index| usize::try_from(index).ok());
@@ -190,7 +192,7 @@ impl Ledger {
         }
     }
 
-    /// Writes an accepted mail down.
+    /// Records an accepted mail, and drops the oldest mails if a limit is exceeded.
     pub fn accept(&mut self, sent: Sent) {
         self.position.insert(sent.id.clone(), self.counts.accepted);
         self.counts.accepted = self.counts.accepted.saturating_add(1);
@@ -214,7 +216,7 @@ impl Ledger {
         &self.sent
     }
 
-    /// The place of a mail among the listed ones, oldest first.
+    /// The index of a mail in the list that `sent` returns.
     pub fn index_of(&self, id: &str) -> Option<usize> {
         let position = self.position.get(id)?.checked_sub(self.counts.accepted_dropped)?;
         usize::try_from(position).ok()
@@ -225,7 +227,7 @@ impl Ledger {
         self.sent.get(self.index_of(id)?)
     }
 
-    /// A mail by its id, to write down delivery news.
+    /// Finds a mail in order to update its `last_event`, and marks it as changed for the inbox.
     pub fn find_mut(&mut self, id: &str) -> Option<&mut Sent> {
         let index = self.index_of(id)?;
         self.changed
@@ -233,7 +235,7 @@ impl Ledger {
         self.sent.get_mut(index)
     }
 
-    /// The next thing that an inbox does not know yet; each is given once.
+    /// Returns the next change for the inbox. Each change is returned once.
     pub(super) fn take_change(&mut self) -> Option<Change<'_>> {
         let dropped = self.counts.accepted_dropped;
         let at = |position: u64| self.sent.get(usize::try_from(position.checked_sub(dropped)?).ok()?);
@@ -248,7 +250,7 @@ impl Ledger {
         Some(Change::Accepted(sent))
     }
 
-    /// How full the lists are.
+    /// The numbers of recorded and dropped entries.
     pub fn counts(&self) -> Counts {
         self.counts
     }
@@ -282,7 +284,7 @@ impl<'a> SentLine<'a> {
     }
 }
 
-/// The text and the files that a kept mail holds, in bytes.
+/// The size of a mail's text and files, in bytes.
 fn weight(sent: &Sent) -> usize {
     let html = sent.mail.html.as_ref().map_or(0, String::len);
     let text = sent.mail.text.as_ref().map_or(0, String::len);

@@ -1,4 +1,4 @@
-//! The lists keep their order and count what they drop.
+//! Tests the fake provider's record of requests and mails: its size limits, its JSON, and its changes for the inbox.
 
 use std::collections::BTreeMap;
 
@@ -20,6 +20,7 @@ fn seen() -> Seen {
     }
 }
 
+/// An accepted mail with `html` bytes of HTML.
 fn sent(id: &str, html: usize) -> Sent {
     let mail = Mail {
         from: "a@b.cc".into(),

@@ -1,4 +1,4 @@
-//! The body of `POST /emails/batch`: a list of mails, what the provider refuses of it, and the response.
+//! Validates the body of the fake provider's `POST /emails/batch`, a list of mails, and builds the response.
 
 use serde::Serialize;
 use serde_json::Value;
@@ -8,21 +8,21 @@ use super::response::{ErrorName, Refusal};
 
 /// Resend's limit on the mails of one call.
 pub const MAILS_MAX: usize = 100;
-/// The header that says what becomes of a list with a wrong mail.
+/// The request header that selects the `Validation` mode.
 pub const VALIDATION_HEADER: &str = "x-batch-validation";
 
-/// What becomes of a list with a wrong mail.
+/// How a batch with an invalid mail is handled.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Validation {
-    /// All or nothing: what holds without the header.
+    /// The whole batch is refused. This is the default.
     #[default]
     Strict,
-    /// The right ones go out, the wrong ones are named.
+    /// The valid mails are sent, and the response lists the invalid ones.
     Permissive,
 }
 
 impl Validation {
-    /// What the header asks for.
+    /// Parses the header's value.
     pub fn of(header: Option<&str>) -> Self {
         match header {
             Some(value) if value.trim().eq_ignore_ascii_case("permissive") => Self::Permissive,
@@ -31,21 +31,21 @@ impl Validation {
     }
 }
 
-/// A mail of the list that did not go out.
+/// An invalid mail in a batch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct WrongMail {
-    /// Its place, from 0.
+    /// The mail's index in the batch, from 0.
     pub index: usize,
-    /// Why.
+    /// The validation error.
     pub message: String,
 }
 
-/// A list that was let through.
+/// A batch that passed validation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MailList {
     /// The mails that go out, in their order.
     pub mails: Vec<Mail>,
-    /// The ones that do not; `None` where nobody asked for them.
+    /// The invalid mails. `None` in strict mode, whose response has no such list.
     pub errors: Option<Vec<WrongMail>>,
 }
 
@@ -61,16 +61,16 @@ impl MailList {
     }
 }
 
-/// The recipients of a list that nobody has checked yet.
+/// Extracts the `to` addresses from an unvalidated batch, for the request log and for fault rules.
 pub fn recipients(body: Option<&Value>) -> Vec<String> {
     let mails = body.and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default();
     mails.iter().flat_map(|mail| mail::recipients(Some(mail))).collect()
 }
 
-/// Checks the body of a list.
+/// Validates the body of a batch.
 ///
 /// # Errors
-/// The first thing wrong; where wrong mails are only to be named, what is wrong with the list as a whole.
+/// The first validation error. In permissive mode, only an error of the batch as a whole.
 pub fn check(body: Option<&Value>, validation: Validation, example_domains_allowed: bool) -> Result<MailList, Refusal> {
     let Some(list) = body.and_then(Value::as_array) else {
         let text = "The request body is not an array of emails.";
@@ -107,7 +107,7 @@ pub fn check(body: Option<&Value>, validation: Validation, example_domains_allow
     })
 }
 
-/// The id of the mail at this place of a list whose first mail has `first`: the same but for the first eight digits.
+/// Derives the id of the mail at index `place` from the batch's first id, by replacing the first eight digits.
 pub fn id_at(first: &str, place: usize) -> String {
     match (place, first.get(8..)) {
         (0, _) => first.to_owned(),

@@ -1,3 +1,5 @@
+//! Tests the fake provider's `POST /emails/batch`: ids, idempotency, validation modes and limits.
+
 use serde_json::{Value, json};
 
 use super::super::model::{Call, Model, Next, Settings};
@@ -17,7 +19,7 @@ fn settings() -> Settings {
     }
 }
 
-/// What the model answers to this list under this key, and how many mails it has sent by then.
+/// Sends a batch with this idempotency key. Returns the status, the response body, and the total of accepted mails.
 fn send(model: &mut Model, key: &str, body: &str, validation: Validation) -> (u16, Value, usize) {
     let call = Call {
         is_binding: false,

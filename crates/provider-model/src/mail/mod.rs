@@ -1,4 +1,4 @@
-//! The body of `POST /emails`: what the provider refuses, field by field, and what it keeps.
+//! Validates and parses the body of the fake provider's `POST /emails`, with the errors that Resend returns.
 
 use std::collections::BTreeMap;
 
@@ -30,7 +30,7 @@ pub struct Tag {
     pub value: String,
 }
 
-/// A mail as the provider took it.
+/// A validated mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mail {
     /// The sender, with or without a name.
@@ -41,7 +41,7 @@ pub struct Mail {
     pub cc: Vec<String>,
     /// Recipients whom the others do not see.
     pub bcc: Vec<String>,
-    /// Where answers go.
+    /// The addresses for replies.
     pub reply_to: Vec<String>,
     /// Never empty.
     pub subject: String,
@@ -66,7 +66,7 @@ impl Mail {
     }
 }
 
-/// The recipients of a body nobody has checked yet, for the request log and for fault rules.
+/// Extracts the `to` addresses from an unvalidated body, for the request log and for fault rules.
 pub fn recipients(body: Option<&Value>) -> Vec<String> {
     match body.and_then(|value| value.get("to")) {
         Some(Value::String(one)) => vec![one.clone()],
@@ -78,7 +78,7 @@ pub fn recipients(body: Option<&Value>) -> Vec<String> {
 /// Checks the body of a send.
 ///
 /// # Errors
-/// The first thing wrong, with the status, name and text that Resend answers.
+/// The first validation error, with the status, name and message that Resend returns.
 pub fn check(body: Option<&Value>, example_domains_allowed: bool) -> Result<Mail, Refusal> {
     let Some(fields) = body.and_then(Value::as_object) else {
         return Err(Refusal::new(
@@ -137,7 +137,7 @@ pub fn check(body: Option<&Value>, example_domains_allowed: bool) -> Result<Mail
     Ok(mail)
 }
 
-/// A field that is there and not null.
+/// Returns a field unless it is absent or null.
 fn present<'a>(fields: &'a Map<String, Value>, name: &str) -> Option<&'a Value> {
     fields.get(name).filter(|value| !value.is_null())
 }
@@ -199,7 +199,7 @@ pub(super) fn bare_address(mailbox: &str) -> &str {
     }
 }
 
-/// Whether this is one address, with or without a name, that the provider takes.
+/// Whether this is a single valid address, with or without a display name.
 fn is_mailbox(mailbox: &str) -> bool {
     let address = bare_address(mailbox);
     let options = Options::default()
@@ -221,7 +221,7 @@ fn has_example_domain(mailbox: &str) -> bool {
 }
 
 fn headers(fields: &Map<String, Value>) -> Result<BTreeMap<String, String>, Refusal> {
-    // PHP writes an empty map as a list, and every mail of Laravel without headers has one.
+    // PHP encodes an empty map as `[]`, which Laravel sends for every mail without headers.
     let is_empty_list = |value: &Value| value.as_array().is_some_and(Vec::is_empty);
     let Some(value) = present(fields, "headers").filter(|value| !is_empty_list(value)) else {
         return Ok(BTreeMap::new());

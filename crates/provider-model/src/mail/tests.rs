@@ -1,4 +1,4 @@
-//! One line per rule of a mail's body.
+//! Tests how the fake provider validates each field of `POST /emails`.
 
 use serde_json::json;
 
@@ -15,7 +15,7 @@ fn good() -> Value {
     })
 }
 
-/// The good body with one field replaced (`null` takes it out), and what the provider says to it.
+/// Replaces one field of the valid body (`null` removes it), and returns the resulting status and error name.
 fn response_to(field: &str, value: Value) -> (u16, &'static str) {
     let mut body = good();
     body[field] = value;

@@ -1,8 +1,11 @@
-//! The model itself: Resend's sending rules as a pure state machine.
+//! The core of the fake provider: Resend's handling of a send, as a pure state machine.
 //!
-//! It has no clock, no randomness and no IO: the caller brings the time and the id of the mail that may go out. A send
-//! has two steps, because a real one takes time and other requests come in between: [`Model::arrive`] judges it and
-//! locks its key, [`Model::finish`] accepts the mail. The server puts its waiting between them, a simulation its own.
+//! It has no clock, randomness or IO, so the caller supplies the time and the new mail's id. A send has two steps,
+//! because a real one takes time and other requests can arrive meanwhile. [`Model::arrive`] validates the request and
+//! locks its idempotency key, and [`Model::finish`] accepts the mail. The caller waits between them.
+//!
+//! A *replay* repeats an earlier idempotency key and body. It gets the first response, and sends nothing. A *release*
+//! is the test's signal that a request suspended by the fault `hold` or `hold_accepted` may continue.
 
 use std::collections::BTreeMap;
 
@@ -25,25 +28,26 @@ use sealpost::mail::time::Millis;
 /// A send between its two steps.
 #[derive(Debug)]
 struct Running {
+    /// The request's number in the ledger.
     n: u64,
     key: Option<String>,
     body: BodyHash,
     fault: Option<Fault>,
     pass: Pass,
     work: Work,
-    /// Whether a list came.
+    /// Whether the request is a batch.
     is_list: bool,
     is_binding: bool,
 }
 
-/// What finishing a send means.
+/// The work that remains for a send in progress.
 #[derive(Debug)]
 enum Work {
-    /// Mails go out; one, unless a list came.
+    /// Accept these mails: one, unless the request is a batch.
     Accept(MailList),
-    /// The key has been used with these bytes: the id of then, or the whole response to a list.
+    /// Return the earlier result: the mail's id, or the whole response body of a batch.
     Replay(String),
-    /// All is done, and the response waits for a release.
+    /// The send is finished, and only its response waits for a release.
     ModelResponse(Waiting),
 }
 
@@ -56,7 +60,7 @@ struct Waiting {
     accepted: Option<Millis>,
 }
 
-/// The provider.
+/// The whole state of the fake provider.
 #[derive(Debug)]
 pub struct Model {
     pub(super) settings: Settings,
@@ -70,7 +74,7 @@ pub struct Model {
 }
 
 impl Model {
-    /// A provider that knows nothing yet.
+    /// Creates a provider without mails, keys or faults.
     pub fn new(settings: Settings) -> Self {
         Self {
             settings,
@@ -84,7 +88,7 @@ impl Model {
         }
     }
 
-    /// Forgets everything but its settings; sends that run will find that they were forgotten.
+    /// Clears everything except the settings. Sends in progress end with a closed connection.
     pub fn reset(&mut self) {
         *self = Self {
             tickets: self.tickets,
@@ -93,7 +97,7 @@ impl Model {
         };
     }
 
-    /// Changes the pace, in requests a second (0 for none); the window starts anew.
+    /// Sets the rate limit in requests per second (0 for none), and starts a new window.
     pub fn set_rate_limit(&mut self, per_second: u32) {
         self.settings.per_second = per_second;
         self.rate = Rate::new(per_second);
@@ -104,12 +108,12 @@ impl Model {
         &mut self.faults
     }
 
-    /// What it remembers.
+    /// The recorded requests and accepted mails.
     pub fn ledger(&self) -> &Ledger {
         &self.ledger
     }
 
-    /// First step of a send: judges it, writes it down, locks its key.
+    /// The first step of a send: applies faults, validates and records the request, and locks its idempotency key.
     pub fn arrive(&mut self, now: Millis, call: &Call<'_>) -> Arrival {
         let parsed = serde_json::from_slice::<Value>(call.body).ok();
         let to = match call.list {
@@ -121,7 +125,7 @@ impl Model {
         if let Some(fault) = fault.as_ref().filter(|fault| !fault.lets_through()) {
             let key = call.idempotency_key.map(|key| self.keys.look_up(now, key, &body));
             let (reply, wire) = match (fault.kind, key) {
-                // These bytes have passed the check of the fields, so the refusal must have another reason.
+                // The same body passed validation before, so a real provider would not call its recipient invalid.
                 (FaultKind::Refuse, Some(Known::Running | Known::Same(_))) => {
                     (Refusal::field("The content cannot be processed.").reply(), Wire::Whole)
                 }
@@ -137,7 +141,8 @@ impl Model {
         let (pass, judged) = self.judge(now, call, parsed.as_ref(), &body);
         match judged {
             Err(reply) => {
-                // A health check names nobody. It meets a fault without an end as a mail would.
+                // Sealpost's health check is a request without recipients, which always fails validation. A permanent
+                // fault simulates an outage, so it must hit the health check as it would hit a mail.
                 if let Some(fault) = fault.as_ref().filter(|fault| to.is_empty() && fault.count == -1) {
                     let (reply, wire) = if matches!(fault.kind, FaultKind::Hold | FaultKind::HoldAccepted) {
                         (reply, Wire::Stall)
@@ -151,7 +156,7 @@ impl Model {
                         next: Next::Responded(Outcome { reply, wire }),
                     };
                 }
-                // A fault that lets mail through has nothing to do where none goes through: it waits for the next one.
+                // This fault acts only on an accepted request, so keep it for the next one.
                 if let Some(fault) = &fault {
                     self.faults.give_back(fault);
                 }
@@ -167,7 +172,7 @@ impl Model {
                 let kind = fault.as_ref().map(|fault| fault.kind);
                 let n = self.write_down(now, call, &body, to, kind);
                 let key = call.idempotency_key.map(str::to_owned);
-                // A replay leaves its key as it is: nothing can change any more.
+                // A replay needs no lock, because its key's result is final.
                 if let (Some(key), Work::Accept(_)) = (&key, &work) {
                     self.keys.lock(key);
                 }
@@ -194,7 +199,7 @@ impl Model {
         }
     }
 
-    /// Opens the line of a send in the ledger.
+    /// Records a send in the ledger as running, and returns its number.
     fn write_down(
         &mut self,
         now: Millis,
@@ -222,9 +227,10 @@ impl Model {
         })
     }
 
-    /// Second step of a send: the mail goes out under `id` (the mails of a list under [`list::id_at`]), unless this was a
-    /// replay. An outcome that arrives
-    /// [`Wire::AfterRelease`] is still running until [`Model::released`].
+    /// The second step of a send: accepts the mail as `id`, unless the request is a replay.
+    ///
+    /// The mails of a batch get their ids from [`list::id_at`]. If the outcome is [`Wire::AfterRelease`], the send
+    /// stays in progress until [`Model::released`].
     pub fn finish(&mut self, now: Millis, ticket: Ticket, id: &str) -> Outcome {
         let first = id;
         let Some(run) = self.running.remove(&ticket) else {
@@ -233,6 +239,7 @@ impl Model {
                 wire: Wire::Cut,
             };
         };
+        // For a batch, `id` becomes the whole response body, because a replay must return all of it.
         let (id, fate, accepted) = match &run.work {
             Work::Accept(list) if run.is_list => {
                 let ids: Vec<String> = (0..list.mails.len()).map(|place| list::id_at(id, place)).collect();
@@ -271,7 +278,7 @@ impl Model {
             }
         }
         if wire == Wire::AfterRelease {
-            // A key that was locked stays locked: to everybody else the first request still runs.
+            // The key stays locked, so other requests see this one as still in progress.
             let work = Work::ModelResponse(Waiting {
                 id,
                 status: reply.status,
@@ -296,7 +303,7 @@ impl Model {
         Outcome { reply, wire }
     }
 
-    /// The response that waited for a release goes out now. `false` when it was forgotten meanwhile.
+    /// Completes a send whose response waited for a release. Returns `false` if there is none, as after a reset.
     pub fn released(&mut self, ticket: Ticket) -> bool {
         match self.running.remove(&ticket) {
             Some(Running {
@@ -318,7 +325,7 @@ impl Model {
                 true
             }
             Some(other) => {
-                // Not accepted yet: it stays as it was.
+                // `finish` has not been called for this send, so leave it in progress.
                 self.running.insert(ticket, other);
                 false
             }
@@ -326,7 +333,7 @@ impl Model {
         }
     }
 
-    /// The rules in the order in which they are asked: caller, pace, key, body.
+    /// Checks the API key, the rate limit, the idempotency key and the body, in that order.
     fn judge(
         &mut self,
         now: Millis,
@@ -354,7 +361,7 @@ impl Model {
         (pass, judged.map_err(|refusal| pass.mark(refusal.reply())))
     }
 
-    /// The id of the mail that went out under this key with these bytes, if there is one.
+    /// Checks the idempotency key. Returns the earlier result if the request is a replay.
     fn judge_key(&self, now: Millis, key: Option<&str>, body: &str) -> Result<Option<String>, Refusal> {
         let Some(key) = key else { return Ok(None) };
         if !(1..=KEY_CHARS_MAX).contains(&key.chars().count()) {

@@ -1,4 +1,6 @@
-//! The rules of sending, with time moved by hand.
+//! Tests how the fake provider handles sends: idempotency keys, the rate limit and injected faults.
+//!
+//! A *replay* is a request that repeats an earlier idempotency key and body.
 
 use super::*;
 use crate::keys::KEY_LIFE_MS;
@@ -24,7 +26,7 @@ fn call<'a>(key: &'a str, body: &'a str) -> Call<'a> {
     }
 }
 
-/// One send from arrival to respond, without a release.
+/// Runs both steps of a send. If a mail is accepted, it gets `id`.
 fn send_at(model: &mut Model, now_ms: i64, key: &str, body: &str, id: &str) -> Outcome {
     let now = Millis::new(now_ms);
     match model.arrive(now, &call(key, body)).next {
@@ -37,6 +39,7 @@ fn send(model: &mut Model, key: &str, body: &str, id: &str) -> Outcome {
     send_at(model, 0, key, body, id)
 }
 
+/// Runs only the first step of a send. Returns its ticket, and whether the fault `hold` has suspended it.
 fn running(model: &mut Model, key: &str, body: &str) -> (Ticket, bool) {
     match model.arrive(Millis::new(0), &call(key, body)).next {
         Next::Running { ticket, held } => (ticket, held),

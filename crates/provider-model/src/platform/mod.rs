@@ -1,11 +1,13 @@
-//! What the server asks of whatever it runs on: time, tasks, and a request to the receiver of events.
+//! The platform functions that the fake provider's server needs: time, tasks, and posting a provider event.
+//!
+//! The server runs natively in Rust tests, and as Wasm under Node.js in the npm package.
 
 use std::time::Duration;
 
-/// How long a receiver of delivery news may take, in milliseconds: Svix's limit.
+/// The timeout for posting an event, in milliseconds. It is the limit of Svix, which delivers Resend's webhooks.
 const WEBHOOK_MS_MAX: u64 = 15_000;
 
-/// One signed event on its way.
+/// A signed provider event that is ready to be posted.
 pub(super) struct SignedEvent {
     pub(super) url: String,
     pub(super) svix_id: String,

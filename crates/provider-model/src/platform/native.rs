@@ -1,4 +1,4 @@
-//! On this machine.
+//! Time, tasks and HTTP posts for the fake provider when it runs natively, on tokio.
 
 use super::{Duration, SignedEvent, WEBHOOK_MS_MAX};
 
@@ -11,12 +11,12 @@ pub(in super::super) async fn sleep(duration: Duration) {
     tokio::time::sleep(duration).await;
 }
 
-/// Runs a task that goes on when nobody waits for it any more; `None` where it ended without a result.
+/// Runs a task that continues even if the caller is dropped. Returns `None` if the task ends without a result.
 pub(in super::super) async fn apart<T: Send + 'static>(task: impl Future<Output = T> + Send + 'static) -> Option<T> {
     tokio::spawn(task).await.ok()
 }
 
-/// Posts an event once and gives the receiver's status.
+/// Posts an event once, and returns the receiver's status.
 pub(in super::super) async fn post(provider_event: SignedEvent) -> Result<u16, String> {
     let posted = tokio::task::spawn_blocking(move || {
         let agent: ureq::Agent = ureq::Agent::config_builder()

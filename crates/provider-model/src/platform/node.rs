@@ -1,4 +1,7 @@
-//! On Node. What JavaScript promises is awaited in a task of its own: the server's own futures could move between threads.
+//! Time, tasks and HTTP posts for the fake provider when it runs as Wasm under Node.js.
+//!
+//! The server's futures must be `Send`, and JavaScript promises are not. So each promise is awaited in a local task,
+//! which returns its result through a channel.
 
 use js_sys::{Function, Object, Promise, Reflect};
 use tokio::sync::oneshot;
@@ -30,7 +33,7 @@ pub async fn sleep(duration: Duration) {
     let _ = woken.await;
 }
 
-/// Runs a task that goes on when nobody waits for it any more; `None` where it ended without a result.
+/// Runs a task that continues even if the caller is dropped. Returns `None` if the task ends without a result.
 pub(in super::super) async fn apart<T: Send + 'static>(task: impl Future<Output = T> + Send + 'static) -> Option<T> {
     let (done, result) = oneshot::channel();
     spawn_local(async move {
@@ -39,7 +42,7 @@ pub(in super::super) async fn apart<T: Send + 'static>(task: impl Future<Output 
     result.await.ok()
 }
 
-/// Posts an event once and gives the receiver's status.
+/// Posts an event once, and returns the receiver's status.
 pub(in super::super) async fn post(provider_event: SignedEvent) -> Result<u16, String> {
     apart(async move {
         let (done, status) = oneshot::channel();

@@ -1,4 +1,5 @@
-//! Delivery news: the event that the provider sends, and its signature as Svix makes it.
+//! Builds provider events, such as `email.delivered`, in Resend's format, and signs them like Svix, which delivers
+//! Resend's webhooks.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -11,11 +12,11 @@ use super::mail::bare_address;
 use super::model::Model;
 use sealpost::mail::time::Millis;
 
-/// The optional beginning of a signing secret.
+/// The optional prefix of a signing secret.
 const SECRET_PREFIX: &str = "whsec_";
-/// What an event's type begins with; the rest is the news.
+/// The prefix of every event type.
 const TYPE_PREFIX: &str = "email.";
-/// The news there are about a mail that was sent, as Resend names them.
+/// Resend's event types for an outgoing mail, without the prefix.
 const EVENT: [&str; 10] = [
     "sent",
     "delivered",
@@ -53,7 +54,7 @@ pub enum WebhookError {
 /// its version (Svix's scheme, version 1; Standard Webhooks 1.0.0 names the same).
 ///
 /// # Errors
-/// [`WebhookError`] for a secret or an id that nobody could verify.
+/// [`WebhookError`] for an invalid secret or id.
 pub fn sign(secret: &str, id: &str, timestamp_s: i64, body: &str) -> Result<String, WebhookError> {
     let encoded = secret.strip_prefix(SECRET_PREFIX).unwrap_or(secret);
     let key = STANDARD.decode(encoded).map_err(|_| WebhookError::Secret)?;
@@ -69,11 +70,12 @@ pub fn sign(secret: &str, id: &str, timestamp_s: i64, body: &str) -> Result<Stri
 }
 
 impl Model {
-    /// The body of an event about an accepted mail, and the mail's `last_event` with it. `extra` is laid over the
-    /// event's data: `bounce`, `suppressed`, `failed`, another `to`; a null takes a field out.
+    /// Builds the body of an event about an accepted mail, and updates the mail's `last_event`.
+    ///
+    /// The fields of `extra`, such as `bounce` or `to`, override the event's data. A null removes a field.
     ///
     /// # Errors
-    /// [`WebhookError`] for a mail or a type that nobody knows.
+    /// [`WebhookError`] for an unknown mail or event type.
     pub fn event(
         &mut self,
         now: Millis,
@@ -101,12 +103,13 @@ impl Model {
         Ok(json!({ "type": kind, "created_at": now.to_string(), "data": data }).to_string())
     }
 
-    /// [`Model::event`] for what happened to one recipient in `to`, `cc` or `bcc`. Of a mail that came through
-    /// [`super::binding`] it names that one alone, and so does Resend's for somebody in `to`. Resend does not document the event
-    /// about a copy: here it has the whole `to`, which tells the receiver least.
+    /// Like [`Model::event`], but about one recipient in `to`, `cc` or `bcc`.
+    ///
+    /// The event names only that recipient if they are in `to`, or if the mail came through [`super::binding`]. Resend
+    /// does not document its events for `cc` and `bcc`, so the model uses the least informative form: the whole `to`.
     ///
     /// # Errors
-    /// [`WebhookError`] for a mail, a recipient or a type that nobody knows.
+    /// [`WebhookError`] for an unknown mail, recipient or event type.
     pub fn event_about(
         &mut self,
         now: Millis,
@@ -157,7 +160,7 @@ fn data(sent: &Sent) -> Map<String, Value> {
     data
 }
 
-/// The part that only this kind of news has, in the form that means it plainly.
+/// The extra field that this event type has, with a typical value.
 fn usual_detail(provider_event: &str) -> Option<(&'static str, Value)> {
     match provider_event {
         "bounced" => Some((

@@ -1,4 +1,4 @@
-//! Svix's published vectors, and the shape of an event.
+//! Tests the fake provider's events: their JSON, and their signatures against the test vectors that Svix publishes.
 
 use super::*;
 use crate::model::{Call, Next, Settings};

@@ -1,4 +1,5 @@
-//! A server in process, and a client that sees what arrives and what does not.
+//! Starts the fake provider in process, and calls it over raw TCP, so that tests can observe closed connections, stalls
+//! and partial bodies.
 
 use std::io::{ErrorKind, Read, Write};
 use std::net::{SocketAddr, TcpStream};
@@ -8,7 +9,7 @@ use sealpost_provider_model::model::Settings;
 use sealpost_provider_model::{Options, serve};
 use serde_json::{Value, json};
 
-/// Polls of a marker before a test gives up; each is a request to the server, so this is many seconds.
+/// The number of polls after which `until` fails. Each poll is a request, so this amounts to many seconds.
 pub(super) const POLLS_MAX: usize = 20_000;
 
 /// How long a client waits for bytes before its test fails.
@@ -20,7 +21,7 @@ pub(super) struct Provider {
     _runtime: tokio::runtime::Runtime,
 }
 
-/// What came back.
+/// An HTTP response as the client received it.
 #[derive(Debug, PartialEq)]
 pub(super) struct ModelResponse {
     pub(super) status: u16,
@@ -64,7 +65,7 @@ impl Provider {
         }
     }
 
-    /// Writes a request and leaves its response where it is.
+    /// Sends a request, and returns the connection without reading the response.
     pub(super) fn open(&self, method: &str, path: &str, headers: &str, body: &str) -> TcpStream {
         let mut stream = TcpStream::connect(self.address).unwrap();
         let length = body.len();
@@ -80,6 +81,7 @@ impl Provider {
         response_of(self.open(method, path, headers, body))
     }
 
+    /// Calls a control endpoint under `/_/`, expects 200, and returns the JSON body.
     pub(super) fn control(&self, method: &str, path: &str, body: &Value) -> Value {
         let text = if body.is_null() {
             String::new()
@@ -111,13 +113,14 @@ impl Provider {
         response_of(self.open_send(key))
     }
 
-    /// Waits until a marker of the server says so.
+    /// Polls a control endpoint until its JSON satisfies `reached`.
     pub(super) fn until(&self, path: &str, reached: impl Fn(&Value) -> bool) {
         let found = (0..POLLS_MAX).any(|_| reached(&self.control("GET", path, &Value::Null)));
         assert!(found, "the marker at {path} never came");
     }
 }
 
+/// The header lines of a valid send with this idempotency key.
 pub(super) fn sending(key: &str) -> String {
     format!("authorization: Bearer re_test\r\nuser-agent: test/1\r\nidempotency-key: {key}\r\n")
 }
@@ -131,7 +134,7 @@ pub(super) fn response_of(mut stream: TcpStream) -> Option<ModelResponse> {
     let mut bytes = Vec::new();
     stream.set_read_timeout(Some(PATIENCE)).unwrap();
     if let Err(error) = stream.read_to_end(&mut bytes) {
-        // A reset in the middle leaves what arrived before it; silence is another matter.
+        // After a connection reset, the bytes received so far are still used. Only a timeout fails the test.
         let silent = matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut);
         assert!(!silent, "neither an answer nor the end of the connection");
     }

@@ -1,4 +1,4 @@
-//! The endpoints, the clock and delivery news.
+//! Tests the fake provider's HTTP endpoints: Resend's API, and the control endpoints under `/_/`.
 
 use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};

@@ -1,4 +1,5 @@
-//! Faults that only a wire can show.
+//! Tests the injected faults that need a real connection: lost responses, stalls, and requests that are held until
+//! `POST /_/release`.
 
 use std::thread;
 

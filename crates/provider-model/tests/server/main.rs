@@ -1,7 +1,7 @@
-//! The provider model over a real socket: Resend's endpoints, the faults that only a wire can show, and news.
+//! Tests the fake provider over a real socket: Resend's endpoints, network faults, and provider events.
 //!
-//! The rules themselves are tested beside their code, with time moved by hand. Here a server runs in process on a free
-//! port and a client that reads bytes looks at what arrives, and at what does not.
+//! The model's logic has unit tests beside its code. Here the server runs in process on a free port, and a raw TCP
+//! client checks exactly which bytes arrive.
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,

@@ -1,10 +1,11 @@
-//! The whole message through both providers: what is kept of it, and what the binding refuses.
+//! Tests that the fake provider stores the same message for Resend's API and Cloudflare's binding, and that the binding
+//! enforces Cloudflare's limits.
 
 use serde_json::{Value, json};
 
 use crate::client::{ModelResponse, Provider, mail};
 
-/// The usual mail with these fields laid over it.
+/// Posts the default mail with these fields overridden.
 fn post(provider: &Provider, path: &str, fields: &Value) -> ModelResponse {
     let mut body = mail();
     body.as_object_mut()
@@ -49,6 +50,7 @@ fn both_providers_keep_the_whole_message_in_one_form() {
 fn the_binding_refuses_what_cloudflare_cannot_carry() {
     let provider = Provider::start();
     let file = |file: Value| json!({ "attachments": [file] });
+    // The file and the HTML leave 2 bytes of the 5 MiB limit for the subject.
     let sized = |subject: &str| {
         let content = "A".repeat(5 * 1024 * 1024 - 4);
         json!({ "subject": subject, "html": "hi", "attachments": [{ "content": content, "disposition": "attachment" }] })

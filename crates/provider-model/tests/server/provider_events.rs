@@ -1,4 +1,5 @@
-//! Delivery news that follow mails by themselves: what arrives at a receiver, how often, and what the endpoints show of it.
+//! Tests that the fake provider posts signed events ("sent", "delivered", "bounced") to a webhook, retries them, and
+//! counts them in `/_/state`.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -13,7 +14,7 @@ use crate::client::{PATIENCE, Provider, is_silent, response_of, sending};
 
 const SECRET: &str = "whsec_C2FVsBQIhrscChlQIMV+b5sSYspob7oD";
 
-/// A receiver of news that answers when the test says what.
+/// A webhook receiver that responds only when the test calls `next`.
 struct Hook {
     url: String,
     arrived: Receiver<TcpStream>,
@@ -55,7 +56,7 @@ impl Hook {
         Self { url, arrived }
     }
 
-    /// The next event; it is answered with this status.
+    /// Waits for the next event, and responds to it with this status.
     fn next(&self, status: u16) -> Event {
         let stream = self.arrived.recv_timeout(PATIENCE).expect("an event");
         stream.set_read_timeout(Some(PATIENCE)).unwrap();
@@ -85,6 +86,7 @@ impl Hook {
     }
 }
 
+/// Starts a provider that automatically posts the events of every accepted mail to `url`.
 fn with_auto(url: &str) -> Provider {
     let provider = Provider::start();
     provider.control(
@@ -95,7 +97,7 @@ fn with_auto(url: &str) -> Provider {
     provider
 }
 
-/// Sends a mail and lets the time pass until its news are due.
+/// Sends a mail, and advances the clock until its events are due.
 fn send(provider: &Provider, to: &str) {
     let mail = json!({ "from": "a@acme.test", "to": to, "subject": "s", "text": "t" });
     let sent = provider
@@ -105,7 +107,7 @@ fn send(provider: &Provider, to: &str) {
     provider.control("POST", "/_/clock", &json!({ "advanceMs": FIRST_WAIT_MS }));
 }
 
-/// Waits until the counts of news are these.
+/// Waits until the event counters (`news` in `/_/state`) have these values.
 fn until_event(provider: &Provider, sent: u64, refused: u64, given_up: u64, waiting: u64) {
     let wanted = json!({ "sent": sent, "refused": refused, "givenUp": given_up, "waiting": waiting });
     provider.until("/_/state", |state| state["news"] == wanted);
