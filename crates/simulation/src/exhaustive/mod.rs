@@ -1,5 +1,9 @@
-//! Every crash point: each path is run once to count its steps, and then once for each step and each thing that can
-//! happen at it. After that the world is quiet, and the oracle must have nothing to say.
+//! The simulation's `exhaustive` command, which injects every fault at every step of some short scenarios.
+//!
+//! A scenario is called a path, for example "a consumer gets one mail". A step is one IO operation of the Worker. Each
+//! path first runs without faults, to list its steps. It then runs once for each step and each fault that is possible
+//! there, such as a crash or a lost response. After the fault the system may recover undisturbed, and the oracle (the
+//! simulation's checker of invariants) must find no violation.
 
 mod paths;
 mod self_check;
@@ -17,40 +21,45 @@ use super::setting::{Fact, Profile};
 use super::stage::{LOST_RESPONSE, REFUSED, Stage, UNAVAILABLE, of_the_database, of_the_provider};
 use super::store::Store;
 
-/// How many steps after the first fault a second one may come, in the paths that have pairs: the rest of the
-/// invocation and the recovery's first steps.
+/// How many steps after the first fault a second one may be injected. This covers the rest of the invocation and the
+/// first steps of the recovery.
 const PAIR_REACH: usize = 8;
-/// Past the end of every claim and reservation, in ms.
+/// How long the machine stalls in a standstill fault. Every claim and reservation expires in this time.
 const STANDSTILL_MS: i64 = 310_000;
-/// Violations that are printed for one path; more of them rarely say more.
+/// The most violations that are printed for one path. Further ones rarely add information.
 const SHOWN_MAX: usize = 3;
 
-/// One way through the program.
+/// A scenario into whose steps faults are injected.
 pub struct Path {
     pub name: &'static str,
     pub profile: Profile,
+    /// The business events of the scenario, each of which should cause one mail.
     pub facts: fn() -> Vec<Fact>,
-    /// Brings the rows into their state.
+    /// Brings the mails into the state in which the scenario begins.
     pub prepare: fn(&Stage),
-    /// Starts what is looked at.
+    /// Starts the invocations under test.
     pub go: fn(&Stage),
-    /// The steps of these invocations are the path.
+    /// The handler under test. The steps of its first `invocations` invocations make up the path.
     pub role: Role,
     pub invocations: usize,
-    /// What the path's steps are at the least, so that nothing is injected into nothing.
+    /// The minimum number of steps of each kind, so that a path cannot pass by doing nothing.
     pub at_least: &'static [(Io, usize)],
-    /// Whether a second fault follows each first one.
+    /// Whether to inject combinations of two faults as well.
     pub pairs: bool,
 }
 
-/// What was done, and what came of it.
+/// The result of running a path once.
 struct Run {
     violations: Vec<Violation>,
+    /// The steps that the run took.
     taken: Vec<Taken>,
+    /// How many of the planned faults were injected.
     done: usize,
     trace: Vec<String>,
 }
 
+/// Runs a path once. `plan` lists step numbers with the fault to inject at each. `planted` is a deliberate bug, or
+/// `NOTHING`.
 fn run(path: &Path, store: &Rc<Store>, planted: &'static Planted, plan: &[(usize, Injection)], trace: bool) -> Run {
     let stage = Stage::new(path.profile, (path.facts)(), store, planted, trace);
     (path.prepare)(&stage);
@@ -69,7 +78,7 @@ fn run(path: &Path, store: &Rc<Store>, planted: &'static Planted, plan: &[(usize
     }
 }
 
-/// The numbers of a path's own steps.
+/// Returns the numbers of the steps that the invocations under test took.
 fn own_steps(path: &Path, taken: &[Taken]) -> Vec<usize> {
     let mut invocations: Vec<u64> = Vec::new();
     let own = |invocations: &mut Vec<u64>, step: &Taken| {
@@ -86,7 +95,7 @@ fn own_steps(path: &Path, taken: &[Taken]) -> Vec<usize> {
         .collect()
 }
 
-/// Everything that can happen at a step.
+/// Returns every fault that can be injected at this kind of step.
 fn everything(io: Io) -> Vec<Injection> {
     let deaths = [
         Injection::DieBefore,
@@ -102,12 +111,12 @@ fn everything(io: Io) -> Vec<Injection> {
             .chain([Injection::QueueRefuses, Injection::QueueStoresAndRefuses])
             .collect(),
         Io::Sleep => deaths.to_vec(),
-        // After it nothing is left to die.
+        // The acknowledgement is an invocation's last step, so a crash after it would change nothing.
         Io::Acknowledge => vec![Injection::DieBefore, Injection::StandstillBefore(STANDSTILL_MS)],
     }
 }
 
-/// The things whose consequences differ most, for pairs.
+/// Returns the few faults whose consequences differ most. Only these are combined into pairs.
 fn essentials(io: Io) -> Vec<Injection> {
     match io {
         Io::Database => vec![
@@ -134,20 +143,20 @@ fn essentials(io: Io) -> Vec<Injection> {
     }
 }
 
-/// What came of all runs of a path.
+/// The results of all runs of a path.
 #[derive(Default)]
 pub struct Totals {
     pub steps: usize,
     pub kinds: BTreeMap<Io, usize>,
     pub singles: usize,
     pub pairs: usize,
-    /// Runs in which the oracle had something to say: the plan, and what it was.
+    /// For each run that broke an invariant: the injected faults and the first violation.
     pub broken: Vec<(Vec<(usize, Injection)>, Violation)>,
-    /// What is wrong with the harness itself.
+    /// Problems of the test harness itself, such as a planned fault that was never injected.
     pub faults: Vec<String>,
 }
 
-/// Every crash point of a path.
+/// Runs a path without faults, with each single fault, and optionally with pairs of faults.
 pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_pairs: bool) -> Totals {
     let mut totals = Totals::default();
     let calm = run(path, store, planted, &[], false);
@@ -226,7 +235,7 @@ impl Totals {
     }
 }
 
-/// All paths, or those whose name contains a text; the exit code.
+/// Runs all paths, or those whose name contains `only`, and returns the exit code.
 #[allow(
     clippy::disallowed_methods,
     reason = "how fast it was is said aside, and decides nothing"
@@ -264,7 +273,8 @@ pub fn main(only: Option<&str>) -> i32 {
     i32::from(violations + faults > 0)
 }
 
-/// One run again, with its trace: after the path's name, each step with what happens at it.
+/// Repeats one run of the path `name`, prints its trace and returns the exit code. `plan` alternates between a step
+/// number and the name of the fault to inject there.
 pub fn repeat(name: &str, plan: &[&str]) -> i32 {
     let Some(path) = paths::all().find(|path| path.name == name) else {
         return unknown("path", name, paths::all().map(|path| path.name));
@@ -295,7 +305,7 @@ pub fn repeat(name: &str, plan: &[&str]) -> i32 {
     i32::from(!run.violations.is_empty())
 }
 
-/// Says that there is no such thing, and what there is; the exit code.
+/// Reports an unknown command-line argument, lists the valid values, and returns the exit code.
 pub fn unknown(what: &str, name: &str, there: impl Iterator<Item = impl std::fmt::Display>) -> i32 {
     println!("there is no {what} {name:?}; there are:");
     for one in there {
@@ -304,7 +314,7 @@ pub fn unknown(what: &str, name: &str, there: impl Iterator<Item = impl std::fmt
     2
 }
 
-/// The arguments that repeat a run.
+/// Returns the command-line arguments that repeat a run.
 fn again(path: &Path, plan: &[(usize, Injection)]) -> String {
     let mut arguments = format!("exhaustive {:?}", path.name);
     for (step, injection) in plan {

@@ -1,4 +1,12 @@
-//! The crash points can find something: bugs that a calm run does not show, each of which a crash point must.
+//! Checks that the simulation's `exhaustive` search, which injects a fault at each step of a scenario (a path), can
+//! find bugs at all.
+//!
+//! Each bug below is planted into the Worker on purpose. It must stay hidden in a run without faults, and some single
+//! fault must make it violate the invariant in `breaks`:
+//!
+//! - I3: A mail that may have gone out is never reported as not sent.
+//! - I6: The provider is called only when that is allowed, so a mail that it may have accepted is not retried unsafely.
+//! - I11: A queue message is acknowledged only after its outcome is stored.
 
 use std::rc::Rc;
 
@@ -7,7 +15,7 @@ use crate::planted::{NOTHING, Planted};
 use crate::report::Invariant;
 use crate::store::Store;
 
-/// A bug, and the path whose crash points show it.
+/// A planted bug, and the name of the path that must reveal it.
 struct Expected {
     planted: &'static Planted,
     path: &'static str,
@@ -46,6 +54,7 @@ static TRUSTS_KEYS: Planted = Planted {
     ..NOTHING
 };
 
+/// A mail went to two providers, and the second one's refusal is taken as proof that the first did not send it either.
 static RULES_OUT_THE_FIRST_COPY: Planted = Planted {
     name: "second copy: its refusal rules out the first",
     breaks: Invariant::I3,
@@ -75,7 +84,7 @@ static EXPECTED: [Expected; 4] = [
     },
 ];
 
-/// How many planted bugs were not found, or not by a crash point.
+/// Checks the bugs whose path name contains `only`. Returns how many were missed, or showed up even without a fault.
 pub fn main(only: &str) -> usize {
     EXPECTED
         .iter()

@@ -1,12 +1,17 @@
-//! The decisions of one run, and the next run's.
+//! The scheduler of the simulation's search for races, which runs two tasks in every order.
+//!
+//! At each step it picks a numbered option: continue the current task (0), switch to the other, or switch after a
+//! standstill, in which the clock jumps so far that all claims expire. A run is thus a list of numbers. Like an
+//! odometer, the next run increments the last decision that has an untried option.
 
 use crate::kernel::TaskId;
 
-/// What decides, and what it decided.
+/// Makes and records the scheduling decisions of one run.
 #[derive(Default)]
 pub struct Decider {
+    /// The decisions to replay. After them, option 0 is always chosen.
     pub prefix: Vec<usize>,
-    /// Decisions and of how many.
+    /// Each decision so far: the chosen option, and the number of options.
     pub taken: Vec<(usize, usize)>,
     pub current: Option<TaskId>,
     pub switches_left: usize,
@@ -14,11 +19,11 @@ pub struct Decider {
 }
 
 impl Decider {
-    /// Who of those that wait goes on, and whether the machine stands still before.
+    /// Returns the waiting task that runs next, and whether a standstill comes first.
     pub fn decide(&mut self, waiting: &[TaskId]) -> (TaskId, bool) {
         let mut options = Vec::new();
         match self.current.filter(|task| waiting.contains(task)) {
-            // Who has ended gives way for nothing.
+            // No current task can continue, so choosing any other does not count as a switch.
             None => options.extend_from_slice(waiting),
             Some(current) => {
                 options.push(current);
@@ -27,7 +32,8 @@ impl Decider {
                 }
             }
         }
-        // Who stands still matters where another goes on: a lone worker's standstill is a crash point's business.
+        // Each switch is offered a second time, with a standstill. The `exhaustive` search covers standstills without a
+        // switch.
         let others = options.len().saturating_sub(1);
         let giving_way = self.current.is_some_and(|current| waiting.contains(&current));
         let count = options.len()
@@ -53,7 +59,7 @@ impl Decider {
         (task, stands_still)
     }
 
-    /// The next list of decisions, depth first; `None` where all are done.
+    /// Returns the next run's prefix in depth-first order, or `None` when all orders have been tried.
     pub fn next(&self) -> Option<Vec<usize>> {
         let at = self.taken.iter().rposition(|(chosen, count)| chosen + 1 < *count)?;
         let mut prefix: Vec<usize> = self.taken[..=at].iter().map(|(chosen, _)| *chosen).collect();

@@ -1,6 +1,10 @@
-//! Interleavings: two invocations that touch the same row, stepped one await at a time, in every order there is up to
-//! a bound on how often the one gives way to the other. The search keeps no state: each order is a fresh run that
-//! follows a list of decisions and then always goes on with whom it has.
+//! The simulation's `interleavings` command, which searches for races between two invocations that work on the same
+//! mail.
+//!
+//! The two invocations (a pair) advance one `await` at a time, in every possible order up to a limit on context
+//! switches. In each order, the oracle (the simulation's checker of invariants) must find no violation. The search
+//! takes no snapshots: each order is a fresh run that replays a list of scheduling decisions, and after that list keeps
+//! running the current invocation.
 
 mod decider;
 mod pairs;
@@ -23,44 +27,50 @@ use super::sim::Sim;
 use super::stage::{LOST_RESPONSE, REFUSED, Stage, UNAVAILABLE};
 use super::store::Store;
 
-/// How often one may give way to another, where only the order of effects is looked at: with two consumers of one row
-/// that is nearly every order.
+/// The most context switches in a run with `Grain::Effects`. For two consumers of one mail, this covers nearly every
+/// order.
 const SWITCHES_MAX: usize = 4;
-/// The same where each response's way back is a step of its own, and the machine may stand still at each switch.
+/// The most context switches in a run with `Grain::Responses`, which has more steps to order.
 const SWITCHES_FINE_MAX: usize = 2;
-/// How often the machine stands still in one run.
+/// The most standstills in one run. In a standstill, the clock jumps ahead while no invocation makes progress.
 const STANDSTILLS_MAX: usize = 1;
-/// Past the end of every claim and reservation that was made before, in ms.
+/// Added to a standstill, so that it outlasts every earlier claim and reservation.
 const STANDSTILL_MARGIN_MS: i64 = 2_000;
-/// Steps of one run at the most; more means that somebody runs in circles.
+/// The most steps of one run. More would mean an endless loop.
 const STEPS_MAX: usize = 300;
-/// Violations that are printed for one pair.
+/// The most violations that are printed for one pair.
 const SHOWN_MAX: usize = 3;
 
-/// Two invocations.
+/// A scenario in which two invocations race.
 pub struct Pair {
     pub name: &'static str,
     pub profile: Profile,
+    /// The business events of the scenario, each of which should cause one mail.
     pub facts: fn() -> Vec<Fact>,
+    /// Brings the mails into the state in which the race begins.
     pub prepare: fn(&Stage),
-    /// Starts both.
+    /// Starts both invocations.
     pub go: fn(&Stage),
-    /// Whether what the provider answers makes a difference.
+    /// Whether the provider's response matters. If so, the search is repeated with the other `RESPONSES`.
     pub calls: bool,
-    /// As many orders of effects there are at the least, so that nobody runs alone unnoticed.
+    /// The minimum number of orders with `Grain::Effects`. Fewer would suggest that the invocations do not overlap.
     pub at_least: usize,
 }
 
-/// How finely a run is cut.
+/// How finely a run is divided into steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Grain {
-    /// One step for each effect.
+    /// Each IO operation is one step.
     Effects,
-    /// Two steps for each effect, and the machine may stand still when the one gives way to the other.
+    /// Each IO operation is two steps: it takes effect, and its response arrives. A standstill may accompany a context
+    /// switch.
     Responses,
 }
 
-/// One order of a pair's steps.
+/// Runs a pair in the order that begins with the decisions in `prefix`. Returns the decisions made, the violations and
+/// the trace.
+///
+/// `response` is the fault of the first provider call, if any. `planted` is a deliberate bug, or `NOTHING`.
 fn run(
     pair: &Pair,
     store: &Rc<Store>,
@@ -115,9 +125,9 @@ fn run(
     (decider.take(), outcome.violations, outcome.trace)
 }
 
-/// The pair's tasks, each at its first await.
+/// Returns the pair's two tasks, each suspended at its first `await`.
 fn participants(sim: &Rc<Sim>) -> Vec<TaskId> {
-    // Two that are there already, or a caller or a queue that is about to start them.
+    // A simulated caller or queue may need some steps to start the invocations.
     for _ in 0..STEPS_MAX {
         if sim.kernel.mortals().len() >= 2 {
             break;
@@ -134,7 +144,7 @@ fn standstill_ms(sim: &Sim) -> i64 {
     ms(timing.lease) + ms(timing.skew) + STANDSTILL_MARGIN_MS
 }
 
-/// What the provider does to the pair's first call.
+/// The outcomes that are tried for the pair's first provider call.
 const RESPONSES: [(&str, Option<Injection>); 4] = [
     ("accepted", None),
     ("accepted, answer lost", Some(LOST_RESPONSE)),
@@ -142,10 +152,10 @@ const RESPONSES: [(&str, Option<Injection>); 4] = [
     ("422", Some(REFUSED)),
 ];
 
-/// How many of them are tried where the machine may stand still.
+/// How many of `RESPONSES` are tried with `Grain::Responses`.
 const RESPONDS_FINE: usize = 2;
 
-/// A run that broke a promise.
+/// A run that broke an invariant, with everything needed to repeat it.
 struct Broken {
     grain: Grain,
     response: usize,
@@ -174,7 +184,7 @@ impl Broken {
     }
 }
 
-/// What came of all orders of a pair.
+/// The results of a pair: the number of runs at each grain, and the runs that failed.
 #[derive(Default)]
 struct Totals {
     effects: usize,
@@ -182,7 +192,7 @@ struct Totals {
     broken: Vec<Broken>,
 }
 
-/// All orders of a pair; the first violation alone where that is enough.
+/// Runs a pair in all orders. With `until_broken`, stops at the first violation.
 fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_broken: bool) -> Totals {
     let mut totals = Totals::default();
     for grain in [Grain::Effects, Grain::Responses] {
@@ -218,8 +228,8 @@ fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_b
     totals
 }
 
-/// One order again, with its trace: `effects` or `answers`, the number of the provider's response, and the decisions with
-/// commas between them.
+/// Repeats one order, prints its trace and returns the exit code. `grain` is `effects` or `answers`, `response` is an
+/// index into `RESPONSES`, and `decisions` is a comma-separated list.
 pub fn repeat(name: &str, grain: &str, response: &str, decisions: &str) -> i32 {
     let store = Rc::new(Store::open(&[], &[]));
     let Some(pair) = pairs::ALL.iter().find(|pair| pair.name == name) else {
@@ -249,7 +259,7 @@ pub fn repeat(name: &str, grain: &str, response: &str, decisions: &str) -> i32 {
     i32::from(!violations.is_empty())
 }
 
-/// All pairs, or those whose name contains a text; the exit code.
+/// Runs all pairs, or those whose name contains `only`, and returns the exit code.
 #[allow(
     clippy::disallowed_methods,
     reason = "how fast it was is said aside, and decides nothing"

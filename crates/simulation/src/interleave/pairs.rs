@@ -1,4 +1,12 @@
-//! Which two, over a row in which state.
+//! The scenarios of the simulation's search for races. Each is a pair of invocations that work on the same mail, and
+//! whose steps are run in every order.
+//!
+//! A fact is a business event that should cause one mail; the arguments `0` and `&[0]` refer to the pair's only fact.
+//! `prepare` brings its mail into a state, and `go` starts both invocations. `calls` repeats the search with different
+//! provider responses, and `at_least` is the minimum number of orders.
+//!
+//! In the names, a mail is "in doubt" if the provider may have accepted it, and a "suspect" if a Worker crashed while
+//! holding it. The intake's "mark" sets a published mail to `enqueued`, and a lone "click" is an unsubscription.
 
 use super::Pair;
 use crate::setting::{Fact, Profile, START_MS, fact_of};
@@ -8,7 +16,7 @@ fn one() -> Vec<Fact> {
     vec![fact_of(0, "invitation", (None, None), true)]
 }
 
-/// It is over two minutes after the start.
+/// One mail that expires two minutes after the start.
 fn one_with_an_end() -> Vec<Fact> {
     vec![fact_of(0, "invitation", (None, Some(START_MS + 120_000)), true)]
 }
@@ -38,7 +46,7 @@ fn overdue(stage: &Stage) {
     stage.until_relay(&[0]);
 }
 
-/// Two consumers get the same invitation. Each pair says how it differs from that.
+/// The defaults that each pair overrides: two consumers get the same invitation.
 const USUAL: Pair = Pair {
     name: "",
     profile: Profile::Usual,
@@ -178,6 +186,7 @@ pub const ALL: &[Pair] = &[
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         go: |stage| {
             stage.consumer(&[0], &[]);
+            // Delivers a provider event. The last argument is whether the event carries Sealpost's id of the mail.
             stage.tell(0, "complained", true);
         },
         at_least: 10,
@@ -239,7 +248,7 @@ pub const ALL: &[Pair] = &[
         prepare: |_| {},
         go: |stage| {
             stage.state(&[0]);
-            // Until the message is stored, nobody else is there.
+            // The intake runs alone until its message is in the queue, because no consumer can start earlier.
             while stage.sim.main.len() == 0 {
                 stage.sim.kernel.step();
             }
@@ -257,7 +266,7 @@ pub const ALL: &[Pair] = &[
             while stage.sim.main.len() == 0 {
                 stage.sim.kernel.step();
             }
-            // It stood still for longer than its reservation.
+            // The intake stalls until its reservation has expired, so the relay may publish the mail too.
             stage.sim.kernel.stand_still(60_000);
             stage.tick();
         },
@@ -334,10 +343,10 @@ pub const ALL: &[Pair] = &[
     },
 ];
 
-/// A person wants it sent once more.
+/// An operator's request to send an `unknown` mail again.
 const SEND_AGAIN: &str = r#"{"verdict":"send_again","note":"it matters"}"#;
 
-/// What its template needs is not there.
+/// One mail that lacks data for its template, and therefore becomes a dead letter.
 fn one_unreadable() -> Vec<Fact> {
     vec![fact_of(0, "invitation", (None, None), false)]
 }

@@ -1,4 +1,12 @@
-//! The interleavings can find something: bugs that nobody meets alone.
+//! Checks that the simulation's search for races, which runs a pair of invocations in every order, can find bugs at
+//! all.
+//!
+//! Each bug below is planted on purpose by replacing SQL text, and shows only when two invocations overlap. Some order
+//! must violate the invariant in `breaks`:
+//!
+//! - I9: Only the holder of a mail's claim (its lease) may change the mail.
+//! - A2: An SMTP mail counts as possibly sent from the handover on, which the claim's holder records just before the
+//!   final dot.
 
 use std::rc::Rc;
 
@@ -7,7 +15,7 @@ use crate::planted::{NOTHING, Planted};
 use crate::report::Invariant;
 use crate::store::Store;
 
-/// A bug, and the pair whose orders show it.
+/// A planted bug, and the name of the pair that must reveal it.
 struct Expected {
     planted: &'static Planted,
     pair: &'static str,
@@ -85,7 +93,7 @@ static EXPECTED: [Expected; 4] = [
     },
 ];
 
-/// How many planted bugs were not found.
+/// Checks the bugs whose pair name contains `only`, and returns how many were missed.
 pub fn main(only: &str) -> usize {
     EXPECTED
         .iter()
@@ -104,6 +112,7 @@ fn is_found(expected: &Expected) -> bool {
     let runs = totals.effects + totals.responses;
     let rewritten = store.hits.borrow().iter().all(|hit| *hit);
     match totals.broken.first() {
+        // The first order has no context switch, so a bug that already shows there is not a race.
         Some(broken) if broken.violation.invariant == planted.breaks && rewritten && runs > 1 => {
             println!(
                 "planted, \"{}\": found by order {runs} ({:?}, {})",

@@ -1,4 +1,7 @@
-//! The changes of state that the program allows itself, held against what it does.
+//! Gives the simulation's oracle (its checker of invariants) access to the Worker's table of allowed state changes.
+//!
+//! An arrow is a transition between two states of a mail, such as `pending -> enqueued`. Every observed arrow must be
+//! in the table. Conversely, the simulation must exercise every arrow of the table, except the rare ones.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +9,7 @@ use sealpost::mail::codes::Cause;
 use sealpost::mail::state_changes::{ALL, Causes, StateChange};
 use sealpost::mail::status::Status;
 
-/// Changes that are right and so rare that a short run may miss them, by their ends.
+/// Legal transitions, as (from, to), that are so rare that a short simulation may miss them.
 const RARE: [(&str, &str); 27] = [
     ("canceled", "sent"),
     ("canceled", "unknown"),
@@ -37,19 +40,19 @@ const RARE: [(&str, &str); 27] = [
     ("suppressed", "unknown"),
 ];
 
-/// A change as reports call it.
+/// Formats a transition for reports.
 pub fn name(from: &str, to: &str) -> String {
     let from = if from.is_empty() { "(new)" } else { from };
     format!("{from} -> {to}")
 }
 
-/// The states in which a change begins, as the log of events names them.
+/// Returns the states from which a change can start. The empty string stands for a new mail.
 fn begins(change: &StateChange) -> impl Iterator<Item = &'static str> {
     let new = change.from.is_empty().then_some("");
     new.into_iter().chain(change.from.iter().map(|status| status.as_str()))
 }
 
-/// Every change that the simulation must have seen.
+/// Returns the names of the transitions that the simulation must exercise.
 pub fn expected() -> BTreeSet<String> {
     let ends = ALL
         .iter()
@@ -59,10 +62,11 @@ pub fn expected() -> BTreeSet<String> {
         .collect()
 }
 
-/// Whether a mail may go this way for this cause.
+/// Whether the table allows this transition with this cause.
 pub fn is_legal(from: &str, to: &str, cause: &str) -> bool {
     let has_cause = |named: &[Cause]| named.iter().any(|named| *named == cause);
     let is_named = |change: &StateChange| matches!(change.causes, Causes::Of(named) if has_cause(named));
+    // A cause that no `Causes::Of` lists is treated as an error code, which the other variants allow.
     let is_code = !ALL.iter().any(is_named);
     ALL.iter()
         .filter(|change| Status::of(to) == Some(change.to) && begins(change).any(|begin| begin == from))

@@ -1,4 +1,9 @@
-//! Calls that carry several mails: whose they are, and what their key means for each.
+//! The part of the simulation's oracle (its checker of invariants) that tracks batches: provider calls that carry
+//! several mails under one idempotency key.
+//!
+//! A mail's key changes when it joins or leaves a batch. Invariant I5 allows that only if the provider certainly
+//! accepted nothing under the old key, because the mail could otherwise go out twice. A row is a mail in `outbox`, and
+//! a fact is the business event that caused it.
 
 use std::collections::BTreeSet;
 
@@ -24,14 +29,14 @@ impl State {
             .collect()
     }
 
-    /// The rows that a call under this key is about: those of the batch, or the one whose key it is.
+    /// Returns the rows that a call under this key carries: the batch's members, or a single mail.
     pub(super) fn rows_under(&self, key: &str) -> Vec<OutboxRow> {
         let of_batch = self.rows.values().filter(|row| row.batch.as_deref() == Some(key));
         let of_key = self.key_of.get(key).and_then(|id| self.rows.get(id));
         of_batch.chain(of_key).cloned().collect()
     }
 
-    /// The row whose mail to this fact's address went out under this key.
+    /// Returns the id of this fact's row among those sent under this key.
     pub(super) fn row_under(&self, key: &str, fact: &str) -> Option<String> {
         if let Some(id) = self.key_of.get(key) {
             return Some(id.clone());
@@ -44,7 +49,7 @@ impl State {
         rows.iter().filter(of_fact).min_by_key(turn).cloned()
     }
 
-    /// A row came into a batch, or left one. It leaves only where the provider has certainly not taken the batch.
+    /// Records that a row joined or left a batch. It may leave only if the provider certainly did not accept the batch.
     pub(super) fn batched(&mut self, old: &OutboxRow, row: &OutboxRow) {
         if let Some(key) = row.batch.clone().filter(|key| Some(key) != old.batch.as_ref()) {
             self.report.event("batch: frozen");
@@ -60,8 +65,10 @@ impl State {
         }
     }
 
-    /// A fact is requested under one key; under another one only where all that was tried under the first is known not to
-    /// have been accepted.
+    /// Checks each fact in a request body. A fact may use a new key only if its earlier keys were discarded and
+    /// certainly not accepted.
+    ///
+    /// Deliberate duplicates are exempt: an operator's resend or copy, and the second copy that `at_least_once` allows.
     pub(super) fn under_one_key(&mut self, key: &str, body: &str) {
         let facts: Vec<String> = self
             .facts

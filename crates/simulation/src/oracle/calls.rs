@@ -1,4 +1,14 @@
-//! Calls to the provider: when, under which claim and account, with which bytes, and what came of them.
+//! The part of the simulation's oracle (its checker of invariants) that checks each call to a mail provider.
+//!
+//! A fact is a business event that should cause one mail, a row is that mail in `outbox`, and `key` is the call's
+//! idempotency key. The invariants are:
+//!
+//! - I2: Providers accept at most one mail for each fact.
+//! - I3: A mail that went out is never reported as not sent.
+//! - I5: Every call under one key sends the bytes that were frozen (stored before the first call; "sealed" in
+//!   messages).
+//! - I6: A call needs a live claim (a lease on the mail), the right account and a permitted time.
+//! - I7: No call goes to an address that was suppressed before the claim.
 
 use sha2::{Digest as _, Sha256};
 
@@ -11,11 +21,11 @@ use sealpost::config::policy::Policy;
 use sealpost::mail::family::Mode;
 use sealpost::ports::CallResult;
 
-/// Names a call.
+/// An index into the oracle's list of calls.
 pub type CallId = usize;
 
 impl Oracle {
-    /// A worker calls, through this provider and account.
+    /// Checks and records a call that is starting. `through` is the provider and the account.
     pub fn call_begins(&self, who: Who, now: i64, key: &str, body: &str, through: (&'static str, &str)) -> CallId {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
@@ -45,12 +55,13 @@ impl Oracle {
         state.calls.len() - 1
     }
 
-    /// A worker of this version is about to call. It sends what is live there alone; of a family that it does not know, only
-    /// what may have gone out already.
+    /// Checks that the calling version sends only families that are live in its `policy`. For a family that it lacks,
+    /// it may only retry a mail that may already have gone out.
     pub fn sends_its_families(&self, policy: &Policy, key: &str) {
         let mut state = self.inner.borrow_mut();
         for row in state.rows_under(key) {
-            // That of this call is one of them, unless the mail is known to be sent and its batch is repeated for the others.
+            // The count includes this call's open attempt, unless the mail is already `sent` and its batch is retried
+            // for the other members.
             let doubts = state.doubts(&row);
             let sends = match policy.family(&row.family) {
                 Some(family) => family.mode == Mode::Live,
@@ -63,7 +74,8 @@ impl Oracle {
         }
     }
 
-    /// The provider took a mail: to whom, and under which id.
+    /// Records that the provider accepted a mail under the message id `id`, and checks that the mail was wanted and is
+    /// no duplicate.
     pub fn accepted(&self, call: CallId, to: &[String], id: &str) {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
@@ -87,6 +99,7 @@ impl Oracle {
         if let Some(row) = &row {
             state.within_limits(call, row, to);
         }
+        // With `at_least_once`, a mail whose first call has an unknown outcome may also go out through the fallback.
         let has_two = row_id
             .as_ref()
             .is_some_and(|id| state.responses.first_copies.contains_key(id));
@@ -116,7 +129,7 @@ impl Oracle {
         }
     }
 
-    /// The provider has refused a call for its bytes, so it takes no call under this key.
+    /// Records that the provider refused a call's body as malformed, so that no call under its key can be accepted.
     pub fn found_malformed(&self, call: CallId) {
         let mut state = self.inner.borrow_mut();
         let key = state.calls[call].key.clone();
@@ -129,12 +142,12 @@ impl Oracle {
         state.malformed.contains(&state.calls[call].key)
     }
 
-    /// The worker read the response.
+    /// Records the response, timeout or disconnection with which a call ended for the Worker.
     pub fn call_ends(&self, call: CallId, response: &CallResult) {
         let call = &mut self.inner.borrow_mut().calls[call];
         call.has_ended = true;
         call.learned = Some(match call.provider {
-            // The server has said what its dialogue shows.
+            // The simulated SMTP server has already reported the outcome.
             "smtp" => call.learned.unwrap_or(Learned::Doubt),
             _ => learned(response),
         });
@@ -164,7 +177,8 @@ impl State {
             self.broken(Invariant::I6, "a call without a row".to_owned());
         }
         for row in rows {
-            // What is sent already of a batch is not sent by it: its mail is out, and the key brings the same ids.
+            // Retrying a batch does not send its `sent` members again: the provider recognises the key and returns the
+            // same ids.
             if row.batch.is_some() && row.status == "sent" && self.outranked(who, &row).is_none() {
                 self.report.event("batch: repeated with a mail that is sent");
                 continue;
@@ -173,6 +187,7 @@ impl State {
         }
     }
 
+    /// Checks a call for one of its rows: the claim, the account, the bytes, the time and the suppressions.
     fn permitted_for(
         &mut self,
         who: Who,
@@ -230,7 +245,8 @@ impl State {
             wrong.push("that another provider may have taken");
         }
         let doubtful = self.calls.iter().filter(in_doubt).map(|call| call.at).min();
-        // Where there is no window, not even at once: the clocks have nothing to do with it.
+        // A call with an unknown outcome may be retried only while the provider remembers its key. For a provider
+        // without idempotency keys, -1 forbids even an immediate retry.
         let allowed = match self.windows_ms.get(provider) {
             None | Some(0) => -1,
             Some(window) => window + self.skew_ms,
@@ -238,7 +254,8 @@ impl State {
         if doubtful.is_some_and(|first| now - first > allowed) {
             wrong.push("after the window of an attempt in doubt");
         }
-        // A resend that may have gone out already is repeated under its key, since only that tells what became of it.
+        // An operator's resend must stop once the original is proved sent. But a resend that may itself have gone out
+        // is retried under its key, because only that reveals its outcome.
         let before_its_claim = |id: &str| {
             own.zip(self.sent_at.get(id))
                 .is_some_and(|((_, claimed), at)| *at < claimed)
@@ -257,7 +274,8 @@ impl State {
         }
         if let Some(since) = self.stopped_since(row, body) {
             self.report.checked(Invariant::I7);
-            // The one exception: only a repetition can tell what became of the other mails of a shared call.
+            // The one exception is a batch that may have been accepted: only an identical retry reveals the outcome of
+            // its other mails.
             let is_in_doubt = token.is_some_and(|token| self.claimed_in_doubt.contains(&(token, row.id.clone())));
             if row.batch.is_some() && !row.bulk && is_in_doubt {
                 self.report.event("shared: repeated in spite of a suppression");
@@ -281,7 +299,8 @@ impl State {
 }
 
 impl State {
-    /// What the fact behind a row says of its times, whatever stands in the row, by the clock of the worker that calls.
+    /// Returns the ways in which a call at `now`, on the caller's clock, violates the mail's window or quiet hours.
+    /// These come from the fact, because the row could be wrong.
     fn out_of_its_times(&self, id: &str, now: i64) -> Vec<&'static str> {
         let Some(truth) = self.fact_of.get(id).and_then(|fact| self.facts.get(fact)) else {
             return Vec::new();
@@ -300,9 +319,11 @@ impl State {
         wrong
     }
 
-    /// The claim under which this invocation opened the attempt that it calls for, where the proof of an earlier call
-    /// arrived in between: proof outranks every claim, and nobody can know of it without another look at the database.
-    /// The call repeats the same bytes under the same key, and all that its claim was good for is still so.
+    /// Returns the token of this invocation's claim, if the row became `sent` while the invocation had an attempt open.
+    ///
+    /// Proof that an earlier call succeeded ends any claim, and the holder cannot notice without reading the database
+    /// again. Its call is harmless, because it repeats the same bytes under the same key, so it is checked against the
+    /// claim that ended.
     fn outranked(&self, who: Who, row: &crate::store::OutboxRow) -> Option<String> {
         let mut open = self
             .attempts
@@ -318,7 +339,7 @@ impl State {
     }
 }
 
-/// The oracle's own reading of a response, on purpose a coarse one.
+/// Classifies a response. This is deliberately simple, and independent of the Worker's own classification.
 fn learned(response: &CallResult) -> Learned {
     match response {
         CallResult::TimedOut | CallResult::Disconnected => Learned::Doubt,

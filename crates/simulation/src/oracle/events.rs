@@ -1,5 +1,16 @@
-//! What the apps must hear of: changes of state, the provider's events that found their mail, and unsubscriptions. The other promises
-//! hold these against the world. Here they are held against what endpoints and readers got; the webhook's own tables are not asked.
+//! The part of the simulation's oracle (its checker of invariants) that checks the events that apps get by webhook or
+//! read from the feed.
+//!
+//! It derives the expected events from state changes, matched provider events and unsubscriptions, and compares them
+//! with what the apps received. It does not trust the webhook's own tables. One simulated app, "the shop", may have its
+//! own endpoint or be isolated from the others. The invariants are:
+//!
+//! - E1: Each event reaches its endpoint, or is retried for a day and can then be sent again.
+//! - E2: An event really happened, has one id, and goes to no other app.
+//! - E3: The feed omits no event.
+//! - E4: Without faults, an event is posted promptly, and retried only after its backoff.
+//! - E5: No rows are written for a webhook or feed that is not used.
+//! - I8: An event's personal details are deleted with the mail's content.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -11,23 +22,23 @@ use crate::report::Invariant::{E1, E2, E3, E4, E5, I8};
 use crate::store::{EventRow, Store};
 
 pub const DAY_MS: i64 = 86_400_000;
-/// An event is surely kept for this long, in ms: the retention, less a day for writes that land late.
+/// How long an event is certainly kept: the retention, less a day for delayed writes.
 pub const KEPT_MS: i64 = 6 * DAY_MS;
-/// How soon an event is posted where nothing is wrong, in ms.
+/// How soon an event is posted in a run without faults.
 pub const SOON_MS: i64 = 2_000;
-/// By then an event has had its day, and the tries that follow it, in ms.
+/// How long the simulation waits for an event: a day of retries, plus time for the last ones.
 const AWAITED_MS: i64 = DAY_MS + 4 * 3_600_000;
-/// A new webhook begins with the events of this long ago, in ms.
+/// A new webhook also delivers earlier events up to this age.
 const REACH_MS: i64 = 300_000;
-/// The shortest wait after the first failure, and after any number of them, in ms.
+/// The shortest backoff after the first failure, and the cap up to which that minimum doubles.
 const WAITS_MS: (i64, i64) = (5_000, 1_800_000);
 
-/// Who hears of whose mails.
+/// The settings that decide which app receives a mail's events.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Routes {
-    /// Whether the common endpoint is there, and the shop's.
+    /// Whether the common endpoint (index 0) and the shop's endpoint (index 1) are configured.
     pub has_endpoint: [bool; 2],
-    /// Whether the shop is kept apart.
+    /// Whether the shop is isolated, so that it and the other apps do not see each other's events.
     pub is_apart: bool,
 }
 
@@ -42,7 +53,7 @@ impl Routes {
     }
 }
 
-/// What tells events apart from outside: the id that the app was given, the type and the time.
+/// Identifies an event by what an app can see: the mail id, the event type and the time.
 type Key = (String, String, i64);
 
 /// When an event was recorded: by the true time, and by its writer's clock.
@@ -52,17 +63,18 @@ struct Record {
     stamp: i64,
 }
 
-/// The events of one key. There are several where the provider tells the same under two ids.
+/// The expected events of one `Key`. There are several if the provider reports the same thing under two ids.
 #[derive(Default)]
 struct Owed {
     is_shops: bool,
     records: Vec<Record>,
+    /// The event ids under which apps have received them.
     ids: Vec<String>,
 }
 
-/// The posts of one id.
+/// The webhook's attempts to deliver one event id.
 struct Posts {
-    /// How many other ids were posted before its first.
+    /// How many other events had been posted before this event's first post.
     number: usize,
     count: u32,
     last_at: i64,
@@ -76,18 +88,19 @@ pub(super) struct Account {
     of_shop: BTreeSet<u64>,
     /// For each row: the id that the app was given, and whether it is the shop's.
     mails: BTreeMap<String, (String, bool)>,
-    /// The receipts and unsubscriptions that are counted.
+    /// The provider events and unsubscriptions that are already among the expected events.
     counted: BTreeSet<String>,
     owed: BTreeMap<Key, Owed>,
     key_of: BTreeMap<String, Key>,
     posts: BTreeMap<String, Posts>,
-    /// When the webhook first wrote, and when it or a reader did.
+    /// When the webhook first wrote to the database.
     webhook_since: Option<i64>,
+    /// When the webhook or a reader of the feed first wrote to the database.
     feed_since: Option<i64>,
 }
 
 impl Account {
-    /// The events that have an endpoint, each with its records up to a time that the webhook has to deliver.
+    /// Returns the events that have an endpoint, each with the records up to `until` that the webhook must deliver.
     fn for_webhook(&self, until: i64, skew_ms: i64) -> impl Iterator<Item = (&Key, &Owed, Vec<Record>)> {
         let since = self.webhook_since.map_or(0, |at| at - REACH_MS + skew_ms);
         let routed = |owed: &Owed| self.routes.and_then(|routes| routes.endpoint(owed.is_shops)).is_some();
@@ -105,7 +118,7 @@ impl Account {
 }
 
 impl State {
-    /// Notes what a transaction has made owed.
+    /// Adds the events that apps must receive because of a committed transaction.
     pub(super) fn events_owed(&mut self, who: Who, now: i64, changes: &[EventRow], store: &Store) {
         let moves = self.ids_changed(changes, store);
         let account = &mut self.events;
@@ -167,7 +180,8 @@ impl State {
         }
     }
 
-    /// An app gets an event, by either way. Returns its key, unless it is invented.
+    /// Matches an event from the webhook or the feed with an expected one. Returns its key, or `None` if nothing
+    /// matches.
     fn event_heard(&mut self, event: &Json, now: i64) -> Option<Key> {
         self.report.checked(E2);
         let text = |value: &Json| value.as_str().unwrap_or_default().to_owned();
@@ -192,7 +206,7 @@ impl State {
             self.broken(E2, format!("{id} names somebody to whom {mail} did not go"));
         }
         let account = &mut self.events;
-        // Once a receipt is past its retention, its event has the time at which it was recorded.
+        // Once retention has deleted a provider event, the app's event shows the time at which it was recorded instead.
         let is_it = |key: &Key, owed: &Owed| {
             let is_old = now - key.2 > KEPT_MS;
             key.0 == mail
@@ -227,12 +241,15 @@ impl Oracle {
         self.inner.borrow_mut().events.routes = Some(routes);
     }
 
-    /// The mails that this invocation records are the shop's.
+    /// Records that this invocation serves the shop, so that its new mails belong to the shop.
     pub fn is_the_shop(&self, who: Who) {
         self.inner.borrow_mut().events.of_shop.insert(who.invocation);
     }
 
-    /// A post reaches an endpoint, or its closed door. Returns how many other events were posted before this one's first post.
+    /// Checks a webhook post, even to an endpoint that is down. Returns how many other events were posted before this
+    /// event's first post.
+    ///
+    /// The backoff is checked only if `is_calm`, because a fault can justify an early repetition.
     pub fn posted(&self, endpoint: usize, event: &Json, now: i64, is_calm: bool) -> usize {
         let state = &mut *self.inner.borrow_mut();
         let id = event["id"].as_str().unwrap_or_default();
@@ -250,7 +267,7 @@ impl Oracle {
             is_taken: false,
         });
         let wait = ((WAITS_MS.0 << posts.count.min(16)) / 2).min(WAITS_MS.1) - state.skew_ms;
-        // After a day an operator may have sent it again.
+        // After a day, an early post may be an operator's manual retry.
         let sends_inline = posts.is_taken || (now - posts.last_at < wait && now - owed.records[0].at < DAY_MS);
         if is_calm && posts.count == 0 {
             let is_soon = owed.records.iter().any(|one| now - one.at <= SOON_MS);
@@ -274,7 +291,7 @@ impl Oracle {
         number
     }
 
-    /// The endpoint has dealt with the event, whatever becomes of its response.
+    /// Records that the endpoint has processed the event, even if its response is then lost.
     pub fn taken(&self, id: &str) {
         let state = &mut *self.inner.borrow_mut();
         let posts = state.events.posts.get_mut(id);
@@ -283,7 +300,7 @@ impl Oracle {
         }
     }
 
-    /// Whether an event that was recorded until then has not arrived, and may still be tried.
+    /// Whether an event recorded up to `until` has not arrived and may still be retried.
     pub fn awaits_events(&self, until: i64, now: i64) -> bool {
         let state = self.inner.borrow();
         state.events.for_webhook(until, state.skew_ms).any(|(_, owed, due)| {
@@ -292,7 +309,7 @@ impl Oracle {
         })
     }
 
-    /// The events that were recorded until then and never posted, except those for the endpoint that hangs.
+    /// Describes the events recorded up to `until` that were never posted, except those for the `hanging` endpoint.
     pub fn unposted(&self, until: i64, hanging: Option<usize>) -> Vec<String> {
         let state = self.inner.borrow();
         let routes = state.events.routes.unwrap_or_default();
@@ -302,7 +319,7 @@ impl Oracle {
         late.map(|((mail, kind, _), ..)| format!("{kind} of {mail}")).collect()
     }
 
-    /// Each event that was recorded until then has arrived, or was still tried a day later.
+    /// Checks that each event recorded up to `until` has arrived, or was still being retried a day later.
     pub fn events_arrived(&self, until: i64) {
         let state = &mut *self.inner.borrow_mut();
         let mut lost = Vec::new();
@@ -316,7 +333,7 @@ impl Oracle {
         lost.into_iter().for_each(|what| state.broken(E1, what));
     }
 
-    /// An event that has been refused for more than a day, and is still kept.
+    /// Returns the id of an event that has been refused for more than a day and is still stored.
     pub fn long_refused(&self, now: i64) -> Option<String> {
         let account = &self.inner.borrow().events;
         let refused = account.posts.iter().find(|(id, posts)| {
@@ -326,6 +343,7 @@ impl Oracle {
         refused.map(|(id, _)| id.clone())
     }
 
+    /// Checks that an event has arrived after an operator sent it again.
     pub fn was_sent_again(&self, id: &str) {
         let mut state = self.inner.borrow_mut();
         if !state.events.posts[id].is_taken {
@@ -333,7 +351,8 @@ impl Oracle {
         }
     }
 
-    /// From when on a reader without a cursor must get every event. Retention may have taken what no feed kept for it.
+    /// Returns the time from which a reader without a cursor must get every event. Retention may have deleted older
+    /// events, and those from before the feed's first use.
     pub fn feed_begins(&self, start_ms: i64, now: i64) -> i64 {
         if now - start_ms < KEPT_MS {
             return start_ms;
@@ -342,7 +361,7 @@ impl Oracle {
         since.max(now - KEPT_MS)
     }
 
-    /// A reader gets an event from the feed. Returns its id.
+    /// Checks an event that an app read from the feed, and returns its id.
     pub fn read<'a>(&self, is_shop: bool, event: &'a Json, now: i64) -> &'a str {
         let state = &mut *self.inner.borrow_mut();
         let id = event["id"].as_str().unwrap_or_default();
@@ -354,7 +373,7 @@ impl Oracle {
         id
     }
 
-    /// The feed says that it has no more: the reader has seen each of its events that was recorded in these times.
+    /// Checks that a reader at the end of the feed has `seen` all its events that were recorded within `times`.
     pub fn caught_up(&self, is_shop: bool, seen: &BTreeSet<String>, times: &Range<i64>) {
         let state = &mut *self.inner.borrow_mut();
         state.report.checked(E3);
@@ -369,7 +388,8 @@ impl Oracle {
         }
     }
 
-    /// At the end: without a webhook there is no delivery, and without a reader as well no row for an app at all.
+    /// Checks at the end of a run that no delivery rows exist without a webhook, and no event rows for apps if the feed
+    /// was unused too.
     pub fn rows_for_apps(&self, store: &Store) {
         const DELIVERIES: &str = "SELECT count(*) FROM outbox_deliveries WHERE endpoint >= ?1";
         const OTHERS: &str = "SELECT (SELECT count(*) FROM outbox_feed) + (SELECT count(*) FROM events WHERE news > ?1)

@@ -1,9 +1,16 @@
-//! What a version with a fallback promises. The fallback's refusal ends no mail (F1). Repetitions aside, the fallback gets a mail only
-//! if its own provider is paused or has had it, and while one provider works, a mail probes the other only where a health check may
-//! be blind (F2).
+//! The part of the simulation's oracle (its checker of invariants) that checks the choice between a mail's own provider
+//! and `FALLBACK_PROVIDER`.
 //!
-//! A worker reads the pauses with its claim, which it may repeat. So a call is wrong only if it is wrong by every state of the pauses
-//! since the claim. That a mail in doubt stays with its provider is part of I2, I5 and I6.
+//! A failing provider is paused until a probe succeeds. The probe is normally a health check, and sometimes a real
+//! mail. The invariants are:
+//!
+//! - F1: A refusal by the fallback does not fail the mail.
+//! - F2: The fallback gets a mail only if the mail's own provider is paused or has already been tried. While one
+//!   provider works, a mail probes the other only if health checks cannot be relied on.
+//!
+//! A Worker reads the pauses when it claims a mail, and may repeat that transaction. So a call is a violation only if
+//! it is wrong under every state of the pauses since the claim. A mail in doubt (one that a provider may have accepted)
+//! must stay with that provider, which `calls.rs` checks.
 
 use std::collections::btree_map::Range;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,16 +23,17 @@ use crate::deploys::has_two_reply_addresses;
 use crate::report::Invariant::{F1, F2};
 use crate::store::{OutboxRow, PauseRow};
 
-/// Health checks that fail keep mails from probing for this long, in ms. It grows with the pause's age.
+/// The minimum time for which failing health checks are trusted before a real mail probes. The time grows with the
+/// pause's age.
 const TRUSTED_MS: i64 = 45 * 60_000;
 
 #[derive(Default)]
 pub(super) struct Account {
     /// The invocations that have a fallback.
     pub(super) workers: BTreeSet<u64>,
-    /// The pauses as they stood, from which transaction on.
+    /// Every state of the pauses, by the number of the transaction that produced it.
     pub(super) history: BTreeMap<u64, Rc<BTreeMap<String, PauseRow>>>,
-    /// The rows with `at_least_once` that gave up a request while the database showed a doubt.
+    /// The rows with `at_least_once` that discarded their request while the database showed them in doubt.
     pub(super) second_copies: BTreeSet<String>,
     /// The rows that went to the fallback, by the token of their claim and their id.
     moved: BTreeSet<(String, String)>,
@@ -39,19 +47,20 @@ impl Account {
     }
 }
 
-/// From when on a mail probes a pause in the place of its health checks.
+/// Returns the time from which a real mail may probe this pause instead of a health check.
 fn needs_a_mail_at(pause: &PauseRow) -> i64 {
     let trusted_ms = (pause.mail_failed_at - pause.created_at).clamp(TRUSTED_MS, 8 * TRUSTED_MS);
     pause.mail_probes_at.unwrap_or(pause.mail_failed_at + trusted_ms)
 }
 
 impl Oracle {
-    /// An invocation begins with `FALLBACK_PROVIDER`.
+    /// Records that an invocation runs with `FALLBACK_PROVIDER`.
     pub fn has_a_fallback(&self, who: Who) {
         self.inner.borrow_mut().pauses.fallback.workers.insert(who.invocation);
     }
 
-    /// A worker that has a fallback is about to call a provider. `own` is that of its families.
+    /// Checks that a Worker with a fallback is right to call `provider` (F2). `own` is the provider of the mails'
+    /// families.
     pub fn routed(
         &self,
         who: Who,
@@ -63,7 +72,7 @@ impl Oracle {
         let state = &mut *self.inner.borrow_mut();
         let rows = state.rows_under(key);
         let account = &mut state.pauses.fallback;
-        // A call without a claim is the business of I6.
+        // `calls.rs` reports a call without a claim.
         let Some(token) = rows.iter().find_map(|row| row.token.clone()) else {
             return;
         };
@@ -82,11 +91,12 @@ impl Oracle {
             .iter()
             .filter(|call| rows.iter().any(|row| call.rows.contains(&row.id)));
         let other = if provider == own { fallback } else { own };
-        // A first copy may have been given up after a crash, without any call.
+        // After a crash, a mail can be in doubt and change its provider although the first one was never called.
         let is_a_copy = rows.iter().any(|row| account.second_copies.contains(&row.id));
         let other_works = pauses_of(other).all(|pause| pause.is_none())
             && earlier.clone().all(|call| call.provider != other)
             && !is_a_copy
+            // Cloudflare cannot send a mail with two reply addresses.
             && !(other == "cloudflare" && has_two_reply_addresses(body));
         let mut wrong = Vec::new();
         if provider != own {
@@ -113,7 +123,8 @@ impl Oracle {
 }
 
 impl State {
-    /// A row has changed. The claim under which it went to the fallback must not fail it, unless its recipient does not exist.
+    /// Checks a changed row (F1). The claim that sent it to the fallback must not fail it, unless the recipient does
+    /// not exist.
     pub(super) fn survives_the_fallback(&mut self, old: &OutboxRow, row: &OutboxRow) {
         let account = &self.pauses.fallback;
         let claim = old.token.clone().map(|token| (token, row.id.clone()));

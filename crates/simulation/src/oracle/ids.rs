@@ -1,4 +1,10 @@
-//! The one state of an id whose mail was sent again: what it should be, and what polling and events say.
+//! The part of the simulation's oracle (its checker of invariants) that checks the state that an app sees for a mail
+//! id.
+//!
+//! When an operator sends a mail again, several rows of `outbox` can share the id that the app was given. The oracle
+//! computes their combined state: for example, an `unknown` mail whose resend failed stays `unknown`. Invariant E6
+//! requires that polling and the app's last event both show that state, and that neither reports "not sent" for a mail
+//! that may have gone out.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -10,12 +16,14 @@ use super::rows::NOTHING_WENT_OUT;
 use crate::report::Invariant::E6;
 use crate::store::{EventRow, Store};
 
-/// States that the app hears nothing of.
+/// States for which the app gets no event.
 const UNTOLD: [&str; 6] = ["pending", "enqueued", "processing", "retry", "external", "shadowed"];
 
+/// Selects the state that polling returns for a mail id.
 static POLLED: LazyLock<String> = LazyLock::new(|| {
     statement_text("SELECT told.status FROM outbox o JOIN outbox told ON told.seq = {in_its_place} WHERE o.id = ?1")
 });
+/// Selects the state that an entry of the event log reports to the app, if the app gets that entry.
 static HEARD: LazyLock<String> = LazyLock::new(|| {
     statement_text("SELECT coalesce(e.id_status, e.to_status) FROM events e WHERE e.seq = ?1 AND {is_for_app}")
 });
@@ -29,16 +37,17 @@ pub(super) struct Ids {
 
 #[derive(Default)]
 struct Id {
-    /// Its rows with their states, the oldest first.
+    /// The id and state of each row that shares this mail id, oldest first.
     rows: Vec<(String, String)>,
-    /// What its state should be.
+    /// The expected combined state.
     state: String,
-    /// The last event of state for the app.
+    /// The state in the app's last event.
     heard: Option<String>,
 }
 
 impl State {
-    /// Follows a transaction's changes. Returns those that change the state of an id, each with that state.
+    /// Applies and checks a transaction's state changes. Returns those that alter an id's combined state, each with the
+    /// new state.
     pub(super) fn ids_changed<'a>(&mut self, changes: &'a [EventRow], store: &Store) -> Vec<(&'a EventRow, String)> {
         let mut moves = Vec::new();
         for change in changes.iter().filter(|one| one.from.as_ref() != Some(&one.to)) {
@@ -75,7 +84,8 @@ impl State {
         moves
     }
 
-    /// The id of the mail in whose place a new row goes out. The copy of what has gone out is a second mail.
+    /// Returns the id that a resend or copy inherits from its original. A copy of a mail that has gone out is a
+    /// separate mail, and inherits none.
     fn shared_id(&self, row: &str) -> Option<&String> {
         let row = self.rows.get(row)?;
         let first = self.rows.get(row.resend_of.as_ref().or(row.copy_of.as_ref())?)?;
@@ -92,7 +102,7 @@ impl State {
         };
         self.report.checked(E6);
         let mut rows = id.rows.iter().filter_map(|(row, _)| self.rows.get(row));
-        // I3 says the same of a single row.
+        // For an id with a single row, `rows.rs` makes this check.
         let denies = id.rows.len() > 1
             && polled != "external"
             && NOTHING_WENT_OUT.contains(&polled.as_str())
@@ -106,7 +116,8 @@ impl State {
         }
     }
 
-    /// Whether a mail that this row repeats after a verdict has been proved, at a time that `before` accepts.
+    /// Whether this row resends an `unknown` mail that has since been proved sent. `before` gets that mail's id, and
+    /// returns whether the proof came early enough to count.
     pub(super) fn first_was_proved(&self, row: &str, before: impl Fn(&str) -> bool) -> bool {
         let rows = self.ids.given.get(row).map(|given| &self.ids.ids[given].rows);
         let mut earlier = rows.into_iter().flatten().take_while(|(id, _)| id != row);

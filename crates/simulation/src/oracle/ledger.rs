@@ -1,5 +1,11 @@
-//! One fact, one mail, through every way in: what another system sent is never called, a send's name keeps back only what
-//! is new, and a link that somebody may have in hand is in every later mail to them for as long as a letter says it.
+//! The part of the simulation's oracle (its checker of invariants) that checks deduplication in special cases. A fact
+//! is a business event that must cause one mail, so it must be neither lost (invariant I1) nor recorded twice (I2).
+//!
+//! - A backfill records that another system has sent a fact's mail, so that Sealpost never sends it.
+//! - An app can submit a fact by writing a row into the letterbox table, which Sealpost then adopts as a mail.
+//! - A new fact is absorbed by a waiting mail with the same send name. A fact that already has a mail is not.
+//! - A later revision of a fact must reuse the secret link that the recipient may already have, for as long as the
+//!   earlier content is stored (I5).
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -10,7 +16,7 @@ use crate::report::Invariant;
 use crate::store::{OutboxRow, Store};
 
 impl Oracle {
-    /// The link in the letter of a row, and so in its mail.
+    /// Returns the secret link in a row's content.
     pub fn link_of(&self, row: &str) -> Option<String> {
         let state = self.inner.borrow();
         state
@@ -20,7 +26,7 @@ impl Oracle {
             .map(|(_, link)| link.clone())
     }
 
-    /// Somebody was told that a fact is known to have been sent by another system: `made` now, or known before.
+    /// Checks that a backfill's response names the fact's own row. `made` is whether the backfill created that row.
     pub fn backfilled(&self, fact: &str, id: &str, made: bool) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I2);
@@ -36,7 +42,8 @@ impl Oracle {
 }
 
 impl Oracle {
-    /// A letter of this fact became this row: its own, or that of another fact whose send had the same name and waited.
+    /// Checks the mail `id` that a letterbox row became. It must belong to this fact, or to one with the same send
+    /// name.
     pub fn adopted(&self, fact: &str, id: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I2);
@@ -54,7 +61,7 @@ impl Oracle {
 }
 
 impl State {
-    /// The fact of a row without a letter: another system sent it, and only its recipient is known.
+    /// Finds the fact of a backfilled row, which has no content, by its recipient, family and revision.
     pub(super) fn fact_without_content(&self, row: &OutboxRow) -> Option<String> {
         if row.status != "external" {
             return None;
@@ -72,8 +79,8 @@ impl State {
         found.map(|(name, _)| name.clone())
     }
 
-    /// Whether a caller was rightly told another fact's row: that one has the same name, was waiting, and this fact had no
-    /// row of its own when the caller asked.
+    /// Whether a caller got the id of another fact's row. That is a violation unless both facts have the same send
+    /// name, and this fact had no id of its own at `asked_at`.
     pub(super) fn is_absorbed(&mut self, fact: &str, id: &str, asked_at: i64) -> bool {
         let Some(first) = self.fact_of.get(id).cloned().filter(|first| first != fact) else {
             return false;
@@ -90,8 +97,11 @@ impl State {
         true
     }
 
-    /// A letter says the link that its recipient may have in hand: of the first letter of the fact that is still there, that
-    /// went to the same person, and whose mail went out, may have, or still may. Where there is none, it says its own.
+    /// Checks and records the secret link in a row's content.
+    ///
+    /// The link must be that of the fact's first mail to the same person which still has its content and was, may have
+    /// been, or may yet be sent. Without such a mail, the row must have its own revision's link. A resend or copy keeps
+    /// its original's link.
     fn link_recorded(&mut self, row: &OutboxRow, content: &str, store: &Store) {
         let Some(link) = link_of(content) else { return };
         let before = self.links.iter().position(|(id, _)| *id == row.id);
@@ -136,8 +146,8 @@ impl State {
         }
     }
 
-    /// Looks at the letters of new rows, in the order of their recording; and once more when a row is claimed: until then
-    /// the second run of its request may find that an earlier mail went out after all.
+    /// Checks the links of new rows in recording order, and again when a row is claimed. Until then, a repeated intake
+    /// may change the link because an earlier mail went out after all.
     pub(super) fn links_recorded(
         &mut self,
         before: &BTreeMap<String, OutboxRow>,
@@ -156,13 +166,13 @@ impl State {
         }
     }
 
-    /// A mail says the link of its letter.
+    /// Checks that a request to the provider contains the link of the stored content.
     pub(super) fn link_called(&mut self, key: &str, body: &str) {
         let Some(id) = self.key_of.get(key) else { return };
         let Some((_, link)) = self.links.iter().find(|(of, _)| of == id) else {
             return;
         };
-        // MIME has it in quoted-printable.
+        // Undo the quoted-printable encoding of a MIME body.
         if !body.replace(r"=\r\n", "").replace("=3D", "=").contains(link.as_str()) {
             let what = format!("the mail of {id} says another link than its letter");
             self.broken(Invariant::I5, what);
@@ -170,7 +180,7 @@ impl State {
     }
 }
 
-/// States of mails that did not go out and never will; I3 holds them to it.
+/// States of mails that did not go out and never will. `rows.rs` checks that they are truthful.
 const ENDED: [&str; 5] = ["suppressed", "expired", "canceled", "failed", "shadowed"];
 
 const CONTENT: &str = "SELECT body FROM letters WHERE outbox_id = ?1";

@@ -1,5 +1,14 @@
-//! `max_per_recipient` and `per_day`. That neither is exceeded is judged by what the provider accepted (L1, L3). That neither keeps a
-//! mail back without need is judged by the oracle's own count (L2, L4).
+//! The part of the simulation's oracle (its checker of invariants) that checks a family's `max_per_recipient` and an
+//! app's `per_day`.
+//!
+//! - L1: Nobody gets more mails than `max_per_recipient` allows.
+//! - L2: A mail is withheld only from a person who has reached that limit.
+//! - L3: No app sends more in a day than `per_day` allows.
+//! - L4: A mail is held only by its own app's `per_day`, and is released when quota is free.
+//!
+//! L1 and L3 count what the provider accepted; L2 and L4 use the oracle's own count of mails and attempts. A fact is a
+//! business event that should cause one mail, and a row is that mail in `outbox`. A mail is "metered" if its app is the
+//! one with `per_day`, and "in doubt" if the provider may have accepted it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -9,18 +18,19 @@ use crate::limits::Stage;
 use crate::report::Invariant::{L1, L2, L3, L4};
 use crate::store::{AttemptRow, OutboxRow, Store};
 
-/// How long before its row's time a request may have read the clock, in ms: it waits for its group.
+/// How much earlier than its row's timestamp a request may have read the clock, because it waited for a group commit.
 const SLACK_MS: i64 = 3_000;
 
 #[derive(Default)]
 pub(super) struct Account {
     /// The limits of each invocation, and the day on which it began.
     workers: BTreeMap<u64, (Stage, i64)>,
-    /// The facts that meet the limits, and whether each is of the app with `per_day`.
+    /// The facts that are subject to the limits, and whether each is metered.
     facts: BTreeMap<String, bool>,
-    /// In the order in which they were recorded.
+    /// The mails that `max_per_recipient` applied to, in recording order.
     places: Vec<Place>,
-    /// The addresses that were over their limit, each as its fact spells it.
+    /// The addresses that were over their limit. Each fact spells a person's address differently, so an entry applies
+    /// to one fact.
     pub(super) stopped: BTreeSet<String>,
     /// The attempts that `per_day` may have counted: the row, on which days, and the transaction of the claim.
     opened: Vec<(String, RangeInclusive<i64>, u64)>,
@@ -30,20 +40,22 @@ pub(super) struct Account {
     held_at: BTreeMap<String, i64>,
 }
 
-/// A mail to one person that `max_per_recipient` has judged.
+/// A mail to one person, as `max_per_recipient` counts it.
 struct Place {
     row: String,
     address: String,
     /// The family and the recipient's hash.
     of: (String, String),
     due_at: i64,
+    /// The limit when the mail was recorded: this many mails within `window_ms`.
     mails: usize,
     window_ms: i64,
     is_accepted: bool,
-    /// A purge frees the place, and an operator's undo does not take it again.
+    /// A purged mail stops counting, even if an operator undoes the purge.
     was_purged: bool,
 }
 
+/// A provider call that counts against `per_day`.
 struct Charge {
     day: i64,
     per_day: usize,
@@ -52,7 +64,8 @@ struct Charge {
 }
 
 impl Place {
-    /// Whether some window around it is full of these others.
+    /// Whether this mail and `others` together exceed the limit in some window. `slack_ms` is added to the window's
+    /// length.
     fn is_beyond<'a>(&self, others: impl Iterator<Item = &'a Self>, slack_ms: i64) -> bool {
         let others = others.filter(|other| other.of == self.of).map(|other| other.due_at);
         let times = Vec::from_iter(others.chain([self.due_at]));
@@ -68,7 +81,7 @@ const fn day(who: Who, now: i64) -> i64 {
 }
 
 impl OutboxRow {
-    /// Whether it waits for room under `per_day`.
+    /// Whether the mail waits for quota under `per_day`.
     pub fn is_over_limit(&self) -> bool {
         self.status == "retry" && self.cause == "app_limit"
     }
@@ -88,8 +101,8 @@ impl Oracle {
         self.inner.borrow_mut().limits.facts.insert(fact.to_owned(), is_metered);
     }
 
-    /// A tick has released what it found room for. The first mail in line may still wait only if the day's attempts and the released
-    /// mails fill its share.
+    /// Checks L4 after a run of the relay. The first held mail may keep waiting only if the day's attempts and the
+    /// released mails fill its share of the quota.
     pub fn has_released(&self, who: Who, now: i64) {
         let state = &mut *self.inner.borrow_mut();
         let held = state.rows.values().filter(|row| row.is_over_limit());
@@ -120,7 +133,8 @@ impl Oracle {
 }
 
 impl State {
-    /// The count of a day at which this mail is held. Bulk mail leaves a fifth, and the last tenth is for the day's urgent mail.
+    /// Returns how much of `per_day` this kind of mail may fill. Bulk mail must leave a fifth, and the last tenth is
+    /// reserved for urgent mail of the same day.
     fn share_of(&self, row: &OutboxRow, per_day: usize, day: i64) -> usize {
         let is_of_the_day = row.created_at.max(row.not_before.unwrap_or_default()) / DAY_MS >= day;
         let families = self.intervals();
@@ -133,12 +147,12 @@ impl State {
         }
     }
 
-    /// `None` for a mail that meets no limit.
+    /// Whether the mail is metered, or `None` if it is subject to neither limit.
     fn is_metered(&self, id: &str) -> Option<bool> {
         self.limits.facts.get(self.fact_of.get(id)?).copied()
     }
 
-    /// A transaction was committed.
+    /// Records a committed transaction's new attempts, and checks the mails that it stopped or held.
     pub(super) fn limits_applied(
         &mut self,
         who: Who,
@@ -165,7 +179,7 @@ impl State {
         new.sort_by_key(|row| row.seq);
         for row in &new {
             self.judged(row, &stage, store);
-            // One request has one mail or three.
+            // A simulated request has one mail or three, so any other number means a group commit.
             if row.cause == "recipient_limit" && ![1, 3].contains(&new.len()) {
                 self.report.event("max_per_recipient: stopped in a group");
             }
@@ -186,7 +200,8 @@ impl State {
         }
     }
 
-    /// A new mail is kept only from people in `to` whose window is full. I1 and I7 see to it that all others get it.
+    /// Checks that a new mail is withheld only from recipients in `to` who have reached their limit (L2). Other
+    /// invariants ensure that the rest get it.
     fn judged(&mut self, row: &OutboxRow, stage: &Stage, store: &Store) {
         const STOPPED: &str = "SELECT group_concat(recipient_hash) FROM outbox_recipient_counts WHERE outbox_id = ?1 AND stopped_at IS NOT NULL";
         let stopped = store.one_text(STOPPED, &row.id).unwrap_or_default();
@@ -238,7 +253,7 @@ impl State {
         }
     }
 
-    /// A call begins. A repetition in doubt belongs to the call before.
+    /// Counts a starting call against `per_day`. The retry of a mail in doubt is covered by the earlier call.
     pub(super) fn charged(&mut self, who: Who, now: i64, key: &str) {
         let Some(per_day) = self.limits.workers.get(&who.invocation).map(|(stage, _)| stage.per_day) else {
             return;
@@ -267,7 +282,7 @@ impl State {
         }
     }
 
-    /// The provider has accepted this mail for these addresses.
+    /// Checks both limits when the provider has accepted this mail for the addresses `to`.
     pub(super) fn within_limits(&mut self, call: CallId, row: &OutboxRow, to: &[String]) {
         if self.is_metered(&row.id).is_some() {
             self.within_max_per_recipient(row, to);
@@ -276,7 +291,8 @@ impl State {
         }
     }
 
-    /// Each mail is held to the limit under which it was recorded, together with those that were recorded before it.
+    /// Checks L1. Each accepted mail is counted with those recorded before it, against the limit that applied when it
+    /// was recorded.
     fn within_max_per_recipient(&mut self, row: &OutboxRow, to: &[String]) {
         let Account { places, stopped, .. } = &mut self.limits;
         for place in places.iter_mut().filter(|place| place.row == row.id) {
@@ -297,8 +313,8 @@ impl State {
         }
     }
 
-    /// A day has no more mails than its highest limit, in all and of each share. The recipients who were called before
-    /// a mail's claim leave it room under its own.
+    /// Checks L3. A day's mails must fit the highest limit of that day, in total and in each share. Also, the
+    /// recipients sent to before this mail's claim must not have filled its share.
     fn within_per_day(&mut self, row: &OutboxRow) {
         let Some(own) = self.limits.charges.get_mut(&row.id) else {
             return;
@@ -338,6 +354,7 @@ impl State {
         }
     }
 
+    /// Counts rare combinations, so that the report shows whether the simulation exercised them.
     fn count_coverage(&mut self, call: CallId, row: &OutboxRow) {
         let (call, limits) = (&self.calls[call], &self.limits);
         let mut recipients = self.truth_of(row).into_iter().flat_map(|truth| &truth.recipients);

@@ -1,4 +1,8 @@
-//! Messages: one decision each, and none forgotten before its row can do without it.
+//! The part of the simulation's oracle (its checker of invariants) that checks how queue messages are handled.
+//!
+//! Invariant I11 requires one decision, acknowledge or retry, for each delivered message. The queue forgets an
+//! acknowledged message, so the handler must first have written to the database, and must have quarantined a message
+//! that belongs to no mail.
 
 use sealpost::mail::envelope::Envelope;
 use sealpost::pipeline::consume::AckOrRetry;
@@ -7,11 +11,11 @@ use super::{Oracle, Role, Who};
 use crate::report::Invariant;
 use crate::store::Store;
 
-/// Longest delay that the platform takes, in seconds.
+/// The longest retry delay that Cloudflare Queues accepts.
 const DELAY_SECONDS_MAX: u32 = 86_400;
 
 impl Oracle {
-    /// A batch came back with so many decisions.
+    /// Checks that a handler returned one valid decision for each message of its batch.
     pub fn decisions(&self, messages: usize, decisions: &[AckOrRetry]) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I11);
@@ -28,8 +32,8 @@ impl Oracle {
         }
     }
 
-    /// An invocation decided to forget a message. What counts is how the row stood after one of its own writes:
-    /// whatever others do to the row after that is theirs.
+    /// Checks that an invocation may acknowledge this message. The mail must have been unclaimed after one of the
+    /// invocation's own writes; later changes by others do not count.
     pub fn acknowledged(&self, who: Who, body: &str, store: &Store) {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
@@ -49,7 +53,8 @@ impl Oracle {
                 let what = "a message that nobody understood is forgotten, and was not parked".to_owned();
                 state.broken(Invariant::I11, what);
             }
-            // The dead-letter queue gives a row that is being worked on to the relay, which knows the claim's end.
+            // The dead-letter queue's handler is exempt: it leaves a claimed mail to the relay, which looks at the mail
+            // when the claim expires.
             Some(row) if who.role == Role::Consumer && !free.contains(&row.id) => {
                 let what = format!("the message of {} is forgotten while a claim of it is alive", row.id);
                 state.broken(Invariant::I11, what);

@@ -1,7 +1,13 @@
-//! The judge: compares what the code under test does with the world's own truth after every step.
+//! The oracle: the part of the deterministic simulation that checks invariants after every step.
 //!
-//! Its truth is what the provider accepted and which bytes it saw, what callers were told, which messages were given
-//! up, and the rows as they stand after each transaction. It asks the code under test nothing.
+//! The simulated database, queue, providers and callers report what they observe: the requests that a provider received
+//! and accepted, the responses to callers, the acknowledged messages, and the rows after each transaction. The oracle
+//! judges by these observations, and never by what the code under test believes. This file holds its state, and each
+//! submodule checks one topic.
+//!
+//! A *fact* is a business event, such as one invitation, that should cause one mail however often an app submits it. A
+//! *row* is a mail's row in `outbox`, a *call* is a request to a provider, and a *key* is a call's idempotency key.
+//! `report.rs` defines the invariants' ids, such as I1 (no accepted mail is lost) and I2 (one fact, one mail).
 
 pub mod arrows;
 mod batches;
@@ -35,72 +41,75 @@ use super::report::{Invariant, Report};
 use super::store::{AttemptRow, OutboxRow};
 use super::times::Times;
 
-/// A promise that was broken.
+/// A broken invariant, with a description of what happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
     pub invariant: Invariant,
     pub what: String,
 }
 
-/// What the code under test was doing.
+/// The kind of invocation that performs a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     Intake,
     Consumer,
     Relay,
     DeadLetters,
+    /// The handler of provider events.
     Receipts,
-    /// Operators and recipients, at their endpoints.
+    /// A request by an operator or a recipient.
     People,
-    /// A person's hand, or the world's.
+    /// A direct change to the database by the simulation, as an operator might make by hand.
     Operator,
     /// A run that posts events to the apps.
     Webhook,
-    /// A request for a page of the feed.
+    /// An app's request for a page of the event feed.
     Feed,
 }
 
 impl Role {
-    /// Whether it may claim mails and call the provider.
+    /// Whether this kind of invocation may claim mails and call the provider.
     pub const fn sends(self) -> bool {
         matches!(self, Self::Consumer | Self::Intake)
     }
 
-    /// Whether it draws from the apps' tape.
+    /// Whether this kind of invocation delivers events to apps. Those draw their random choices from a separate
+    /// sequence.
     pub const fn is_for_apps(self) -> bool {
         matches!(self, Self::Webhook | Self::Feed)
     }
 }
 
-/// Who did something.
+/// The invocation that performed a step.
 #[derive(Clone, Copy, Debug)]
 pub struct Who {
     pub role: Role,
-    /// One run of one handler.
+    /// Identifies one run of one handler.
     pub invocation: u64,
-    /// Its clock's distance from the true time, in ms.
+    /// The offset of the invocation's clock from the true time, in ms.
     pub skew: i64,
 }
 
-/// One business fact, as its producers know it.
+/// The mail that an app expects for one fact.
 #[derive(Clone, Debug)]
 pub struct Truth {
-    /// The first is in `to`.
+    /// The first recipient is always in `to`.
     pub recipients: Vec<Recipient>,
     pub family: &'static str,
-    /// What its times mean.
+    /// The sending window and quiet hours, computed independently of the Worker.
     pub times: Times,
-    /// The name of its sends, within the family.
+    /// The send name, if any. While a mail waits, new intents of its family with the same name create no mail.
     pub name: Option<String>,
     /// Contents of its attachments, in base64.
     pub files: Vec<String>,
 }
 
-/// What a response tells its reader, by the oracle's own reading.
+/// What a provider's response proves about a call, as the oracle interprets it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Learned {
     Accepted,
     NotAccepted,
+    /// The provider may or may not have accepted the mail.
     Doubt,
 }
 
@@ -109,68 +118,79 @@ pub struct Oracle {
     inner: RefCell<State>,
 }
 
+/// Everything that the oracle has observed. Facts are identified by name, rows by id, and transactions by their number.
 #[derive(Default)]
 struct State {
     facts: BTreeMap<String, Truth>,
-    /// The row of each fact, and the fact of each row (by address).
+    /// The original row of each fact.
     row_of: BTreeMap<String, String>,
+    /// The fact of each row, recognised by a recipient's address.
     fact_of: BTreeMap<String, String>,
+    /// The row of each single-mail key.
     key_of: BTreeMap<String, String>,
     /// The rows that each batch has or had, by its key.
     batches: BTreeMap<String, BTreeSet<String>>,
     calls: Vec<Call>,
+    /// The first request body for each provider and key.
     bodies: BTreeMap<String, String>,
+    /// The keys that each fact has been sent under.
     keys_of: BTreeMap<String, BTreeSet<String>>,
-    /// Keys of single mails whose request was given up: nothing was accepted under them.
+    /// Keys of single mails whose frozen request was discarded.
     keys_given_up: BTreeSet<String>,
-    /// Keys whose bytes the provider refuses, whenever they come.
+    /// Keys whose request body the provider always refuses.
     malformed: BTreeSet<String>,
-    /// What each copy owes: the same as its original if that was a dead letter, and otherwise one more mail.
+    /// The obligation (see `accepted`) of each operator's copy. A dead letter's copy inherits it, and other copies get
+    /// a new one.
     copies: BTreeMap<String, String>,
-    /// What the provider accepted for each obligation: a fact, or a row that a person wanted sent once more.
+    /// The accepted message ids for each obligation to send one mail: a fact, or an operator's request to send it
+    /// again.
     accepted: BTreeMap<String, Vec<String>>,
-    /// Under which id a caller was told that each fact is accepted, and when first.
+    /// For each fact, the mail id that a caller first received, and when.
     told: BTreeMap<String, (String, i64)>,
+    /// The submitted facts, each with whether it was the variant with conflicting content.
     stated: BTreeSet<(String, bool)>,
-    /// Claim tokens, who took them and after how many transactions.
+    /// For each claim token, the invocation and the transaction that made the claim.
     tokens: BTreeMap<String, (u64, u64)>,
     /// The claims, by token and row, that found an attempt which may have been accepted.
     claimed_in_doubt: BTreeSet<(String, String)>,
-    /// When each claim ends by itself.
+    /// The expiry time of each claim, by token.
     claim_ends: BTreeMap<String, i64>,
-    /// Who must not be written to, by hash and family, and since how many transactions.
+    /// The active suppressions by recipient hash and family, each with the transaction in which it began.
     suppressed: BTreeMap<(String, String), u64>,
     ever_suppressed: BTreeSet<(String, String)>,
-    /// Whom an operator or they themselves wanted suppressed, by hash.
+    /// The hashes of recipients whose suppression they or an operator requested.
     by_hand: BTreeSet<String>,
-    /// The frozen bodies that refer to stored files, with the files in their places, by their seals.
+    /// The expected body of each frozen request that refers to stored files, with the files inserted, by the request's
+    /// hash.
     assembled: BTreeMap<String, String>,
     /// The row of each mail that the provider accepted, by its message id.
     mail_of: BTreeMap<String, String>,
     ids: ids::Ids,
     /// Token, row and request of each claim that found an attempt of that request which may have been accepted.
     claimed_with_unclear_request: BTreeSet<(String, String, String)>,
-    /// What the program was told about each mail, and took.
+    /// The provider events that the Worker has acknowledged, by message id.
     told_of: BTreeMap<String, Vec<Told>>,
-    /// After how many transactions each row was sent.
+    /// The transaction in which each row became `sent`.
     sent_at: BTreeMap<String, u64>,
-    /// The row that each row is sent again as, by what people were told.
+    /// For each `unknown` row that was sent again, the new row's id as returned to the operator.
     again: BTreeMap<String, String>,
-    /// What happened to mails after their acceptance.
+    /// All events that occurred at the provider, whether or not they reached the Worker.
     happened: Vec<Told>,
-    /// The links of letters by their rows, in the order in which they were recorded.
+    /// Each row whose content has a secret link, with that link, in recording order.
     links: Vec<(String, String)>,
     transactions: u64,
     rows: Rc<BTreeMap<String, OutboxRow>>,
-    /// For each delivery the rows that stood without a live claim after one of its own writes: what it may forget.
+    /// For each queue invocation, the rows without a live claim after one of its writes. It may acknowledge their
+    /// messages.
     seen: BTreeMap<u64, BTreeSet<String>>,
     attempts: Rc<BTreeMap<String, AttemptRow>>,
     /// When each row was last changed, by the true time.
     changed_at: BTreeMap<String, i64>,
+    /// Each row's state according to the event log.
     replayed: BTreeMap<String, String>,
-    /// What the events say of each row's delivery.
+    /// Each row's delivery status according to the event log.
     delivery_of: BTreeMap<String, String>,
-    /// When each dead letter was last driven again.
+    /// When each dead letter was last retried because a version could read it again.
     driven: BTreeMap<String, i64>,
     last_event: i64,
     violations: Vec<Violation>,
@@ -188,10 +208,10 @@ struct State {
     events: events::Account,
 }
 
-/// What the oracle must know of the configuration.
+/// The parts of the configuration that the oracle needs.
 #[derive(Clone, Debug)]
 pub struct Limits {
-    /// The used part of each provider's window.
+    /// For each provider, how long the Worker relies on it to remember an idempotency key.
     pub windows_ms: BTreeMap<&'static str, i64>,
     /// How far two clocks may differ.
     pub skew_ms: i64,
@@ -220,7 +240,7 @@ impl Oracle {
         oracle
     }
 
-    /// Announces a fact that callers may state.
+    /// Registers a fact that callers may submit.
     pub fn fact(&self, name: &str, truth: Truth) {
         self.inner.borrow_mut().facts.insert(name.to_owned(), truth);
     }
@@ -233,7 +253,7 @@ impl Oracle {
         self.inner.borrow().violations.clone()
     }
 
-    /// Whether a promise was broken so far.
+    /// Whether this invariant has been violated so far.
     pub fn has_broken(&self, invariant: Invariant) -> bool {
         let state = self.inner.borrow();
         state.violations.iter().any(|known| known.invariant == invariant)
@@ -243,18 +263,18 @@ impl Oracle {
         self.inner.borrow_mut().broken(invariant, what);
     }
 
-    /// The rows as they stand.
+    /// Returns the current rows by id.
     pub fn rows(&self) -> Rc<BTreeMap<String, OutboxRow>> {
         Rc::clone(&self.inner.borrow().rows)
     }
 
-    /// The row of a fact as it stands.
+    /// Returns the current row of a fact.
     pub fn row_of(&self, fact: &str) -> Option<OutboxRow> {
         let state = self.inner.borrow();
         state.rows.get(state.row_of.get(fact)?).cloned()
     }
 
-    /// The provider must have accepted the mail of this fact by now.
+    /// Reports a violation of `promise` unless a provider has accepted this fact's mail. `when` ends the message.
     pub fn has_left(&self, fact: &str, promise: Invariant, when: &str) {
         let row = self.row_of(fact);
         self.report().checked(promise);
@@ -267,7 +287,8 @@ impl Oracle {
         }
     }
 
-    /// This mail of a shared call must be in one of these states. I3 and I4 hold the state against what the provider has.
+    /// Checks that a mail of a batch call ended in one of `states`, whatever happened to the others (P6). Other checks
+    /// compare the state with what the provider accepted.
     pub fn ended_as(&self, fact: &str, states: &[&str]) {
         self.report().checked(Invariant::P6);
         let stands = self.row_of(fact).map(|row| (row.status, row.cause));
@@ -278,8 +299,8 @@ impl Oracle {
         }
     }
 
-    /// Since when a row is due for the relay, by the true time: a write that was long on its way may name a time that is
-    /// past when it lands, and the row is due from then on.
+    /// Returns the true time since which a row is due for the relay. A delayed write may store a time that has already
+    /// passed, and the row is then due from the commit on.
     pub fn due_since(&self, row: &OutboxRow) -> Option<i64> {
         let state = self.inner.borrow();
         let changed = state.changed_at.get(&row.id).copied().unwrap_or_default();
@@ -294,7 +315,8 @@ impl Oracle {
         open.any(|attempt| owner(&attempt.token) == Some(who.invocation))
     }
 
-    /// A caller who asked at `asked_at` is told now that this fact is accepted under this id.
+    /// Records that a request made at `asked_at` got the mail id `id` for this fact. The row must exist (I1), and the
+    /// fact must always get the same id (I2).
     pub fn told(&self, fact: &str, id: &str, asked_at: i64, now: i64) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I1);
@@ -319,12 +341,12 @@ impl Oracle {
         }
     }
 
-    /// A caller states a fact, in its first meaning or the other one.
+    /// Records that a caller submits a fact. `other` marks the variant that has conflicting content.
     pub fn stated(&self, fact: &str, other: bool) {
         self.inner.borrow_mut().stated.insert((fact.to_owned(), other));
     }
 
-    /// Whether any of these facts was stated in both meanings.
+    /// Whether any of these facts was submitted in both variants, which justifies a conflict response.
     pub fn stated_both<'a>(&self, mut facts: impl Iterator<Item = &'a str>) -> bool {
         let state = self.inner.borrow();
         facts.any(|fact| {
@@ -334,7 +356,7 @@ impl Oracle {
         })
     }
 
-    /// A text went where no personal data may go.
+    /// Checks that a text written to `place` has no personal data (I8), which the simulation recognises by a marker.
     pub fn public_text(&self, place: &str, text: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I8);
@@ -343,7 +365,8 @@ impl Oracle {
         }
     }
 
-    /// At the end, when faults have stopped and time has run on.
+    /// Runs the final checks, long after the last fault. Every accepted mail must still exist, and be finished unless
+    /// `is_stuck` excuses it (I1).
     pub fn end(&self, is_stuck: impl Fn(&OutboxRow) -> bool) {
         let mut state = self.inner.borrow_mut();
         let rows: Vec<OutboxRow> = state.rows.values().cloned().collect();
@@ -373,7 +396,7 @@ impl Oracle {
 
 impl State {
     fn broken(&mut self, invariant: Invariant, what: String) {
-        // The same break shows itself at every step; once is enough.
+        // A violation can be detected again at every step, so record it only once.
         if !self
             .violations
             .iter()
@@ -390,7 +413,7 @@ impl State {
         attempts.filter(|attempt| attempt.is_unclear()).count()
     }
 
-    /// Calls under a key that may have been accepted, as far as a worker can know or the provider did.
+    /// Whether a call under this key was accepted, or could have been as far as the Worker can determine.
     fn may_have_gone(&self, key: &str) -> bool {
         let is_open = |call: &Call| matches!(call.learned, None | Some(Learned::Doubt | Learned::Accepted));
         let mut calls = self.calls.iter().filter(|call| call.key == key);

@@ -1,7 +1,12 @@
-//! Order. What is promised: bulk mails reach the queue by the relay alone (or by a person, one by one), and of each family it
-//! hands over no more than drain by the family's pace before the next two ticks, less those that were admitted and are not
-//! settled; of all no more than the provider's pace drains. Calls that one worker makes with what it opened in one step go out in
-//! the order of their priorities, where no bucket of a family or of a domain gives another order.
+//! The part of the simulation's oracle (its checker of invariants) that checks the order of sending. Invariant P2 keeps
+//! a large mailing from delaying more urgent mail:
+//!
+//! - Bulk mails are admitted (put into the queue) only by the relay, the job that runs every minute, or singly by an
+//!   operator.
+//! - The relay admits no more than the family's and the provider's rate limits can send within its next two runs,
+//!   counting the unfinished mails that were admitted earlier.
+//! - Attempts that a Worker opened in one transaction are sent in order of priority. This is not checked if a family or
+//!   domain has a rate limit, which may change the order.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,12 +17,14 @@ use super::{Oracle, Role, State, Who};
 use crate::report::Invariant;
 use crate::store::OutboxRow;
 
-/// What the oracle knows of the order.
+/// The oracle's state for these checks.
 #[derive(Default)]
 pub(super) struct Account {
-    /// The priority of the last call of each worker by itself, and when it had asked for its slot.
+    /// Each invocation's last single-mail call: when it requested its rate limit slot, and its priority. With a rate
+    /// limit, there is an entry for each provider.
     last: BTreeMap<(u64, Option<&'static str>), (i64, u8)>,
-    /// The bulk mails that were admitted and not settled when a relay asked, and still are: it reckons with these.
+    /// For each run of the relay, the bulk mails that have stayed admitted and unfinished since it first looked. It
+    /// must count at least these.
     asked: BTreeMap<u64, BTreeSet<String>>,
 }
 
@@ -38,7 +45,7 @@ fn is_admitted(row: &OutboxRow) -> bool {
 }
 
 impl Oracle {
-    /// The queue takes a message.
+    /// Checks that only the relay or an operator puts a bulk mail's message into the queue.
     pub fn handed_over(&self, who: Who, body: &str) {
         let mut state = self.inner.borrow_mut();
         let row = Envelope::read(Some(body))
@@ -46,7 +53,7 @@ impl Oracle {
             .and_then(|envelope| state.rows.get(&envelope.outbox_id).cloned());
         let Some(row) = row.filter(is_bulk) else { return };
         state.report.checked(Invariant::P2);
-        // What a person sends again by name goes to the queue at once.
+        // A single mail that an operator sends again is queued at once.
         if ![Role::Relay, Role::People].contains(&who.role) {
             let what = format!("{:?} hands {} over, a bulk mail", who.role, row.id);
             state.broken(Invariant::P2, what);
@@ -55,7 +62,8 @@ impl Oracle {
 }
 
 impl State {
-    /// The bulk mails that the relay handed to the queue. One whose window has closed ends there, and takes no slot.
+    /// Checks how many bulk mails a transaction of the relay admitted. Mails past their deadline do not count, because
+    /// they expire without a call.
     pub(super) fn admitted(
         &mut self,
         who: Who,
@@ -102,6 +110,8 @@ impl State {
         let intervals = self.intervals().clone();
         let all: i64 = fresh.values().sum();
         fresh.retain(|name, _| !self.rate_limit.lacks.contains(&(who.invocation, (*name).to_owned())));
+        // Each limit is the family (`*` for all), the newly admitted mails, and the ms between two mails (0 for no
+        // limit).
         let limits = fresh
             .iter()
             .map(|(name, count)| (*name, *count, intervals.families.get(*name).copied().unwrap_or(0)))
@@ -118,7 +128,8 @@ impl State {
         }
     }
 
-    /// A mail that goes out by itself, after those that are as urgent or more.
+    /// Checks that a single-mail call does not follow a less urgent one from the same transaction. A lower priority
+    /// number is more urgent.
     pub(super) fn in_order(&mut self, who: Who, key: &str, provider: &'static str) {
         let row = self.key_of.get(key).and_then(|id| self.rows.get(id));
         let Some(row) = row.filter(|row| row.batch.is_none()) else {
@@ -129,7 +140,7 @@ impl State {
             return;
         }
         let is_urgent = intervals.is_urgent(row);
-        // In a lane of their own, urgent calls do not wait for the others, nor the others for them.
+        // If part of the rate limit is reserved for urgent calls, they are not ordered relative to the others.
         if is_urgent && intervals.urgent > 0 {
             return;
         }
@@ -137,7 +148,7 @@ impl State {
             return;
         };
         let (id, asked) = (row.id.clone(), self.asked(who));
-        // Each provider's pace gives slots of its own.
+        // Each provider has its own rate limit, so calls are then ordered only within a provider.
         let is_rate_limited = intervals.provider > 0;
         let Some((_, before)) = self
             .order

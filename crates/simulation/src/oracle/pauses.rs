@@ -1,11 +1,18 @@
-//! Pauses. What is promised: no attempt is opened while a pause of its family, its provider or everything is in force on the
-//! clock of the one who opens it; what an operator was told is paused stays so until then, or until somebody orders a lift.
-//! Nobody takes a probe before the pause or the last probe has run out, and a health check needs one too. Once a pause
-//! has run out, a claim of its rows is its probe and makes a single call of them; a mail that is given back without a call
-//! gives the probe back. A pause that is lifted, or that its probe has ended or left, wakes in the same transaction
-//! whatever it put aside and no other pause keeps.
+//! The part of the simulation's oracle (its checker of invariants) that checks pauses.
 //!
-//! A partial pause holds only bulk mail and refused mail that is not urgent, and binds only the claims that have read it.
+//! A pause is a circuit breaker for a scope: one family, one provider, or all mail (`*`). When its time is up, a single
+//! probe tests whether it can end. The probe is a health check, or belongs to one claim (a consumer's lease on mails,
+//! identified by a token). Invariant P3 requires:
+//!
+//! - No attempt is opened in a scope that is paused according to the Worker's own clock (`local` in the code).
+//! - An operator's pause lasts until the confirmed time, unless somebody lifts it.
+//! - No probe starts before the pause or the previous probe has expired.
+//! - A probe makes one call. If its mail is released without a call, the probe is released too.
+//! - The transaction that ends a pause or releases its probe also wakes the waiting mails, unless another pause holds
+//!   them.
+//!
+//! A *partial* pause holds only bulk mail, and non-urgent mail that has been refused before. It applies only to claims
+//! that have read it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -16,21 +23,23 @@ use super::{Oracle, Role, State, Who, fallback};
 use crate::report::Invariant;
 use crate::store::{AttemptRow, OutboxRow, PauseRow, Store};
 
-/// What the oracle knows of pauses.
+/// The oracle's state for these checks.
 #[derive(Default)]
 pub(super) struct Account {
+    /// The current pauses, by scope.
     stand: Rc<BTreeMap<String, PauseRow>>,
-    /// What operators were told, and nobody has ordered to lift since.
+    /// The end time that was confirmed to an operator, for each scope that nobody has requested to lift.
     told: BTreeMap<String, i64>,
-    /// What somebody has ordered to lift: an order whose response was lost may land at any time.
+    /// The scopes for which a lift was requested. They stay here, because a request whose response was lost may take
+    /// effect at any time.
     to_be_lifted: BTreeSet<String>,
-    /// The pauses that each claim is the probe of, by its token, and the keys of the calls made for each.
+    /// For each claim token: the scopes that it probes, each with the idempotency keys of its calls.
     probes: BTreeMap<String, BTreeMap<String, BTreeSet<String>>>,
-    /// The mails that have passed a partial pause, and so are not its probe: token, scope and row.
+    /// The mails that a partial pause let through, and that therefore are not its probe: token, scope and row id.
     passed: BTreeSet<(String, String, String)>,
     /// The invocations that have taken a probe, with its scope.
     probers: BTreeSet<(u64, String)>,
-    /// The choice between two providers has promises of its own.
+    /// The state of the checks in `fallback.rs`.
     pub(super) fallback: fallback::Account,
 }
 
@@ -41,7 +50,7 @@ fn scopes_of(row: &OutboxRow) -> Vec<String> {
 }
 
 impl Oracle {
-    /// A tick is about to check the health of a provider.
+    /// Checks that an invocation holds the provider's probe when it starts a health check.
     pub fn checks_health(&self, who: Who, provider: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.event("fallback: a health check");
@@ -53,7 +62,7 @@ impl Oracle {
         }
     }
 
-    /// An operator was told that this is paused until then.
+    /// Records that a pause of `scope` was confirmed to an operator.
     pub fn is_paused(&self, scope: &str, until: i64) {
         let pauses = &mut self.inner.borrow_mut().pauses;
         if !pauses.to_be_lifted.contains(scope) {
@@ -61,7 +70,7 @@ impl Oracle {
         }
     }
 
-    /// An operator is about to lift it.
+    /// Records that an operator is about to lift the pause of `scope`.
     pub fn is_to_be_lifted(&self, scope: &str) {
         let pauses = &mut self.inner.borrow_mut().pauses;
         pauses.told.remove(scope);
@@ -82,7 +91,7 @@ impl Oracle {
 }
 
 impl State {
-    /// New attempts against the pauses as they stood, and what their ends woke.
+    /// Checks a committed transaction: the probes and attempts that it started, and the mails that it had to wake.
     pub(super) fn pauses_changed(
         &mut self,
         who: Who,
@@ -140,7 +149,7 @@ impl State {
         for (scope, pause) in before.iter().filter(|(scope, _)| !scope.starts_with(PAUSE_PREFIX)) {
             let lifted = match stand.get(scope) {
                 None => true,
-                // Where people paused it for another reason, too, that pause goes on, and nobody wakes.
+                // If the reason has changed, the scope is still paused for that other reason, so no mail has to wake.
                 Some(now) if who.role == Role::People => now.until < pause.until && now.reason == pause.reason,
                 Some(now) => self.is_given_back(pause, now, local),
             };
@@ -151,8 +160,8 @@ impl State {
         self.probes_are_mails(who, local, rows, &stand);
     }
 
-    /// The provider's news said that a claimed mail had gone out with an earlier call: for the probe that it was, that is the
-    /// call. Its pause goes on until the probe's end.
+    /// Records that a provider event proved a claimed mail sent by an earlier call. This counts as the probe's one
+    /// call, and the pause lasts until the probe expires.
     fn probe_was_proved(&mut self, row: &OutboxRow, token: &str) {
         for (scope, keys) in self.pauses.probes.get_mut(token).into_iter().flatten() {
             if scopes_of(row).contains(scope) {
@@ -161,9 +170,10 @@ impl State {
         }
     }
 
-    /// A probe that is nobody's now, of a pause that has run out.
+    /// Whether a probe was released without a result, so that another claim may probe at once.
     fn is_given_back(&mut self, before: &PauseRow, now: &PauseRow, local: i64) -> bool {
-        // With another strike or reason, the probe met a fault, and a late write may find the new pause over already.
+        // A changed reason or failure count (`strikes`) means that the probe failed instead. After a delayed write, the
+        // renewed pause may already have expired.
         let given_back = before.probe.is_some()
             && now.probe.is_none()
             && now.until <= local
@@ -175,7 +185,8 @@ impl State {
         given_back
     }
 
-    /// A probe is a mail that is claimed, or that was called.
+    /// Checks that each probe of this invocation still has a claimed mail or has made its call. Otherwise it blocks the
+    /// scope for nothing.
     fn probes_are_mails(
         &mut self,
         who: Who,
@@ -209,6 +220,7 @@ impl State {
         }
     }
 
+    /// Checks a newly opened attempt against the pauses of each of its scopes.
     fn opened_against(
         &mut self,
         row: &OutboxRow,
@@ -228,7 +240,7 @@ impl State {
                 probes.entry(scope.to_owned()).or_default();
             }
             let told = self.pauses.told.get(scope).copied().unwrap_or(i64::MIN);
-            // A repetition of the probe's own claim finds what the first one wrote.
+            // A repeated transaction finds the probe that its first run took, which does not block it.
             let of_another = before.get(scope).filter(|pause| pause.probe.as_deref() != Some(token));
             if before.get(scope).is_some_and(PauseRow::is_partial) {
                 self.opened_in_a_partial_pause(row, (token, scope), local, store);
@@ -249,6 +261,8 @@ impl State {
         }
     }
 
+    /// Checks an attempt under a partial pause. For a mail that the pause holds, it is a violation only if the pause
+    /// has been in force ever since the claim.
     fn opened_in_a_partial_pause(&mut self, row: &OutboxRow, (token, scope): (&str, &str), local: i64, store: &Store) {
         const REFUSALS: &str = "SELECT count(*) FROM outbox o, json_each(o.refusals) r WHERE o.id = ?1
           AND r.value ->> 'provider' = o.provider AND r.value ->> 'count' > 0 AND r.value ->> 'deferrals' IS NULL";
@@ -272,6 +286,7 @@ impl State {
         }
     }
 
+    /// Checks that no mail still waits for `scope` after its pause ended or its probe was released.
     fn wakes(
         &mut self,
         who: Who,
@@ -294,7 +309,7 @@ impl State {
         let was_woken = |row: &OutboxRow| row.cause == "pause_ran_out" && before.get(&row.id) != Some(row);
         let causes: &[&str] = match stand.get(scope) {
             None if scope != "*" => &["paused", "provider_refuses"],
-            // The probe of a quota was given back, so a few mails are enough.
+            // When the probe of a quota pause is released, waking a few mails for the next probe is enough.
             Some(pause) if pause.reason.ends_with("quota") && pause.strikes > 0 && rows.values().any(was_woken) => &[],
             _ => &["paused"],
         };
@@ -321,7 +336,7 @@ impl State {
         }
     }
 
-    /// A call under a claim that is the probe of a pause is the only one for it.
+    /// Checks that a claim makes only one call in each scope that it probes.
     pub(super) fn probes_once(&mut self, who: Who, key: &str) {
         let tokens: BTreeSet<String> = self
             .rows_under(key)

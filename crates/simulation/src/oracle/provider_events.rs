@@ -1,33 +1,40 @@
-//! What the provider says about mails: it proves them, it says where they are, and whom not to write to any more.
+//! The part of the simulation's oracle (its checker of invariants) that checks how the Worker applies provider events,
+//! such as `delivered` or `bounced`. Events can arrive late, twice or out of order.
+//!
+//! - I3: An acknowledged event with Sealpost's id proves that the mail went out, so its row must be `sent`.
+//! - I7: A hard bounce or a complaint suppresses the recipient, and no event suppresses anybody without such a reason.
+//! - I1: No acknowledged event is lost: the mail's final delivery status reflects all of them.
+//! - I10: Sealpost's own event log (`EventRow`) is consistent with the rows.
 
 use super::{Oracle, State};
 use crate::report::Invariant;
 use crate::store::{EventRow, Store};
 use crate::whole::REQUESTED_FAMILY;
 
-/// An event that the program took.
+/// An event that the simulated provider reports about a mail.
 #[derive(Clone, Debug)]
 pub struct Told {
     pub message_id: String,
-    /// `delivered` and the like, as the provider calls it.
+    /// The provider's name for the event, such as `delivered`.
     pub event_type: &'static str,
     pub at: i64,
-    /// It carries our id.
+    /// Whether the event carries Sealpost's id of the mail.
     pub tagged: bool,
-    /// Nobody may write to this recipient any more, by hash.
+    /// The hash of the recipient whom this event must suppress, if any.
     pub suppresses: Option<String>,
-    /// When the program answered it well.
+    /// When the Worker acknowledged the event.
     pub heard_at: i64,
-    /// It is a bounce that may be an out-of-office reply, and so does not count for a mail that was delivered.
+    /// Whether this is a bounce that may be an out-of-office reply, which is ignored for a delivered mail.
     pub may_be_absence: bool,
-    /// It is a bounce that is not permanent, and so does not count for a mail that was opened.
+    /// Whether this is a soft bounce, which is ignored for a mail that was opened.
     pub is_soft: bool,
 }
 
-/// How long the program keeps what it has heard: the default of `RETENTION_MS`.
+/// How long the Worker keeps provider events: the default of `RETENTION_MS`.
 const RETENTION_MS: i64 = 604_800_000;
 
-/// What is worse stays; otherwise what is later counts, and at the same time what says more.
+/// Returns the sort key by which one event decides the delivery status: the worst wins, then the latest, then the
+/// furthest stage of delivery.
 fn weight(told: &Told) -> (u8, i64, u8) {
     let (worse, rank) = match told.event_type {
         "scheduled" => (0, 0),
@@ -43,7 +50,7 @@ fn weight(told: &Told) -> (u8, i64, u8) {
     (worse, told.at, rank)
 }
 
-/// The word in the row.
+/// Returns the delivery status that a row stores for this event type.
 fn word(event_type: &'static str) -> &'static str {
     match event_type {
         "delivery_delayed" => "delayed",
@@ -53,13 +60,13 @@ fn word(event_type: &'static str) -> &'static str {
 }
 
 impl Oracle {
-    /// Something happened to a mail, and the provider will say so.
+    /// Records an event at the provider, before it is delivered to the Worker.
     pub fn said(&self, told: &Told) {
         let mut state = self.inner.borrow_mut();
         state.happened.push(told.clone());
     }
 
-    /// The program answered an event well: what it says must be known from now on.
+    /// Records that the Worker acknowledged an event, and checks that the event has taken effect.
     pub fn heard(&self, told: Told, store: &Store) {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
@@ -70,7 +77,7 @@ impl Oracle {
             .cloned();
         if let Some(row) = row.filter(|_| told.tagged) {
             state.report.checked(Invariant::I3);
-            // Unless another row has its id.
+            // The row cannot become `sent` if another row already has this message id.
             let taken = state
                 .rows
                 .values()
@@ -91,7 +98,7 @@ impl Oracle {
                 );
                 let stops = |family: &str| state.suppressed.contains_key(&(hash.clone(), family.to_owned()));
                 let stands = stops("*") && (stops(REQUESTED_FAMILY) || !state.spares_nothing(&told));
-                // What somebody lifted after the fact stays lifted; the clocks of the two may differ.
+                // A suppression that was lifted after the event stays lifted. The comparison allows for clock skew.
                 if !stands && lifted + state.skew_ms < told.at {
                     let what = format!("{} said {}, and may be written to", row.id, told.event_type);
                     state.broken(Invariant::I7, what);
@@ -102,12 +109,14 @@ impl Oracle {
     }
 }
 
-/// When one kind of news of a mail (`ID NEWS`) found its row; 0 where nothing is kept of it any more.
+/// Selects when an event was matched with its mail: 0 if it has been deleted, `i64::MAX` if it is unmatched. The
+/// parameter is the message id, a space and the event type.
 const APPLIED_AT: &str = "SELECT iif(count(*) = 0, 0, coalesce(min(processed_at), 9223372036854775807))
   FROM receipts WHERE message_id || ' ' || news = ?1";
 
 impl State {
-    /// Suppressions come and go; a call is judged by those that stood before its claim.
+    /// Records the transaction in which each suppression began, so that calls can be checked against it. Also checks
+    /// that each new suppression by an event is justified.
     pub(super) fn suppressions_changed(&mut self, store: &Store) {
         let now = self.transactions;
         let active = store.suppressed();
@@ -124,8 +133,8 @@ impl State {
             let by_event = by_event > 0 && !self.responses.unknown_users.contains(&of.0);
             let said = |told: &&Told| told.suppresses.as_ref() == Some(&of.0);
             let last = self.happened.iter().filter(said).map(|told| told.at).max();
-            // What somebody lifted comes back for news alone: for what had not been heard when it was lifted, or belonged to
-            // no row yet, and is newer than what had.
+            // Only a new event may restore a lifted suppression. It must be later than all events that had been
+            // received and matched before the lift.
             let lifted = store.one_number(
                 "SELECT coalesce(max(at), 0) FROM suppression_history
                  WHERE recipient_hash = ?1 AND family = '*' AND change = 'lifted'",
@@ -149,7 +158,7 @@ impl State {
         }
     }
 
-    /// Whether it is a bounce after which this row may still count as delivered.
+    /// Whether the mail `id` may still count as delivered despite this bounce.
     fn gives_way(&self, bounce: &Told, id: &String) -> bool {
         let opens_it = |told: &Told| {
             ["opened", "clicked"].contains(&told.event_type) && self.mail_of.get(&told.message_id) == Some(id)
@@ -157,7 +166,8 @@ impl State {
         bounce.may_be_absence || (bounce.is_soft && self.happened.iter().any(opens_it))
     }
 
-    /// Events that say something and move nothing.
+    /// Returns whether an entry of the event log leaves the mail's state unchanged, and checks entries about delivery
+    /// and acceptance.
     pub(super) fn moves_nothing(&mut self, event: &EventRow) -> bool {
         if event.cause == "request_given_up" {
             self.report.event("event: request_given_up");
@@ -191,7 +201,8 @@ impl State {
         false
     }
 
-    /// A mail is `accepted` by a response, or by an event that came before the response of the only call that may have been accepted.
+    /// Checks that the cause `accepted` is justified: by a response, or by an event that overtook the response of the
+    /// only call that could have succeeded.
     fn was_never_in_doubt(&mut self, id: &str) {
         let attempts = self.attempts.values().filter(|attempt| attempt.outbox_id == id);
         let outcomes: Vec<Option<&str>> = attempts
@@ -209,8 +220,11 @@ impl State {
         }
     }
 
-    /// In the end, where each mail is said to be is what the events that were taken say, whatever their order; or more,
-    /// where an event was taken and its response never came back.
+    /// Checks at the end of a run that each mail's delivery status follows from the acknowledged events, in whatever
+    /// order they arrived.
+    ///
+    /// An event of higher weight is also allowed, because the Worker may have stored it although the acknowledgement
+    /// was lost.
     pub(super) fn event_arrived(&mut self) {
         let mut broken = Vec::new();
         for (message_id, told) in &self.told_of {
@@ -219,7 +233,7 @@ impl State {
                 .values()
                 .find(|row| row.message_id.as_deref() == Some(message_id));
             let Some(row) = row else { continue };
-            // An event without our id waits for its mail, and not for ever.
+            // An event without Sealpost's id waits for its mail only until retention deletes it.
             let waited = |told: &Told| row.updated_at - told.heard_at > RETENTION_MS;
             let known = told.iter().filter(|told| told.tagged || !waited(told));
             let mut suppressed = known.clone().filter_map(|told| told.suppresses.clone());
@@ -244,7 +258,7 @@ impl State {
                 .iter()
                 .filter(|told| told.message_id == *message_id && counts(told))
                 .filter(|told| weight(told) >= least);
-            // Of a mail with two copies, the one that arrives makes up for one that was dropped.
+            // If the mail went out through two providers, a delivered copy outweighs one that a provider dropped.
             let is_dropped = |told: &Told| ["failed", "suppressed"].contains(&told.event_type);
             let of_the_other = self
                 .happened
@@ -254,7 +268,7 @@ impl State {
                     true => weight(last).0 == 0 || is_dropped(last) || self.gives_way(last, &row.id),
                     false => weight(told).0 > weight(last).0 && !(is_dropped(told) && is_delivery(last)),
                 });
-            // So does one that was accepted, and of which nothing more is heard.
+            // An accepted copy without further events also outweighs a dropped one.
             let has_other = self
                 .mail_of
                 .iter()

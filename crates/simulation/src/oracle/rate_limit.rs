@@ -1,19 +1,19 @@
-//! The pace. What is promised: every call has a slot of its own in each of its buckets, and is made at its slot or later.
-//! Slots of one bucket lie an interval apart: one for each call in the provider's, one for each mail in those of the
-//! families and of the domains, so that a call with ten mails of a family keeps the next one ten intervals away.
+//! The part of the simulation's oracle (its checker of invariants) that checks rate limits.
 //!
-//! The oracle knows nothing of the slots that the program wrote down. A slot lies between the moment at which the worker
-//! asked for it (the last question to the database before the call) and the call. So whatever slots there were, the calls
-//! that asked and called within some stretch of time must fit into it, an interval apart; and this is what is checked,
-//! for each stretch that ends with a call. Where no worker is late, it is the plain promise: never more than the pace
-//! allows in a second, or in a minute. All times are those on the workers' own clocks, in which slots are given away, so
-//! that a difference between clocks excuses nothing.
+//! Each provider, family and recipient domain has a bucket of slots, which are points in time one interval apart. A
+//! call needs one slot of the provider, and each of its mails needs one of its family and domain. Invariant P1 requires
+//! that no slot is used twice, and that no call is made before its slot.
 //!
-//! Calls of one worker keep the interval of the provider's bucket among each other, however late they are.
+//! A stalled Worker may call long after its slot, so counting calls per second would report false violations. Nor does
+//! the oracle trust the slots in the database. It relies only on this: a slot lies between the Worker's last database
+//! request (`asked`) and its call (`called`). So all calls that were both requested and made within some period must
+//! fit into that period. For example, with an interval of 100 ms, a period of 250 ms can hold three calls. Times are
+//! read from the Workers' own clocks, as slots are, so clock skew needs no tolerance.
 //!
-//! Where a part of the pace is kept for urgent mails, all this holds for the other mails with the part that is left. Urgent calls
-//! may use both parts, so all calls together must fit into both: then no second has more than the whole pace. They take no slot of a
-//! domain.
+//! One Worker's calls must also stay the provider's interval apart, however late they are.
+//!
+//! Part of the provider's rate may be reserved for urgent mails, which gives two *lanes*. Ordinary calls must fit into
+//! their own lane, and all calls together into both. Urgent calls need no slot of a domain.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,23 +24,23 @@ use crate::rate_limited::Intervals;
 use crate::report::Invariant;
 use crate::store::OutboxRow;
 
-/// A call that waited longer than this for its slot was kept back by the pace, in ms; no response is as slow.
+/// A call that waited longer than this counts as delayed by the rate limit. An ordinary database response is faster.
 const WAITED_MS: i64 = 400;
 
-/// What the oracle knows of the pace.
+/// The oracle's state for these checks.
 #[derive(Default)]
 pub(super) struct Account {
     intervals: Intervals,
-    /// The invocations whose version lacks a family, and so its pace.
+    /// Each invocation with a family that its version lacks, and whose rate limit it therefore cannot apply.
     pub(super) lacks: BTreeSet<(u64, String)>,
-    /// When each worker asked its last question of the database, on its clock, and whether it was answered.
+    /// When each invocation made its last database request, on its own clock, and whether the request has succeeded.
     asked: BTreeMap<u64, (i64, bool)>,
     buckets: BTreeMap<String, Vec<Taken>>,
-    /// The last call of each worker to each provider since it asked.
+    /// Each invocation's last call to each provider: when the slot was requested, and when the call was made.
     last: BTreeMap<(u64, &'static str), (i64, i64)>,
 }
 
-/// Slots of a bucket that a call took.
+/// One call's use of a bucket: `mails` slots, the first of which lies between `asked` and `called`.
 #[derive(Clone, Copy)]
 struct Taken {
     asked: i64,
@@ -49,7 +49,7 @@ struct Taken {
 }
 
 impl Oracle {
-    /// An invocation begins with these families.
+    /// Records which rate-limited families are missing from this invocation's `policy`.
     pub fn has_families(&self, who: Who, policy: &Policy) {
         let rate_limit = &mut self.inner.borrow_mut().rate_limit;
         let lacking = rate_limit
@@ -62,12 +62,12 @@ impl Oracle {
             .extend(lacking.map(|name| (who.invocation, name.to_string())));
     }
 
-    /// The pace that is set.
+    /// Sets the rate limits to check against.
     pub fn rate_limited_by(&self, intervals: Intervals) {
         self.inner.borrow_mut().rate_limit.intervals = intervals;
     }
 
-    /// A worker asks the database something. A repetition of what was not answered asks nothing new.
+    /// Records the time of a database request. The retry of a failed request keeps the first one's time.
     pub fn asks(&self, who: Who, now: i64) {
         let mut state = self.inner.borrow_mut();
         let asked = state.rate_limit.asked.entry(who.invocation).or_insert((0, true));
@@ -83,12 +83,12 @@ impl Oracle {
         }
     }
 
-    /// Everybody stood still, and wakes at once.
+    /// Forgets each Worker's last call after the whole machine has stalled, because overdue timers then fire together.
     pub fn stood_still(&self) {
         self.inner.borrow_mut().rate_limit.last.clear();
     }
 
-    /// A worker looks something up at the provider, in a slot of the same pace.
+    /// Checks a lookup at the provider, which counts against the same rate limit as sending.
     pub fn looks_up(&self, who: Who, now: i64, provider: &str) {
         let mut state = self.inner.borrow_mut();
         let every = state.rate_limit.intervals.provider;
@@ -98,7 +98,7 @@ impl Oracle {
 }
 
 impl State {
-    /// When the worker of a call asked for its slot, on its clock.
+    /// Returns when this invocation last requested slots, on its own clock.
     pub(super) fn asked(&self, who: Who) -> i64 {
         self.rate_limit.asked.get(&who.invocation).map_or(0, |(at, _)| *at)
     }
@@ -107,14 +107,14 @@ impl State {
         &self.rate_limit.intervals
     }
 
-    /// The domains of the row's recipients, as its fact says them.
+    /// Returns the domains of the recipients that the app submitted for this mail.
     fn domains_of(&self, row: &OutboxRow) -> BTreeSet<String> {
         let recipients = self.truth_of(row).into_iter().flat_map(|truth| &truth.recipients);
         let domains = recipients.filter_map(|one| one.address.rsplit('@').next());
         domains.map(str::to_owned).collect()
     }
 
-    /// A call takes its slots.
+    /// Checks a call against the buckets of its provider, families and domains.
     pub(super) fn rate_limited(&mut self, who: Who, now: i64, key: &str, provider: &'static str) {
         let rows: Vec<OutboxRow> = self
             .rows_under(key)
@@ -145,6 +145,7 @@ impl State {
         }
     }
 
+    /// Adds a call to a bucket and checks that it fits. `every` is the interval in ms, or 0 for no limit.
     fn takes(&mut self, who: Who, now: i64, bucket: &str, every: i64, mails: i64) {
         if every == 0 {
             return;
@@ -193,14 +194,14 @@ impl State {
         };
         let slots = self.rate_limit.buckets.entry(format!("all of {provider}")).or_default();
         slots.push(taken);
-        // The last call of the second lane needs no room behind it either.
+        // The `+ 1` is for the second lane's last call, which needs no interval after it either.
         if let Some((calls, within)) = overfull(slots, taken, |within| within / ordinary + within / urgent + 1) {
             let what = format!("{provider}: {calls} within {within} ms, with slots every {ordinary} and {urgent} ms");
             self.broken(Invariant::P1, what);
         }
     }
 
-    /// Calls of one worker are the provider's interval apart, whatever kept them.
+    /// Checks that calls whose slots one Worker requested together are at least the provider's interval apart.
     fn keeps_its_distance(&mut self, who: Who, now: i64, provider: &'static str) {
         let asked = self.asked(who);
         let before = self.rate_limit.last.insert((who.invocation, provider), (asked, now));
@@ -218,8 +219,8 @@ impl State {
     }
 }
 
-/// Slots that cannot be where they should: the mails that asked and called within a stretch of time with which the new
-/// call has to do, and its length. `room` says how many intervals fit into a length.
+/// Finds a period around the `new` call that has more mails than slots, and returns its number of mails and its length.
+/// `capacity` returns how many intervals fit into a length.
 fn overfull(slots: &[Taken], new: Taken, capacity: impl Fn(i64) -> i64) -> Option<(i64, i64)> {
     let ends = slots.iter().map(|slot| slot.called).filter(|end| *end >= new.called);
     for end in ends {
@@ -227,7 +228,8 @@ fn overfull(slots: &[Taken], new: Taken, capacity: impl Fn(i64) -> i64) -> Optio
         for start in starts {
             let within = slots.iter().filter(|slot| slot.asked >= start && slot.called <= end);
             let (mails, most) = within.fold((0, 0), |(sum, most), slot| (sum + slot.mails, most.max(slot.mails)));
-            // The last of them needs no room behind it.
+            // The last call's intervals may extend past the period. Any call could be the last, so subtract the
+            // largest.
             if mails - most > capacity(end - start) {
                 return Some((mails, end - start));
             }

@@ -1,6 +1,14 @@
-//! What may follow from a response, judged by what the provider saw. A mail fails only by a refusal that was about it (A1). At a mail
-//! server it is in doubt from its handover on, and not before (A2). A request in doubt is given up only for a family with
-//! `at_least_once`, and once (I2).
+//! The part of the simulation's oracle (its checker of invariants) that checks the conclusions that the Worker draws
+//! from a provider's response.
+//!
+//! A fact is a business event that should cause one mail, and a row is that mail in `outbox`. A mail is "in doubt" if
+//! the provider may have accepted it. The main invariants are:
+//!
+//! - A1: A mail fails only if the provider refused that very mail.
+//! - A2: An SMTP mail is in doubt from the handover on, and not before. The handover is the moment when only the final
+//!   dot of the message remains to be written.
+//! - I2: No mail goes out twice, except that a family with `at_least_once` may abandon one request in doubt (the "first
+//!   copy") and use the other provider.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,26 +20,28 @@ use crate::store::OutboxRow;
 pub(super) struct Account {
     /// The families with `at_least_once`.
     pub(super) twice: &'static [&'static str],
-    /// The key that each row has given up in doubt.
+    /// The idempotency key of each row's first copy.
     pub(super) first_copies: BTreeMap<String, String>,
-    /// The provider for which each row was last sealed under a claim. The proof of a first copy puts that copy's into the row.
+    /// The provider of each row's request when the row was last claimed. The row itself may differ, because proof of a
+    /// first copy overwrites its provider.
     pub(super) sealed_for: BTreeMap<String, Option<String>>,
-    /// The rows that a provider has refused for their own sake.
+    /// The rows that a provider refused because of their own content or recipient.
     bad: BTreeSet<String>,
-    /// The recipients whom a mail server does not know, by hash.
+    /// The hashes of the recipients that were refused as nonexistent.
     pub(super) unknown_users: BTreeSet<String>,
-    /// The rows whose dialogue came as far as the handover.
+    /// The rows whose SMTP session reached the handover.
     handed_over: BTreeSet<String>,
 }
 
 impl Oracle {
-    /// The provider refuses this call for what is in it.
+    /// Records that the provider refuses this call because of its content.
     pub fn is_bad(&self, call: CallId) {
         let state = &mut *self.inner.borrow_mut();
         state.responses.bad.extend(state.calls[call].rows.clone());
     }
 
-    /// The provider refuses one address of this call. That is about a mail only if it has nobody else.
+    /// Records that the provider refuses one address, as nonexistent if `is_unknown`. That may fail a mail only if it
+    /// has no other recipient.
     pub fn is_junk(&self, call: CallId, address: &str, is_unknown: bool) {
         let state = &mut *self.inner.borrow_mut();
         state.report.event("bystander: a junk address was refused");
@@ -47,13 +57,14 @@ impl Oracle {
         }
     }
 
-    /// Only the final dot is missing.
+    /// Records that an SMTP call lacks only the final dot.
     pub fn reaches_the_handover(&self, call: CallId) {
         let state = &mut *self.inner.borrow_mut();
         state.responses.handed_over.extend(state.calls[call].rows.clone());
     }
 
-    /// The database must know by now that the mail may be taken, and the claim must not have run out.
+    /// Checks, as the final dot is written, that the database already shows the mail in doubt and that the claim has
+    /// not expired.
     pub fn writes_the_dot(&self, who: Who, now: i64, call: CallId) {
         self.reaches_the_handover(call);
         let state = &mut *self.inner.borrow_mut();
@@ -73,7 +84,7 @@ impl Oracle {
         }
     }
 
-    /// What a worker can know of its dialogue has changed.
+    /// Updates what the Worker can conclude from its SMTP session so far.
     pub fn call_shows(&self, call: CallId, learned: Option<Learned>) {
         self.inner.borrow_mut().calls[call].learned = learned;
     }
@@ -95,19 +106,19 @@ impl Oracle {
     }
 }
 
-/// A call as the world saw it.
+/// A call to a provider, as the simulation observed it.
 #[derive(Clone, Debug)]
 pub struct Call {
     pub key: String,
     pub provider: &'static str,
     pub at: i64,
-    /// What the worker learned; `None` while it runs, or where it died.
+    /// What the Worker could conclude. `None` while the call is running, or if the Worker crashed.
     pub learned: Option<Learned>,
-    /// The mail went out by this very call.
+    /// Whether the provider accepted a mail in this call.
     pub accepted: bool,
     /// The ids of its rows.
     pub rows: Vec<String>,
-    /// The worker waits for it no more.
+    /// Whether the Worker has stopped waiting for the response.
     pub has_ended: bool,
 }
 
@@ -118,7 +129,7 @@ impl Call {
 }
 
 impl State {
-    /// A row has changed.
+    /// Checks that a changed row's failure or doubt is justified by the provider's responses.
     pub(super) fn follows_from_its_responses(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
         if row.status == "failed" && old.status == "processing" {
             self.report.checked(A1);
@@ -150,7 +161,8 @@ impl State {
         }
     }
 
-    /// A row gives up a key under which it may have gone out; whether its family and a fallback allow that.
+    /// Records that a row abandons a request in doubt. Returns whether that is allowed, which needs `at_least_once` and
+    /// a fallback provider.
     pub(super) fn gets_a_second_copy(&mut self, who: Who, old: &OutboxRow) -> bool {
         if !self.responses.twice.contains(&old.family.as_str())
             || !self.pauses.fallback.workers.contains(&who.invocation)

@@ -1,4 +1,16 @@
-//! Rows after each transaction: arrows, claims, failure and proof, events.
+//! The part of the simulation's oracle (its checker of invariants) that compares the rows of `outbox` before and after
+//! each transaction, and starts the other per-transaction checks.
+//!
+//! A fact is a business event that should cause one mail, and a claim is a consumer's lease on a row. The main
+//! invariants are:
+//!
+//! - I1, I2: No row disappears, and a fact has only one, apart from an operator's resends and copies.
+//! - I3: No state means "not sent" for a mail that may have gone out.
+//! - I4: A `sent` row has its own message id, and stays `sent`.
+//! - I5: A request's bytes and idempotency key do not change while the provider may have accepted it.
+//! - I9: Only a claim's holder changes the row, except to record proof that it was sent.
+//! - I10: Replaying the event log yields each row's state.
+//! - I12: Mails that cannot be sent do not hold back others.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -8,7 +20,7 @@ use crate::report::Invariant;
 use crate::setting::{HELD_FAMILY, SWITCHED_FAMILY};
 use crate::store::{EventRow, OutboxRow, Store};
 
-/// States that say that nothing went out.
+/// States that assert that Sealpost did not send the mail.
 pub(super) const NOTHING_WENT_OUT: [&str; 7] = [
     "failed",
     "expired",
@@ -20,7 +32,7 @@ pub(super) const NOTHING_WENT_OUT: [&str; 7] = [
 ];
 
 impl Oracle {
-    /// A write transaction was committed.
+    /// Runs all checks that follow a committed write transaction.
     pub fn committed(&self, who: Who, now: i64, store: &Store) {
         let after = store.outbox();
         let attempts = store.attempts();
@@ -46,6 +58,7 @@ impl Oracle {
         state.limits_applied(who, now, (&before, &after), &attempts_before, store);
         state.admitted(who, now, &before, &after);
         state.pauses_changed(who, now, (&before, &after), &attempts_before, store);
+        // A mail's first events are derived from its own row and not stored in `events`, so they are read separately.
         let first = after.keys().filter(|_| is_written).flat_map(|id| {
             let known = state.replayed.get(id).map(String::as_str);
             let is_at_start = matches!(known, None | Some("pending"));
@@ -64,13 +77,13 @@ impl Oracle {
     }
 }
 
-/// Whether somebody holds the row, by this clock.
+/// Whether the row has a claim that has not expired at `now`.
 fn is_claimed(row: &OutboxRow, now: i64) -> bool {
     row.status == "processing" && row.expires_at.is_some_and(|end| now < end)
 }
 
 impl Oracle {
-    /// What retention leaves of the event log still ends where each row stands.
+    /// Checks that each row's last event still matches its state after retention has pruned the log.
     pub fn last_events(&self, store: &Store) {
         let mut last = BTreeMap::new();
         let mails = store.outbox();
@@ -128,6 +141,7 @@ impl State {
         }
     }
 
+    /// Finds a new row's fact by the recipients in its content, and checks that the row is no duplicate.
     fn recorded(&mut self, row: &OutboxRow, before: &BTreeMap<String, OutboxRow>, store: &Store) {
         let content = store
             .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id)
@@ -166,7 +180,7 @@ impl State {
             self.sent_at.insert(row.id.clone(), self.transactions);
             self.proof(row);
         }
-        // A person's word alone may turn out to be wrong.
+        // `sent` may be revoked only if it rested on an operator's verdict that was then disproved.
         let disproved = old.cause == "verdict_sent" && row.cause == "verdict_disproved";
         if old.status == "sent" && row.status != "sent" && !disproved {
             self.broken(Invariant::I4, format!("{} was sent and is {} now", row.id, row.status));
@@ -188,7 +202,8 @@ impl State {
         }
     }
 
-    /// A mail gets another key with its next request, where nothing may have been accepted under the first.
+    /// Checks a change of idempotency key. The frozen request must be discarded with it, and must certainly not have
+    /// been accepted, unless `at_least_once` applies.
     fn another_key(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
         self.report.event("request: of one mail given up");
         if old.sha256.is_none()
@@ -204,7 +219,8 @@ impl State {
         self.key_of.insert(row.key.clone(), row.id.clone());
     }
 
-    /// A row is only put aside for a pause or a hold of its own, and then takes no place in the relay's pages until it is nearly due.
+    /// Checks that a row is deferred only by a pause or hold that applies to it, and that the relay then skips it until
+    /// it is nearly due.
     fn put_aside(&mut self, old: &OutboxRow, row: &OutboxRow, store: &Store) {
         const NEARLY_DUE_MS: i64 = 5 * 60_000;
         let is_early = row.next_attempt_at > Some(row.updated_at + NEARLY_DUE_MS);
@@ -220,7 +236,7 @@ impl State {
         let own = match row.cause.as_str() {
             "paused" => store.one_number("SELECT count(*) FROM pauses WHERE scope IN ('*', ?1)", &row.family) > 0,
             "held" if self.removed.contains(&row.family.as_str()) => true,
-            // A version that was rolled back knows no invitations.
+            // After a rollback, the running version lacks the family `invitation`, and so holds its mails.
             "held" => [HELD_FAMILY, SWITCHED_FAMILY, "invitation"].contains(&row.family.as_str()),
             _ => return,
         };
@@ -230,7 +246,7 @@ impl State {
         }
     }
 
-    /// Claims: who took one, and whether anybody touched a row that another holds.
+    /// Records a new claim, and checks that no invocation changed a row under another's live claim.
     fn claims(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
         if row.token.is_some() {
             self.responses.sealed_for.insert(row.id.clone(), row.provider.clone());
@@ -275,8 +291,8 @@ impl State {
         }
     }
 
-    /// A consumer moves a row that nobody holds: it claims it, or wakes what a pause kept back that its probe has lifted.
-    /// Everything else that it decides needs the claim.
+    /// Checks a consumer's change to an unclaimed row. It may only claim the row, wake it after a pause, or record the
+    /// provider's acceptance.
     fn without_claim(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
         const CAUSES: [&str; 4] = ["claimed", "pause_lifted", "pause_ran_out", "message_id_conflict"];
         if who.role != Role::Consumer || row.status == "sent" {
@@ -293,6 +309,7 @@ impl State {
         }
     }
 
+    /// Checks that a newly `sent` row has a message id that the provider gave to this mail.
     fn proof(&mut self, row: &OutboxRow) {
         let Some(id) = &row.message_id else {
             self.broken(Invariant::I4, format!("{} is sent without a message id", row.id));
@@ -309,6 +326,7 @@ impl State {
         }
     }
 
+    /// Checks that attempts are opened and closed only by the invocation that made their claim.
     fn attempts_changed(&mut self, who: Who, before: &BTreeMap<String, crate::store::AttemptRow>) {
         if who.role == Role::Operator {
             return;
@@ -329,7 +347,8 @@ impl State {
         }
     }
 
-    /// Two versions that can both not read a row must not hand it to each other at every tick.
+    /// Checks that a dead letter is not retried too often. Two versions that both cannot read a row could otherwise
+    /// pass it back and forth every minute.
     fn driven_again(&mut self, id: &str, at: i64) {
         const REST_MS: i64 = 5 * 60_000;
         self.report.checked(Invariant::I12);
@@ -340,8 +359,8 @@ impl State {
         }
     }
 
-    /// The event log, replayed: each event is an arrow that exists, begins where the one before ended, and the last
-    /// ends where the row stands. One transaction may take a row along two arrows.
+    /// Replays new entries of the event log. Each must be a legal transition from the previous state, and the last must
+    /// match the row. One transaction may make several transitions.
     fn replay(&mut self, events: Vec<EventRow>, rows: &BTreeMap<String, OutboxRow>) {
         for event in events {
             self.last_event = self.last_event.max(event.seq);
@@ -354,7 +373,7 @@ impl State {
                 self.driven_again(&event.outbox_id, event.at);
             }
             if event.to == "suppressed" {
-                // A call that the suppression kept from being made.
+                // For coverage: a suppression has prevented a call, so invariant I7 was exercised.
                 self.report.checked(Invariant::I7);
             }
             if !arrows::is_legal(from, &event.to, &event.cause) {

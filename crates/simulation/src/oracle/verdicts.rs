@@ -1,18 +1,23 @@
-//! What people decide: what they may know, and the rows that they have made.
+//! The part of the simulation's oracle (its checker of invariants) that tracks operators' decisions about mails.
+//!
+//! Invariant I2 allows one mail for each fact (a business event, such as one invitation). An operator can deliberately
+//! add another: a *resend* of an `unknown` mail, or a *copy* of a finished one. So the oracle counts accepted mails by
+//! *obligation*, which is either a fact or one such request. This file also lets simulated operators look up what
+//! really happened at the provider.
 
 use super::{Learned, Oracle, State};
 use crate::report::Invariant;
 use crate::store::OutboxRow;
 
 impl Oracle {
-    /// The provider's ids of what it accepted for a row.
+    /// Returns the message ids of the mails that providers accepted for a row.
     pub fn mails_of(&self, row: &str) -> Vec<String> {
         let state = self.inner.borrow();
         let mails = state.mail_of.iter().filter(|(_, of)| *of == row);
         mails.map(|(id, _)| id.clone()).collect()
     }
 
-    /// When the last call for a row began; long ago where there was none.
+    /// Returns when the last provider call for a row began, or 0 if there was none.
     pub fn last_call(&self, row: &OutboxRow) -> i64 {
         let keys = self.keys_of(row);
         let state = self.inner.borrow();
@@ -20,7 +25,8 @@ impl Oracle {
         calls.map(|call| call.at).max().unwrap_or_default()
     }
 
-    /// A person has made sure that nothing went out for a row: its doubts are over.
+    /// Records an operator's verdict that a mail did not go out, so that its unaccepted calls stop counting as
+    /// ambiguous.
     pub fn ruled_out(&self, row: &OutboxRow) {
         let keys = self.keys_of(row);
         let mut state = self.inner.borrow_mut();
@@ -30,7 +36,8 @@ impl Oracle {
         }
     }
 
-    /// A person was told that a row is sent again as another one: always the same one.
+    /// Checks that the id `again` in a response to an operator is a resend of `row`, and that a repeated request gets
+    /// the same id.
     pub fn sent_again(&self, row: &str, again: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I2);
@@ -53,7 +60,7 @@ impl Oracle {
 }
 
 impl State {
-    /// What a row owes: its fact, or, where a person wanted it sent once more, that and nothing else.
+    /// Returns the name of the obligation that this row fulfils.
     pub(super) fn obligation(&self, row: &OutboxRow) -> String {
         let fact = self.fact_of.get(&row.id).cloned().unwrap_or_default();
         if let Some(owed) = self.copies.get(&row.id) {
@@ -65,7 +72,8 @@ impl State {
         }
     }
 
-    /// A person had this row sent again as a copy. `first` is as it stood before.
+    /// Records a copy's obligation. A dead letter never went out, so its copy inherits the obligation. `first` is the
+    /// original before the transaction.
     pub(super) fn copied(&mut self, row: &OutboxRow, first: &OutboxRow) {
         let owed = if first.status == "dead_letter" || first.cause == "replaced_by_copy" {
             self.report.event("operator: a dead letter got a copy");
@@ -76,7 +84,8 @@ impl State {
         self.copies.insert(row.id.clone(), owed);
     }
 
-    /// A row that a person had made: of an unknown one, once.
+    /// Checks a new resend of the row `of`: it has the same recipient and family, has a new idempotency key, and is the
+    /// only one.
     pub(super) fn made_again(&mut self, row: &OutboxRow, of: &str) {
         self.report.checked(Invariant::I2);
         let first = self.rows.get(of).cloned();

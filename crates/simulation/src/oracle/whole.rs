@@ -1,5 +1,12 @@
-//! Whole messages: a call names each recipient in their own field or not at all, leaves nobody out without a reason, and has each
-//! file's own bytes.
+//! The part of the simulation's oracle (its checker of invariants) that checks the recipients and attachments in each
+//! request to a provider. A fact is a business event that should cause one mail, and its `Truth` describes that mail.
+//!
+//! - I1: The request has every attachment, and every recipient in the right field, unless there is a reason to omit
+//!   them.
+//! - I7: Mail is withheld from exactly the addresses that are suppressed, not allowed or over their limit.
+//! - I8: No `bcc` address is visible to the other recipients.
+//!
+//! The "requested family" is mail that its recipient asked for. A complaint about another family does not stop it.
 
 use serde_json::Value as Json;
 
@@ -8,9 +15,9 @@ use crate::report::Invariant;
 use crate::store::{OutboxRow, Store};
 use crate::whole::{ALLOWED, REQUESTED_FAMILY};
 
-/// What a frozen body has in the place of a stored file, up to the next quotation mark.
+/// The start of the placeholder for a stored file in a frozen request. The placeholder ends at the next quotation mark.
 const REFERENCE: &str = r"\u0000file ";
-/// A file that is longer than this in base64 is one for the store.
+/// A file that is longer than this in base64 goes to the file store.
 const SMALL_BYTES_MAX: usize = 64 * 1024;
 
 /// One recipient of a fact.
@@ -23,14 +30,14 @@ pub struct Recipient {
 }
 
 impl Truth {
-    /// Whether a text names any of its recipients.
+    /// Whether `text` contains the address of any recipient of this fact.
     pub(super) fn is_in(&self, text: &str) -> bool {
         self.recipients.iter().any(|one| text.contains(&one.address))
     }
 }
 
 impl Oracle {
-    /// A version that has `ALLOWED_RECIPIENTS` is about to call.
+    /// Checks that a request by a version with `ALLOWED_RECIPIENTS` contains only allowed addresses.
     pub fn names_the_allowed(&self, body: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I7);
@@ -40,14 +47,16 @@ impl Oracle {
         }
     }
 
-    /// An operator, or the recipient, is about to have this recipient suppressed.
+    /// Records that an operator or the recipient is about to request this recipient's suppression.
     pub fn suppressed_by_hand(&self, hash: &str) {
         self.inner.borrow_mut().by_hand.insert(hash.to_owned());
     }
 }
 
-/// The suppressions that stop a mail of this family. [`Store::suppressed`] lists one of everything for the requested family, too,
-/// unless it spares it.
+/// Returns the (hash, scope) entries that would suppress a mail of this family.
+///
+/// The scope `*` is omitted for the requested family, because [`Store::suppressed`] lists that family separately
+/// whenever a general suppression covers it.
 fn stopping(hash: &str, family: &str) -> impl Iterator<Item = (String, String)> {
     let scopes = [family].into_iter().chain((family != REQUESTED_FAMILY).then_some("*"));
     scopes.map(move |scope| (hash.to_owned(), scope.to_owned()))
@@ -58,7 +67,7 @@ impl State {
         self.facts.get(self.fact_of.get(&row.id)?)
     }
 
-    /// Since how many transactions somebody whom a call names for this row must not get it.
+    /// Returns the earliest transaction since which one of this row's recipients in `body` has been suppressed.
     pub(super) fn stopped_since(&self, row: &OutboxRow, body: &str) -> Option<u64> {
         let named = self.truth_of(row)?.recipients.iter();
         let named = named.filter(|one| body.contains(&one.address));
@@ -72,7 +81,7 @@ impl State {
             || stopping(&one.hash, family).any(|of| self.ever_suppressed.contains(&of))
     }
 
-    /// What a call carries of this fact.
+    /// Checks that a request body has this fact's attachments and recipients.
     pub(super) fn carried(&mut self, fact: &str, body: &str) {
         let truth = self.facts[fact].clone();
         if truth.recipients.len() == 1 && truth.files.is_empty() {
@@ -105,7 +114,7 @@ impl State {
         }
     }
 
-    /// A mail is suppressed only where nobody in `to` may get it.
+    /// Checks that a `suppressed` mail has no recipient in `to` who may get it.
     pub(super) fn rightly_suppressed(&mut self, row: &OutboxRow) {
         let mut recipients = self.truth_of(row).into_iter().flat_map(|truth| &truth.recipients);
         if recipients.any(|one| one.field == "to" && !self.may_be_left_out(one, &row.family)) {
@@ -114,7 +123,7 @@ impl State {
         }
     }
 
-    /// A suppression stops the requested family. That takes more than a complaint about another family.
+    /// Checks that a suppression of the requested family has a stronger reason than a complaint about another family.
     pub(super) fn stops_requested(&mut self, hash: &str) {
         let mut said = self
             .happened
@@ -126,13 +135,13 @@ impl State {
         }
     }
 
-    /// Whether an event that suppresses stops the requested family, too.
+    /// Whether a suppressing event also stops the requested family.
     pub(super) fn spares_nothing(&self, told: &super::Told) -> bool {
         let row = self.mail_of.get(&told.message_id).and_then(|id| self.rows.get(id));
         told.event_type == "bounced" || row.is_some_and(|row| row.family == REQUESTED_FAMILY)
     }
 
-    /// A row was frozen. Where its body refers to stored files, this is what a call must send for it.
+    /// Computes the body that calls must send for a newly frozen request, by replacing its placeholders with the files.
     pub(super) fn frozen(&mut self, row: &OutboxRow, store: &Store) {
         const BODY: &str =
             "SELECT r.body FROM outbox o JOIN provider_requests r ON r.id = o.request_id WHERE o.id = ?1";

@@ -1,4 +1,13 @@
-//! Bugs of batch calls.
+//! Planted bugs in batches: provider calls that carry several mails (a "list") under one idempotency key.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//!
+//! - I3: A mail that may have gone out is never reported as not sent.
+//! - I4: A `sent` mail has its own message id, and stays `sent`.
+//! - I5: Every retry sends the same bytes under the same idempotency key.
+//! - I7: Mail is withheld from exactly the addresses that should be blocked.
+//! - P6: Refusing or stopping one mail of a batch does not stop the others.
 
 use sealpost::ports::CallResult;
 
@@ -23,7 +32,7 @@ fn without_the_first(key: &str, body: &str, invocation: u64) -> (String, String)
     (key.to_owned(), shorter.unwrap_or_else(|| body.to_owned()))
 }
 
-/// A repetition leaves out whoever must not be written to any more: other bytes under the same key.
+/// A retry omits one mail, as if its recipient had been suppressed, and so sends different bytes under the same key.
 static REPEATED_WITHOUT_A_MEMBER: Planted = Planted {
     name: "the repetition of a batch leaves a mail out",
     breaks: Invariant::I5,
@@ -31,8 +40,8 @@ static REPEATED_WITHOUT_A_MEMBER: Planted = Planted {
     ..BASE
 };
 
-/// The program takes every attempt of a batch request for refused, and gives the request up. The guards in the
-/// statement and in the schema are removed too.
+/// The Worker treats every attempt of a batch as refused, and discards a request that may have been accepted. The
+/// guards in the statement and in the schema are removed too.
 pub static GIVEN_UP_IN_DOUBT: Planted = Planted {
     name: "a list that may have been accepted is given up",
     breaks: Invariant::I5,
@@ -109,7 +118,7 @@ fn as_a_bad_address(response: CallResult) -> CallResult {
     }
 }
 
-/// Every refusal is taken to follow from the bytes alone.
+/// Every 422 is treated as a malformed request, which wrongly proves that earlier calls with the same bytes failed too.
 static ANY_REFUSAL_IS_TRUSTED: Planted = Planted {
     name: "refusals: each rules out the earlier calls",
     breaks: Invariant::I3,
@@ -117,7 +126,8 @@ static ANY_REFUSAL_IS_TRUSTED: Planted = Planted {
     ..BASE
 };
 
-/// A bad address in a repeated call leaves all its mails unknown.
+/// A retry that is refused for a bad address is not taken as proof that the earlier call failed, so all mails of the
+/// batch end as `unknown`.
 static NO_REFUSAL_IS_TRUSTED: Planted = Planted {
     name: "refusals: none rules out an earlier call",
     breaks: Invariant::P6,

@@ -1,4 +1,16 @@
-//! Guards that hold too much, or too little.
+//! Planted bugs in safeguards such as pauses and limits. Each makes a safeguard stop too little, or also stop a
+//! bystander: a good mail that has nothing to do with the problem.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
+//!
+//! - I6: The provider is called only when the time, the claim and the settings allow it.
+//! - I7: Mail is withheld from exactly the addresses that should be blocked.
+//! - P3: A pause stops calls, allows one probe, and wakes its mails when it ends.
+//! - L2: A mail is withheld only from a person who has reached `max_per_recipient`.
+//! - L3: No app exceeds `per_day`, or the share of it that a kind of mail may use.
+//! - B1: A good urgent mail, such as a sign-in code, goes out within seconds if a provider would accept it.
+//! - B2: An account at its limit loses no good mail, raises an alarm and gets few calls.
 
 use sealpost::ports::CallResult;
 
@@ -6,7 +18,9 @@ use super::whole::in_sql;
 use super::{BASE, Planted};
 use crate::report::Invariant::{B1, B2, I6, I7, L2, L3, P3};
 
+/// The fifth of an app's daily limit that bulk mail must leave for other mail.
 const BULK_LEAVES: &str = "(rule.value ->> 'per_day') / 5";
+/// The end of the statement that reads the pauses.
 const PAUSES: &str = "AS probing FROM pauses";
 
 pub static ALL: [Planted; 11] = [

@@ -1,4 +1,13 @@
-//! Bugs of claims and leases, and of what a claim must look at.
+//! Planted bugs in claims, and in the checks that a consumer makes before it sends a claimed mail. A claim is a lease
+//! that keeps other consumers away until the holder settles the mail (stores the outcome).
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
+//! the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//!
+//! - I1: No accepted mail is lost or stuck.
+//! - I6: The provider is called only when the time, the claim and the settings allow it.
+//! - I7: Mail is withheld from exactly the addresses that should be blocked.
+//! - I9: Only the holder of a mail's claim (its lease) may change the mail.
 
 use core::time::Duration;
 use std::sync::OnceLock;
@@ -33,7 +42,7 @@ const CLAIMED_LIKE_OTHERS: (&str, &str) = (
     "o.suspect = 1 AS is_poison",
 );
 
-/// A row that is being worked on is claimed like any other.
+/// A mail can be claimed while another consumer's claim is still live.
 static LIVE_CLAIM_IGNORED: Planted = Planted {
     name: "a live claim is not looked at",
     breaks: Invariant::I9,
@@ -47,7 +56,7 @@ static LIVE_CLAIM_IGNORED: Planted = Planted {
     ..BASE
 };
 
-/// Only new mails follow their family's mode. Mails recorded earlier go out, although another system sends them now.
+/// Every family is treated as live, so Sealpost sends mails that it should hold or leave to another system.
 static NOT_LIVE: Planted = Planted {
     name: "a family that is not live is sent all the same",
     breaks: Invariant::I6,
@@ -64,7 +73,7 @@ static NOT_LIVE: Planted = Planted {
     ..BASE
 };
 
-/// Only waiting mails are claimed, so the mail of a Worker that died is never touched again.
+/// Only waiting mails are claimed, so the mail of a crashed Worker is never processed again.
 static ENDED_CLAIM_KEPT: Planted = Planted {
     name: "a claim that ended is never taken over",
     breaks: Invariant::I1,
@@ -72,7 +81,7 @@ static ENDED_CLAIM_KEPT: Planted = Planted {
     ..BASE
 };
 
-/// Only a settled attempt counts as a try, so a poison message is tried for ever.
+/// Crashes are not counted, so a mail that always crashes its Worker is retried for ever.
 static DEATHS_UNCOUNTED: Planted = Planted {
     name: "tries count when they are settled only",
     breaks: Invariant::I1,
@@ -83,8 +92,8 @@ static DEATHS_UNCOUNTED: Planted = Planted {
     ..BASE
 };
 
-/// A poison message is claimed together with other mails again. They crash with it each time, and no crash is counted,
-/// because nobody can tell which mail caused it.
+/// A mail that crashes its Worker is claimed together with other mails again. They all fail each time, and no crash is
+/// counted, because it cannot be attributed to one mail.
 static SUSPECTS_AMONG_OTHERS: Planted = Planted {
     name: "a row that kills its worker does not run alone",
     breaks: Invariant::I1,
@@ -92,8 +101,8 @@ static SUSPECTS_AMONG_OTHERS: Planted = Planted {
     ..BASE
 };
 
-/// The settle finds the mail by its id alone. The claim's token and the expected state are two guards: with the state
-/// alone, a late settle would hit only a mail that another Worker holds at that moment.
+/// Settling checks neither the claim's token nor that the mail is `processing`. Both guards are removed, because the
+/// second alone would hide the bug in most runs.
 static SETTLED_WITHOUT_TOKEN: Planted = Planted {
     name: "settled by the row alone, without claim and state",
     breaks: Invariant::I9,
@@ -104,7 +113,7 @@ static SETTLED_WITHOUT_TOKEN: Planted = Planted {
     ..BASE
 };
 
-/// The settle closes whatever attempt of the row is open.
+/// Settling closes any open attempt of the mail, even another consumer's.
 static CLOSED_BY_ROW: Planted = Planted {
     name: "attempts are closed by their row",
     breaks: Invariant::I9,
@@ -132,7 +141,7 @@ static RETURNED_FROM_A_CLAIM: Planted = Planted {
     ..BASE
 };
 
-/// The generator is seeded with the same number everywhere.
+/// Every invocation's random generator gets the same seed, so claim tokens collide.
 static SAME_RANDOMNESS: Planted = Planted {
     name: "all workers have the same randomness",
     breaks: Invariant::I9,
@@ -140,8 +149,8 @@ static SAME_RANDOMNESS: Planted = Planted {
     ..BASE
 };
 
-/// The claim is shorter than one call, which no settings can bring about, and the check before a call asks for less
-/// time than the client allows.
+/// The claim is shorter than one call may take, which real settings do not allow. The check before the call misses
+/// that, because it assumes that calls take no time.
 static LEASE_UNCHECKED: Planted = Planted {
     name: "the lease is short and not looked at before a call",
     breaks: Invariant::I6,
@@ -176,7 +185,7 @@ static TOO_EARLY: Planted = Planted {
     ..BASE
 };
 
-/// Nobody looks at the end of a mail's window once it is recorded.
+/// The consumer ignores a mail's deadline.
 static TOO_LATE: Planted = Planted {
     name: "notAfter is not looked at",
     breaks: Invariant::I6,
@@ -209,7 +218,7 @@ static SUPPRESSED_AT_INTAKE_ONLY: Planted = Planted {
     ..BASE
 };
 
-/// Where a transaction is a settle's, the position of the statement that closes its attempts.
+/// Returns the index of the statement that closes attempts, if the transaction has one.
 pub fn closes_at(transaction: &Transaction) -> Option<usize> {
     transaction
         .statements

@@ -1,10 +1,16 @@
-//! Bugs of dead letters that an operator sends again.
+//! Planted bugs in sending a dead letter (a mail that did not go out and waits for an operator) again. The operator's
+//! copy must replace the dead letter, so that only one of them can go out.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
+//!
+//! - I2: One business event causes at most one mail.
 
 use super::Planted;
 use super::whole::in_sql;
 use crate::report::Invariant::I2;
 
-/// The claim's look at the copies would hide both bugs in nearly every run.
+/// Disables the consumer's own check for copies, which would hide both bugs in nearly every run.
 const NO_LOOK_AT_COPIES: (&str, &str) = (" AS copied_recipients", " * 0 AS copied_recipients");
 
 pub static ALL: [Planted; 2] = [

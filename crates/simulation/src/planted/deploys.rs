@@ -1,14 +1,26 @@
-//! Bugs of deployments: a repetition is judged by today's settings, or looked for only under its app's present name and rule.
+//! Planted bugs in recognising a request that an app repeats after a deployment has changed the settings.
+//!
+//! Most of them validate the request against the new settings first, or look for its deduplication key only under the
+//! app's current name and rule. "The rule" is `mails=own`, which gives an app keys of its own.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
+//!
+//! - I2: One business event causes at most one mail.
+//! - I5: A revision of a mail reuses the secret link that the recipient may already have.
+//! - D1: A repeated request gets its first response, whatever was deployed since.
+//! - D2: A corrected notice does not go out, whatever was deployed since.
 
 use super::Planted;
 use super::whole::in_sql;
 use crate::report::Invariant::{D1, D2, I2, I5};
 
-/// Where a key of an intent finds its mail.
+/// The join condition that matches an intent's key with a stored one.
 const KNOWN: &str = "known.key = k.value ->> 'key'";
 
 pub static ALL: [Planted; 11] = [
-    // Two guards are removed: the fingerprint tells a mail's place, and a batch is known whole or not at all.
+    // Two guards are removed: the fingerprint covers a mail's position in its batch, and a batch must be either
+    // entirely known or entirely new.
     in_sql(
         "deploys: a batch is numbered by what is accepted today",
         I2,

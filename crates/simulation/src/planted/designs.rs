@@ -1,5 +1,11 @@
-//! The two dual-write designs: the mail and its queue message are written one after the other, and no relay publishes
-//! what was only recorded. Everything after the first publication is the real program.
+//! Planted bugs that replace the transactional outbox with a naive dual write. The mail and its queue message are
+//! written one after the other, and the relay (the periodic job) does not publish a mail that was only recorded.
+//! Everything after the first publication is the real Worker.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
+//! the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//!
+//! - I1: No accepted mail is lost or stuck.
 
 use std::pin::Pin;
 
@@ -20,15 +26,15 @@ use crate::store::Rewrites;
 
 pub const ALL: [&Planted; 2] = [&SAVE_THEN_PUBLISH, &PUBLISH_THEN_SAVE];
 
-/// The relay knows nothing of rows that were never published.
+/// Makes the relay skip mails that were never published.
 const NO_RELAY_OF_NEW_ROWS: Rewrites = &[(
     "(bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing')) ORDER BY relay_at, seq LIMIT :rows_max)",
     "(bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing')) AND status <> 'pending'
      ORDER BY relay_at, seq LIMIT :rows_max)",
 )];
 
-/// The mail is recorded, the caller is answered, and the queue message is sent. A Worker that dies in between has
-/// promised a mail that nobody will send.
+/// The Worker records the mail, responds, and then sends the queue message. If it crashes before the last step, the
+/// accepted mail is never sent.
 static SAVE_THEN_PUBLISH: Planted = Planted {
     name: "dual write: save, then publish",
     breaks: Invariant::I1,
@@ -53,7 +59,7 @@ type Taking<'a> = Pin<Box<dyn Future<Output = Result<Accepted, IntakeError>> + '
 fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8]) -> Taking<'a> {
     Box::pin(async move {
         let mut accepted = record_intents(worker, config, body, &[]).await?;
-        // All that was new and that the program would have left to the relay.
+        // Also publish the new mails that the real intake leaves to the relay, so that only a fault loses one.
         for receipt in &accepted.provider_events {
             let known = accepted.to_publish.iter().any(|row| row.id == receipt.id);
             if !receipt.duplicate && receipt.status == Status::Pending && !known {
@@ -79,13 +85,13 @@ fn publish_then_save<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8])
     })
 }
 
-/// The messages of the rows that a transaction is about to write.
+/// Returns queue messages for the mails that a transaction is about to insert.
 pub fn messages_of_new_rows(transaction: &Transaction, now: i64) -> Vec<QueueMessage> {
     let insert = transaction
         .statements
         .iter()
         .find(|statement| statement.sql.starts_with("INSERT INTO outbox"));
-    // A mail that an operator has sent again is a row by itself, and no list.
+    // The insert for an operator's resend has no `intents` parameter, and is skipped.
     let list = insert.and_then(|insert| {
         let at = insert.names.iter().position(|name| *name == "intents")?;
         insert.args.get(at)

@@ -1,4 +1,11 @@
-//! Bugs of ambiguous attempts and of the provider's idempotency window.
+//! Planted bugs in handling a mail "in doubt": one that the provider may have accepted, because an attempt had no clear
+//! outcome. Such a mail may be retried only within the window in which the provider remembers its idempotency key.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//!
+//! - I3: A mail that may have gone out is never reported as not sent.
+//! - I6: No mail in doubt is retried after that window.
 
 use core::time::Duration;
 
@@ -17,6 +24,7 @@ pub const ALL: [&Planted; 6] = [
     &WINDOW_FROM_THE_LAST,
 ];
 
+/// The schema's condition for an ambiguous attempt.
 const DOUBTS: &str = "(a.outcome IS NULL OR a.outcome IN ('ambiguous', 'in_progress', 'payload_conflict'))";
 
 /// A closed attempt never counts as ambiguous, whatever its outcome.
@@ -27,7 +35,7 @@ static DOUBT_ENDS_WITH_THE_ATTEMPT: Planted = Planted {
     ..BASE
 };
 
-/// An attempt whose Worker died does not count as ambiguous.
+/// An attempt whose Worker crashed does not count as ambiguous.
 static OPEN_IS_NO_DOUBT: Planted = Planted {
     name: "an attempt that was never closed leaves no doubt",
     breaks: Invariant::I3,
@@ -53,8 +61,8 @@ static DOUBT_DECIDES_NOTHING: Planted = Planted {
     ..BASE
 };
 
-/// Attempts are closed in one transaction and their mails are changed in the next. A Worker that dies in between leaves
-/// an accepted mail with no ambiguous attempt, which may end as if nothing had gone out.
+/// Attempts are closed in one transaction and their mails are updated in the next. A crash in between leaves an
+/// accepted mail with no ambiguous attempt, so it may end as if nothing had gone out.
 static CLOSED_APART: Planted = Planted {
     name: "attempts are closed before their rows are moved",
     breaks: Invariant::I3,
@@ -68,7 +76,7 @@ fn closed_apart(transaction: &Transaction) -> Option<Parts> {
     Some(vec![vec![close], rest])
 }
 
-/// An expired claim is taken over however late it is found, and an ambiguous attempt is repeated for ever.
+/// The Worker assumes a window of ten years, so it retries however late it finds a mail in doubt.
 static WINDOW_NEVER_CLOSES: Planted = Planted {
     name: "a doubtful mail is repeated after the window",
     breaks: Invariant::I6,
@@ -80,7 +88,7 @@ static WINDOW_NEVER_CLOSES: Planted = Planted {
     ..BASE
 };
 
-/// Each attempt opens the window anew.
+/// The window restarts with each attempt, instead of counting from the first.
 static WINDOW_FROM_THE_LAST: Planted = Planted {
     name: "the window counts from the last attempt",
     breaks: Invariant::I6,

@@ -1,9 +1,21 @@
-//! Bugs of the events for apps: the webhook, the feed, and what they keep.
+//! Planted bugs in the events that apps receive by webhook or read from the feed.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
+//!
+//! - I8: An event's personal details are deleted with the mail's content.
+//! - E1: Each event reaches its endpoint, or is retried for a day.
+//! - E2: An event really happened, has one id, and goes to no other app.
+//! - E3: The feed has each event once, or reports that the cursor is too old.
+//! - E4: An event is posted promptly, even while others fail.
+//! - E5: No rows are written for a webhook or feed that is not used.
+//! - E6: Polling and events agree on one truthful state for a mail id.
 
 use super::whole::in_sql;
 use super::{BASE, Planted};
 use crate::report::Invariant::{E1, E2, E3, E4, E5, E6, I8};
 
+/// The condition that selects an endpoint's due deliveries.
 const DUE: &str = "endpoint = :endpoint AND next_try_at <= :now";
 
 pub static ALL: [Planted; 13] = [
@@ -15,6 +27,7 @@ pub static ALL: [Planted; 13] = [
             "endpoint = :endpoint AND next_try_at <= :now AND lease_token IS NULL",
         )],
     ),
+    // Backdates each delivery by six hours, so that its retries end too early.
     in_sql(
         "apps: an event is given up after 20 hours",
         E1,
@@ -58,7 +71,7 @@ pub static ALL: [Planted; 13] = [
         E3,
         &[("FROM outbox_feed WHERE changes() > 0", "FROM outbox_feed WHERE false")],
     ),
-    // Both the feed's beginning and the guard that keeps its events.
+    // Two guards are removed: the update of where the feed begins, and the condition that keeps the feed's events.
     in_sql(
         "apps: retention leaves a gap, and the feed is silent",
         E3,

@@ -1,11 +1,27 @@
-//! Bugs of routing: a mail moves that must stay or stays that must move, a provider's pause does not hold or end, a handover is not kept.
+//! Planted bugs in choosing between a mail's own provider and the fallback provider, and in SMTP attempts.
+//!
+//! A failing provider is paused until a probe, which is a health check or a real mail, succeeds. A health check is
+//! "blind" if it cannot show the failure. A "second copy" is the one duplicate that `at_least_once` allows.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
+//!
+//! - I2: One business event causes at most one mail.
+//! - P3: A pause stops calls, allows one probe, and wakes its mails when it ends.
+//! - F1: A refusal by the fallback does not fail a mail.
+//! - F2: No mail goes to the fallback, or probes a paused provider, without need.
+//! - F3: Mails return to their own provider when it works again.
+//! - A1: A mail fails only if the provider refused that very mail.
+//! - A2: An SMTP mail counts as possibly sent from the handover (just before the final dot), and no earlier.
+//! - A3: A mail that was certainly not accepted goes out soon if any provider would accept it.
 
 use super::Planted;
 use super::whole::in_sql;
 use crate::report::Invariant::{A1, A2, A3, F1, F2, F3, I2, P3};
 
 pub static ALL: [Planted; 16] = [
-    // The consumer sees no doubt while a provider is paused. The guards in the statement and in the schema are removed too.
+    // While a provider is paused, the consumer ignores ambiguous attempts. The guards in the statement and in the
+    // schema are removed too.
     Planted {
         schema: super::batches::GIVEN_UP_IN_DOUBT.schema,
         ..in_sql(
@@ -99,7 +115,8 @@ pub static ALL: [Planted; 16] = [
         A2,
         &[("SET ruled_out_at = NULL", "SET ruled_out_at = ruled_out_at")],
     ),
-    // The guards in the statement and in the schema are removed too.
+    // The consumer forgets that the mail already has a second copy. The guards in the statement and in the schema are
+    // removed too.
     Planted {
         schema: super::batches::GIVEN_UP_IN_DOUBT.schema,
         ..in_sql(

@@ -1,4 +1,13 @@
-//! Bugs of shared transactions.
+//! Planted bugs in group commit, where concurrent invocations form a group whose leader writes all their mails or
+//! provider events in one transaction.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
+//!
+//! - I1: No acknowledged provider event is lost.
+//! - I2: One business event causes at most one mail.
+//! - I7: A hard bounce or a complaint suppresses its recipient.
+//! - G1: Each caller gets its own response soon, even if another member conflicts or crashes.
 
 use sealpost::ports::database::DatabaseError;
 
@@ -10,6 +19,7 @@ pub static ALL: [Planted; 6] = [
     Planted {
         name: "groups: two requests with one key share a list",
         breaks: I2,
+        // `touches` lists a call's keys, and keeps calls with a common key out of the same group.
         call: |call| call.touches.clear(),
         ..BASE
     },
@@ -27,6 +37,7 @@ pub static ALL: [Planted; 6] = [
     Planted {
         name: "groups: members wait for a dead leader",
         breaks: G1,
+        // Stretches the second after which members assume that their leader has crashed to a minute.
         intake_sleep: |ms| if ms == 1_000 { 60_000 } else { ms },
         ..BASE
     },

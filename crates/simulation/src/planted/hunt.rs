@@ -1,4 +1,7 @@
-//! The hunt: for each planted bug the first seed that shows it, by the promise that it breaks and no other.
+//! The simulation's `planted` command, which checks that every planted (deliberately introduced) bug is detected.
+//!
+//! For each bug it runs one seed after another, until a run violates the invariant that the bug is meant to break.
+//! Violations of other invariants do not count, and the same seed must pass without the bug.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -11,16 +14,16 @@ use crate::run;
 use crate::runner::side_by_side;
 use crate::store::Store;
 
-/// What became of one bug.
+/// The result of the search for one bug, printed as one line.
 #[derive(Clone, Debug)]
 pub struct Line {
     pub name: &'static str,
-    /// The promise that it breaks.
+    /// The invariant that the bug must violate.
     pub invariant: Invariant,
-    /// The first seed that showed it, as far as they were tried.
+    /// The seed that revealed the bug, if it was caught.
     pub seed: u64,
     pub caught: bool,
-    /// The first violation of that promise, or why the bug does not count.
+    /// The first violation of that invariant, or why the bug does not count as caught.
     pub what: String,
 }
 
@@ -39,7 +42,7 @@ impl std::fmt::Display for Line {
 /// Seeds that showed a bug before, each with the bug's name. `planted --remember` writes them.
 const SEEN: &str = include_str!("seen.txt");
 
-/// Where they are written.
+/// The path of the file that `SEEN` includes.
 pub const SEEN_FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/planted/seen.txt");
 
 /// The seed that showed a bug before.
@@ -50,13 +53,12 @@ fn seen(bug: &Planted) -> Option<u64> {
         .and_then(|(seed, _)| seed.parse().ok())
 }
 
-/// Hunts every bug whose name contains `named`: with the seed that showed it before, and where that does not show it any
-/// more, from seed 0 on and at most `seeds_max` seeds long. The lines come in the order of the list, and are the same for
-/// the same program.
+/// Searches for every bug whose name contains `named`. Tries its remembered seed first, and then the seeds below
+/// `seeds_max`. The results and their order are deterministic.
 pub fn run_all(seeds_max: u64, named: &str) -> Vec<Line> {
     let bugs: Vec<&'static Planted> = all().into_iter().filter(|bug| bug.name.contains(named)).collect();
     let mut lines = side_by_side(bugs.len(), || (), |(), at| hunt(bugs[at], seeds_max));
-    // A seed that the program itself fails proves nothing about a bug.
+    // A seed that also fails without the bug proves nothing.
     let seeds: BTreeSet<u64> = lines.iter().filter(|line| line.caught).map(|line| line.seed).collect();
     let seeds: Vec<u64> = seeds.into_iter().collect();
     let passes = side_by_side(
@@ -93,7 +95,7 @@ fn hunt(bug: &'static Planted, seeds_max: u64) -> Line {
     };
     for seed in seen(bug).into_iter().chain(0..seeds_max) {
         let violations = violations(seed, &store, bug);
-        // A run that never ends breaks a promise as well, and says nothing about this bug.
+        // A run that never ends is reported as a violation too, but is no evidence of this bug.
         let own = violations
             .iter()
             .find(|violation| violation.invariant == bug.breaks && violation.what != run::NEVER_ENDS);
@@ -114,8 +116,10 @@ fn hunt(bug: &'static Planted, seeds_max: u64) -> Line {
     line
 }
 
-/// Checks, without running a seed, that every piece of every bug is found and that the changed statements compile.
-/// [`Store::open`] panics for a piece of the schema that is missing.
+/// Checks, without running a seed, that each piece of SQL that a bug replaces exists, and that the changed statements
+/// compile.
+///
+/// [`Store::open`] panics if a piece of the schema is missing.
 pub fn check_pieces() {
     let statements = sealpost_testkit::inside::statements();
     let mut usual = Store::open(&[], &[]);

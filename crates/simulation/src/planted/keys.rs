@@ -1,4 +1,12 @@
-//! Bugs of identity: which fact it is, under which key and with which bytes it is asked for.
+//! Planted bugs in a mail's identity: the deduplication key that recognises an app's repeated request, the idempotency
+//! key that the provider gets, and the bytes that are sent under it.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//!
+//! - I1: No accepted mail or attachment is lost.
+//! - I2: One business event causes at most one mail.
+//! - I5: Every retry sends the same bytes under the same idempotency key.
 
 use sealpost::ports::database::Transaction;
 
@@ -13,8 +21,8 @@ pub const ALL: [&Planted; 5] = [
     &WITHOUT_A_FILE,
 ];
 
-/// The key is made of the row's random id and not of the fact. A request that is repeated is a new fact. (The key of
-/// the provider's request, unique among the rows, would refuse the second row: it is made of the id as well.)
+/// The deduplication key includes the mail's random id, so a repeated request creates a second mail. The idempotency
+/// key is changed likewise, because its uniqueness would reject that mail.
 static KEY_OF_THE_ROW: Planted = Planted {
     name: "the key is made of a random id",
     breaks: Invariant::I2,
@@ -26,8 +34,8 @@ static KEY_OF_THE_ROW: Planted = Planted {
     ..BASE
 };
 
-/// The deduplication key is written first, in its own transaction, and a key alone counts as a recorded mail. A Worker
-/// that dies in between has promised a mail that does not exist.
+/// The deduplication key is written first, in its own transaction, and a key alone counts as a recorded mail. After a
+/// crash in between, the app's retry is confirmed although no mail exists.
 static KEY_BEFORE_ROW: Planted = Planted {
     name: "the key is written before its row",
     breaks: Invariant::I1,
@@ -65,11 +73,11 @@ fn key_before_row(transaction: &Transaction) -> Option<Parts> {
         .iter()
         .position(|statement| statement.sql.starts_with("INSERT INTO intent_keys"))?;
     let rest = (2..transaction.statements.len()).filter(|at| *at != keys).collect();
-    // Both guards with the keys.
+    // Statements 0 and 1 are guards, which must run before the keys are written.
     Some(vec![vec![0, 1, keys], rest])
 }
 
-/// Each try has a key of its own: the provider cannot know that it has the mail.
+/// Each attempt has a new idempotency key, so the provider cannot recognise a retry.
 static FRESH_KEY: Planted = Planted {
     name: "a fresh key for each attempt",
     breaks: Invariant::I2,

@@ -1,4 +1,12 @@
-//! Bugs of the ledger: what a replay, a send's name, a resend or a backfill must not do.
+//! Planted bugs in special cases of deduplication. A replay submits old requests again, a backfill records mails that
+//! another system sent, and a revision is a deliberate new mail for the same key. A send name lets a waiting mail
+//! absorb new requests with that name.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
+//! the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//!
+//! - I2: One business event causes at most one mail.
+//! - I5: A revision reuses the secret link that the same recipient may already have, and nobody else's.
 
 use serde_json::json;
 
@@ -13,7 +21,7 @@ pub const ALL: [&Planted; 5] = [
     &BACKFILL_OVER_KNOWN,
 ];
 
-/// The name of the replay is part of the key: what is replayed is new.
+/// The replay's name becomes part of the key, so every replayed request looks new.
 static BATCH_IN_THE_KEY: Planted = Planted {
     name: "the replay's name enters the key",
     breaks: Invariant::I2,
@@ -30,7 +38,7 @@ static BATCH_IN_THE_KEY: Planted = Planted {
     ..BASE
 };
 
-/// The row that waits under the send's name answers for a fact that has a row of its own.
+/// A repeated request gets the id of a waiting mail with the same send name, although it already has its own mail.
 static NAME_OUTRANKS_KEY: Planted = Planted {
     name: "a send's name outranks the key",
     breaks: Invariant::I2,
@@ -43,7 +51,7 @@ static NAME_OUTRANKS_KEY: Planted = Planted {
     ..BASE
 };
 
-/// A later revision carries the link from its own request.
+/// A later revision carries the link from its own request, instead of the one already sent.
 static LINK_MINTED_AGAIN: Planted = Planted {
     name: "a resend mints a new link",
     breaks: Invariant::I5,
@@ -51,7 +59,7 @@ static LINK_MINTED_AGAIN: Planted = Planted {
     ..BASE
 };
 
-/// A later revision carries the link of the fact's first mail, whoever that went to.
+/// A later revision carries the first mail's link, even if that mail went to somebody else.
 static LINK_LEAKED: Planted = Planted {
     name: "a link reaches another recipient",
     breaks: Invariant::I5,
@@ -59,8 +67,8 @@ static LINK_LEAKED: Planted = Planted {
     ..BASE
 };
 
-/// A backfill does not look whether the fact is known. (The key of the provider's request, unique among the rows, would
-/// refuse its row.)
+/// A backfill inserts a row even if its key is known. The idempotency key is changed too, because its uniqueness would
+/// reject that row.
 static BACKFILL_OVER_KNOWN: Planted = Planted {
     name: "a backfill over a known row",
     breaks: Invariant::I2,

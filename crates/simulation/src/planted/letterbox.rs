@@ -1,11 +1,17 @@
-//! Bugs of the letterbox.
+//! Planted bugs in the letterbox: the table into which an app writes mail requests, and from which Sealpost adopts
+//! them.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//!
+//! - I1: No request is lost: it becomes a mail, or is quarantined for an operator.
 
 use super::{BASE, Planted};
 use crate::report::Invariant;
 
 pub const ALL: [&Planted; 2] = [&NOBODY_LOOKS, &NOBODY_IS_TOLD];
 
-/// The relay never checks the letterbox, so letters are adopted only if the app wakes the Worker.
+/// The relay (the periodic job) never checks the letterbox, so rows are adopted only if the app wakes the Worker.
 static NOBODY_LOOKS: Planted = Planted {
     name: "nobody looks into the letterbox",
     breaks: Invariant::I1,
@@ -16,7 +22,7 @@ static NOBODY_LOOKS: Planted = Planted {
     ..BASE
 };
 
-/// A letter that cannot be an intent is closed and forgotten.
+/// An invalid letterbox row is closed without being quarantined, so no operator sees it.
 static NOBODY_IS_TOLD: Planted = Planted {
     name: "a refused letter is parked nowhere",
     breaks: Invariant::I1,

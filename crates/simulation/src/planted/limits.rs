@@ -1,4 +1,13 @@
-//! Bugs of `max_per_recipient`, `per_day` and `pause_on_bounces`.
+//! Planted bugs in the limits `max_per_recipient`, `per_day` and `pause_on_bounces`.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
+//!
+//! - L1: Nobody gets more mails than `max_per_recipient` allows.
+//! - L2: A mail is withheld only from a person who has reached `max_per_recipient`.
+//! - L3: No app exceeds `per_day`, or the share of it that a kind of mail may use.
+//! - L4: No mail waits for `per_day` while its app has quota.
+//! - L5: A family is paused exactly when enough of its own mails bounce, and not twice for the same ones.
 
 use super::whole::in_sql;
 use super::{BASE, Planted};

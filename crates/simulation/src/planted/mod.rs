@@ -1,6 +1,8 @@
-//! Bugs that are put in on purpose, so that the oracle is seen failing: each takes one guard out at one of the ports
-//! that the program is given, or in the text of one of its statements. Where the program has a second guard behind the
-//! first, both are taken out, and the bug's comment names them.
+//! Planted bugs: defects that are introduced on purpose, to prove that the deterministic simulation detects them.
+//!
+//! The Worker's source is not changed. A bug replaces text in its SQL, or alters data at a port (the traits for the
+//! database, queue and provider). If a second safeguard would hide the bug, the bug removes that one too. The
+//! submodules define the bugs by topic, and `hunt.rs` searches for a seed at which each one violates its invariant.
 
 mod batches;
 mod bystander;
@@ -42,60 +44,60 @@ use super::report::Invariant;
 use super::sim::Sim;
 use super::store::Rewrites;
 
-/// Another way to take a request, for the designs that write twice.
+/// A replacement for the intake, used by the dual-write bugs in `designs.rs`.
 pub type Intake = for<'a> fn(
     &'a Worker,
     &'a Config,
     &'a [u8],
 ) -> std::pin::Pin<Box<dyn Future<Output = Result<Accepted, IntakeError>> + 'a>>;
 
-/// Positions of statements, in the transactions that they run in.
+/// How to split a transaction: the indexes of the statements in each resulting transaction.
 pub type Parts = Vec<Vec<usize>>;
 
-/// What the database came back with.
+/// The result of a transaction.
 pub type Found = Result<Vec<Rows>, DatabaseError>;
 
-/// One bug, or none.
+/// One planted bug. The fields after `breaks` are hooks, which change nothing by default.
 pub struct Planted {
     pub name: &'static str,
-    /// The promise that it breaks.
+    /// The invariant that the bug must violate.
     pub breaks: Invariant,
-    /// Pieces of statements and what stands there instead. Each must be found.
+    /// The (old, new) text replacements in SQL statements. Each old text must occur.
     pub sql: Rewrites,
-    /// Pieces of the schema and what stands there instead. Each must be found.
+    /// The (old, new) text replacements in the schema. Each old text must occur.
     pub schema: Rewrites,
-    /// What the program is told by its configuration, but not what its world does.
+    /// Changes the Worker's configuration, while the simulation still expects the original.
     pub config: fn(&mut Config),
-    /// Key and body of a call, and the invocation that makes it.
+    /// Rewrites the idempotency key and body of a provider call. The third argument identifies the invocation.
     pub request: fn(&str, &str, u64) -> (String, String),
-    /// What the program reads of the provider's response.
+    /// Rewrites the provider's response.
     pub response: fn(CallResult) -> CallResult,
-    /// The client makes a call again by itself where no response came.
+    /// Whether the HTTP client silently retries a call that got no response.
     pub calls_again: bool,
-    /// What goes into the queue.
+    /// Rewrites the messages that are sent to the queue.
     pub publish: fn(&Sim, Vec<QueueMessage>) -> Vec<QueueMessage>,
-    /// What the program reads of the queue's response.
+    /// Rewrites the queue's response.
     pub broker: fn(Result<(), BrokerError>) -> Result<(), BrokerError>,
-    /// Ack or retry for each message of a queue batch.
+    /// Rewrites the decisions to acknowledge or retry the messages of a queue batch.
     pub decisions: fn(Vec<AckOrRetry>) -> Vec<AckOrRetry>,
-    /// The queue takes a batch for done when it is delivered.
+    /// Whether a queue batch is acknowledged on delivery, before it is handled.
     pub acknowledges_first: bool,
-    /// What the program reads of the database's response, and how many statements it asked for.
+    /// Rewrites the database's response. The second argument is the number of statements.
     pub database: fn(Found, usize) -> Found,
     /// Cuts a transaction into several.
     pub parts: fn(&Transaction) -> Option<Parts>,
-    /// Rows go into the queue before they are written.
+    /// Whether new mails are published to the queue before they are recorded.
     pub publishes_first: bool,
     /// A seed that every invocation's random source gets.
     pub randomness: Option<u64>,
-    /// What the program reads of a zone's offset at an instant, in seconds.
+    /// Rewrites a time zone's UTC offset at an instant, in seconds.
     pub zones: fn(&Sim, Who, Millis, Option<i32>) -> Option<i32>,
     pub intake: Option<Intake>,
-    /// What its group learns of a call.
+    /// Changes how a database call is described to the group commit.
     pub call: fn(&mut Call),
-    /// How long an intake's sleep of so many ms lasts.
+    /// Rewrites the length of a sleep in the intake, in ms.
     pub intake_sleep: fn(i64) -> i64,
-    /// What a replay makes of an intent, by the replay's name.
+    /// Rewrites an intent that is replayed. The first argument is the replay's name.
     pub replayed: fn(&str, &mut serde_json::Value),
 }
 
@@ -123,7 +125,7 @@ const BASE: Planted = Planted {
     replayed: |_, _| {},
 };
 
-/// The program as it is.
+/// No bug: the Worker runs unchanged.
 pub static NOTHING: Planted = BASE;
 
 /// Every bug.
@@ -161,13 +163,13 @@ impl std::fmt::Debug for Planted {
 }
 
 impl Planted {
-    /// Whether it is a bug at all.
+    /// Whether this is a bug, and not `NOTHING`.
     pub fn is_planted(&self) -> bool {
         !std::ptr::eq(self, &raw const NOTHING)
     }
 }
 
-/// The database as the program sees it, with what a planted bug does to its questions and answers.
+/// Wraps the Worker's database, and applies a planted bug to its transactions and their results.
 pub struct Database<D> {
     inner: D,
     planted: &'static Planted,
@@ -203,7 +205,7 @@ impl<D: sealpost::ports::database::Database> sealpost::ports::database::Database
         if self.planted.publishes_first {
             let messages = designs::messages_of_new_rows(&transaction, self.broker.now());
             if !messages.is_empty() {
-                // Whether the queue took them is not asked: the response to the caller must not depend on it.
+                // The queue's result is ignored, because the response to the caller must not depend on it.
                 let _ = self.broker.send_batch(messages).await;
             }
         }

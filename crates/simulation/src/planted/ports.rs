@@ -1,4 +1,14 @@
-//! Bugs where the program meets provider, queue and database: answers that are misread, messages that are forgotten.
+//! Planted bugs at the Worker's interfaces to the provider, the queue and the database. Most misread a response, or
+//! acknowledge a queue message too early.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
+//! the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//!
+//! - I3: A mail that may have gone out is never reported as not sent.
+//! - I4: A `sent` mail has its own message id, and stays `sent`.
+//! - I6: The provider is called only when the time, the claim and the settings allow it.
+//! - I8: Personal data stays in its own tables.
+//! - I11: Each queue message gets one decision, and is acknowledged only after its outcome is stored.
 
 use sealpost::pipeline::consume::AckOrRetry;
 use sealpost::ports::CallResult;
@@ -21,7 +31,7 @@ pub const ALL: [&Planted; 11] = [
     &CONTENT_IN_THE_MESSAGE,
 ];
 
-/// The response of an acceptance, as a program makes it up.
+/// Fabricates a successful provider response with this message id.
 fn made_up(id: &str) -> CallResult {
     CallResult::Response {
         status: 200,
@@ -30,7 +40,7 @@ fn made_up(id: &str) -> CallResult {
     }
 }
 
-/// A conflict of the key is read as "it has the mail already".
+/// A conflict over the idempotency key is treated as proof that the provider already has the mail.
 static CONFLICT_IS_SENT: Planted = Planted {
     name: "each 409 is taken for sent",
     breaks: Invariant::I4,
@@ -41,7 +51,7 @@ static CONFLICT_IS_SENT: Planted = Planted {
     ..BASE
 };
 
-/// A success is a success, whatever stands in it.
+/// Any 2xx response counts as an acceptance, even without a message id.
 static SUCCESS_WITHOUT_ID: Planted = Planted {
     name: "a 2xx without an id is booked as sent",
     breaks: Invariant::I4,
@@ -64,7 +74,7 @@ static SUCCESS_WITHOUT_ID: Planted = Planted {
     ..BASE
 };
 
-/// A missing answer is taken for a refusal.
+/// A missing response is treated as a refusal.
 static TIMEOUT_IS_REFUSAL: Planted = Planted {
     name: "a timeout is taken for a refusal",
     breaks: Invariant::I3,
@@ -79,7 +89,7 @@ static TIMEOUT_IS_REFUSAL: Planted = Planted {
     ..BASE
 };
 
-/// The client repeats a request that was cut off, as many do by default; where the provider keeps no keys, too.
+/// The HTTP client retries an interrupted request, as many do by default, even if the provider has no idempotency keys.
 static CLIENT_CALLS_AGAIN: Planted = Planted {
     name: "the client repeats a lost call by itself",
     breaks: Invariant::I6,
@@ -87,7 +97,7 @@ static CLIENT_CALLS_AGAIN: Planted = Planted {
     ..BASE
 };
 
-/// The queue's default: a batch is done when its handler begins.
+/// A queue batch is acknowledged as soon as its handler starts.
 static ACKNOWLEDGED_FIRST: Planted = Planted {
     name: "acknowledged before it is settled",
     breaks: Invariant::I11,
@@ -109,7 +119,7 @@ static BATCH_ACKNOWLEDGED: Planted = Planted {
     ..BASE
 };
 
-/// The first message that must come again ends the loop over the batch.
+/// The loop over a queue batch stops at the first message that needs a retry.
 static DECISIONS_MISSING: Planted = Planted {
     name: "no decision after the first retry of a batch",
     breaks: Invariant::I11,
@@ -123,7 +133,7 @@ static DECISIONS_MISSING: Planted = Planted {
     ..BASE
 };
 
-/// A row that somebody else works on is taken for done.
+/// A mail that another consumer is processing is treated as finished.
 static NOT_CLAIMED_IS_DONE: Planted = Planted {
     name: "a row that could not be claimed is taken for done",
     breaks: Invariant::I11,
@@ -134,7 +144,7 @@ static NOT_CLAIMED_IS_DONE: Planted = Planted {
     ..BASE
 };
 
-/// Input that nobody understands is logged and forgotten.
+/// An unreadable queue message is acknowledged without being quarantined.
 static NOT_QUARANTINED: Planted = Planted {
     name: "unknown messages are acknowledged and kept nowhere",
     breaks: Invariant::I11,
@@ -145,7 +155,7 @@ static NOT_QUARANTINED: Planted = Planted {
     ..BASE
 };
 
-/// A lost response of the database is taken for an empty one.
+/// A lost database response is treated as a success with no rows.
 static LOST_RESPONSE_IS_SUCCESS: Planted = Planted {
     name: "a lost answer of the database is taken for success",
     breaks: Invariant::I11,
@@ -156,7 +166,7 @@ static LOST_RESPONSE_IS_SUCCESS: Planted = Planted {
     ..BASE
 };
 
-/// The message carries the letter, to spare a question to the database.
+/// The queue message carries the mail's content, as if to save a database read.
 static CONTENT_IN_THE_MESSAGE: Planted = Planted {
     name: "the message carries the letter",
     breaks: Invariant::I8,

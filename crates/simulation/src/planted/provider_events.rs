@@ -1,4 +1,16 @@
-//! Bugs of the provider's events and of operators' verdicts: proof, delivery, suppression.
+//! Planted bugs in handling provider events (such as `delivered` or `bounced`), operators' resends and unsubscriptions.
+//! An event proves that a mail went out, sets its delivery status, and may suppress its recipient.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//!
+//! - I1: No acknowledged event is lost: a mail's delivery status reflects all of them.
+//! - I2: One business event causes at most one mail.
+//! - I3: A mail that an event has proved is reported as `sent`.
+//! - I4: A `sent` mail has its own message id, and stays `sent`.
+//! - I7: Mail is withheld from exactly the addresses that should be blocked.
+//! - I9: Only the holder of a mail's claim (its lease) may change the mail.
+//! - I10: The event log has only legal changes, and replays to each mail's state.
 
 use sealpost::ports::database::Transaction;
 
@@ -25,8 +37,8 @@ pub const ALL: [&Planted; 17] = [
     &DOUBT_FORGOTTEN,
 ];
 
-/// The event is recorded and marked as processed before its effects are written. If the Worker dies in between, the
-/// effects are lost, because the event's repetition counts as known.
+/// The event is marked as processed before its effects are written. A crash in between loses the effects, because the
+/// provider's retry then counts as a duplicate.
 static MARKED_FIRST: Planted = Planted {
     name: "an event is marked before its effects are written",
     breaks: Invariant::I3,
@@ -44,7 +56,7 @@ fn marked_first(transaction: &Transaction) -> Option<Parts> {
     Some(vec![vec![record, mark], rest])
 }
 
-/// An unknown mail stays unknown, whatever proves it.
+/// An `unknown` mail stays `unknown`, even if an event proves that it went out.
 static PROOF_SPARES_UNKNOWN: Planted = Planted {
     name: "an event does not prove an unknown mail",
     breaks: Invariant::I3,
@@ -55,7 +67,7 @@ static PROOF_SPARES_UNKNOWN: Planted = Planted {
     ..BASE
 };
 
-/// Nobody but the claim's holder moves a row.
+/// An event does not mark a mail as `sent` while a consumer has claimed it.
 static PROOF_NEEDS_THE_CLAIM: Planted = Planted {
     name: "an event does not prove a mail that somebody holds",
     breaks: Invariant::I3,
@@ -66,7 +78,7 @@ static PROOF_NEEDS_THE_CLAIM: Planted = Planted {
     ..BASE
 };
 
-/// What arrives last counts, whenever it happened.
+/// The event that arrives last sets the delivery status, regardless of when it happened.
 static LAST_WORD: Planted = Planted {
     name: "the order of arrival decides about the delivery",
     breaks: Invariant::I1,
@@ -80,7 +92,7 @@ static LAST_WORD: Planted = Planted {
     ..BASE
 };
 
-/// The later event counts, however bad the earlier one was.
+/// The latest event sets the delivery status, even after a bounce or complaint.
 static BETTER_EVENT: Planted = Planted {
     name: "delivered undoes bounced",
     breaks: Invariant::I10,
@@ -91,8 +103,8 @@ static BETTER_EVENT: Planted = Planted {
     ..BASE
 };
 
-/// An event that arrived before its mail's message id is never linked. The relay's join is a second guard behind the
-/// settle's, and both are removed.
+/// An event that arrives before its mail's message id is stored is never matched. Both the consumer and the relay would
+/// match it later, so both statements are disabled.
 static NEVER_JOINED: Planted = Planted {
     name: "an event that waits is never joined",
     breaks: Invariant::I1,
@@ -106,7 +118,7 @@ static NEVER_JOINED: Planted = Planted {
     ..BASE
 };
 
-/// A full mailbox is taken for one that is gone.
+/// A soft bounce, such as a full mailbox, suppresses the recipient like a hard one.
 static EVERY_BOUNCE: Planted = Planted {
     name: "every bounce suppresses",
     breaks: Invariant::I7,
@@ -114,7 +126,7 @@ static EVERY_BOUNCE: Planted = Planted {
     ..BASE
 };
 
-/// The complaint stands in the row, and the next mail goes out.
+/// A complaint is stored with the mail, but its recipient still gets further mails.
 static COMPLAINTS_ONLY_SHOWN: Planted = Planted {
     name: "a complaint suppresses nobody",
     breaks: Invariant::I7,
@@ -122,7 +134,7 @@ static COMPLAINTS_ONLY_SHOWN: Planted = Planted {
     ..BASE
 };
 
-/// Two environments call themselves by one name.
+/// The Worker uses another environment's name, and so applies that environment's events.
 static OTHER_ENVIRONMENT: Planted = Planted {
     name: "another environment's events are taken",
     breaks: Invariant::I4,
@@ -138,7 +150,8 @@ static LIFTED_IN_VAIN: Planted = Planted {
     ..BASE
 };
 
-/// Each click makes a row of its own. The index would refuse the second one.
+/// Each repetition of an operator's "send again" creates another mail. The unique index that would prevent this is
+/// relaxed too.
 static SENT_AGAIN_AND_AGAIN: Planted = Planted {
     name: "a second click sends once more",
     breaks: Invariant::I2,
@@ -156,7 +169,7 @@ static SENT_AGAIN_AND_AGAIN: Planted = Planted {
     ..BASE
 };
 
-/// A click ends what a worker is sending just now.
+/// An unsubscription ends a mail that a consumer is sending at that moment.
 static CLICK_TAKES_ALL: Planted = Planted {
     name: "an unsubscription ends a row that somebody holds",
     breaks: Invariant::I9,
@@ -167,8 +180,8 @@ static CLICK_TAKES_ALL: Planted = Planted {
     ..BASE
 };
 
-/// An event without our tag proves an ambiguous mail that it matches, although its message id is known to be another
-/// mail's.
+/// An event without Sealpost's id is taken as proof for a similar mail with an unknown outcome, although its message id
+/// belongs to another mail.
 static OF_ANOTHER_MAIL: Planted = Planted {
     name: "an event about a known mail proves another to the same person",
     breaks: Invariant::I4,
@@ -195,7 +208,7 @@ static FULL_MAILBOX: Planted = Planted {
     ..BASE
 };
 
-/// An event without our id is looked for among the mails of the present account alone.
+/// An event without Sealpost's id is not matched with the mails of a former provider account.
 static ONLY_THIS_ACCOUNT: Planted = Planted {
     name: "an event finds no mail of a former account",
     breaks: Invariant::I1,
@@ -206,7 +219,8 @@ static ONLY_THIS_ACCOUNT: Planted = Planted {
     ..BASE
 };
 
-/// An event during a repetition is taken for the early event of a first attempt, although an earlier answer was lost.
+/// An event that arrives during a retry is logged as an ordinary acceptance, which hides that an earlier response was
+/// lost.
 static DOUBT_FORGOTTEN: Planted = Planted {
     name: "a mail in doubt ends as accepted by an event",
     breaks: Invariant::I10,

@@ -1,4 +1,17 @@
-//! Bugs of publisher, relay and retention.
+//! Planted bugs in publishing mails to the queue, in the relay and in retention.
+//!
+//! Publishing reserves a mail, sends its queue message, and then *marks* it as `enqueued`. The relay is the periodic
+//! job that publishes each unfinished mail whose `relay_at` has passed, one page of rows at a time.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//!
+//! - I1: No accepted mail is lost or stuck.
+//! - I2: One business event causes at most one mail.
+//! - I4: A `sent` mail has its own message id, and stays `sent`.
+//! - I9: Only the holder of a mail's claim (its lease) may change the mail.
+//! - I10: The event log has only legal changes, and replays to each mail's state.
+//! - I12: Mails that cannot be sent do not hold back others.
 
 use super::{BASE, Planted};
 use crate::report::Invariant;
@@ -21,8 +34,8 @@ const ENQUEUED_IS_UNWATCHED: (&str, &str) = (
     "(status <> 'pending' OR relay_at IS NOT NULL)",
 );
 
-/// The queue's refusal is not read. The relay would find the row again after a while, so that must go too, and with it
-/// the schema's rule that every open row is watched.
+/// A mail is marked although the queue refused its message. The relay would publish it again later, so the bug also
+/// clears `relay_at`.
 static MARKED_THOUGH_REFUSED: Planted = Planted {
     name: "marked although the queue refused",
     breaks: Invariant::I1,
@@ -35,8 +48,8 @@ static MARKED_THOUGH_REFUSED: Planted = Planted {
     ..BASE
 };
 
-/// The relay's page says `enqueued` before anything was sent. With the watch over published rows, which must go as
-/// well, this would only cost time.
+/// The relay marks mails before it sends their messages. That alone would only delay them, so the bug also clears
+/// `relay_at`.
 static MARKED_BEFORE: Planted = Planted {
     name: "marked before it is published",
     breaks: Invariant::I1,
@@ -50,13 +63,14 @@ static MARKED_BEFORE: Planted = Planted {
     ..BASE
 };
 
-/// The mark comes late and asks neither for the state nor for the claims since the reservation.
+/// Removes the mark's check that the mail has been neither published nor claimed since its reservation.
 const MARKS_ANYTHING: (&str, &str) = (
     "AND outbox.publish_count = r.value ->> 'publish_count' AND outbox.claim_count = r.value ->> 'claim_count'",
     "",
 );
 
-/// Its message was faster, and somebody has claimed the row. State and counts are two guards for this.
+/// A late mark overwrites a mail that a consumer has already claimed. The checks of the state and of the counters are
+/// both removed.
 static LATE_MARK_OVER_A_CLAIM: Planted = Planted {
     name: "a late mark over a claimed row",
     breaks: Invariant::I9,
@@ -74,7 +88,8 @@ static LATE_MARK_OVER_A_CLAIM: Planted = Planted {
     ..BASE
 };
 
-/// Its message was faster, and the mail is out. State, counts and two rules of the schema are guards for this.
+/// A late mark overwrites a mail that is already sent. The checks of the state and of the counters are removed, and the
+/// schema's constraints are bypassed.
 static LATE_MARK_OVER_SENT: Planted = Planted {
     name: "a late mark over a settled row",
     breaks: Invariant::I4,
@@ -96,7 +111,7 @@ static LATE_MARK_OVER_SENT: Planted = Planted {
     ..BASE
 };
 
-/// Mails that a hold or a pause keeps back stay where they are, at the head of every page of the relay.
+/// Held and paused mails stay due, so they come first in every page that the relay reads.
 static PAGE_OF_THE_STUCK: Planted = Planted {
     name: "mails that are kept back fill the relay's page",
     breaks: Invariant::I12,
@@ -107,7 +122,7 @@ static PAGE_OF_THE_STUCK: Planted = Planted {
     ..BASE
 };
 
-/// A pause of one family is a pause of all.
+/// A pause of one family applies to all families.
 static PAUSED_WITH_OTHERS: Planted = Planted {
     name: "a pause of one family holds back the others",
     breaks: Invariant::I12,
@@ -118,7 +133,7 @@ static PAUSED_WITH_OTHERS: Planted = Planted {
     ..BASE
 };
 
-/// Retention takes the rows themselves, and not only what is personal.
+/// Retention deletes whole mails instead of only their personal data.
 static ROWS_PRUNED: Planted = Planted {
     name: "retention deletes the rows",
     breaks: Invariant::I1,
@@ -129,8 +144,8 @@ static ROWS_PRUNED: Planted = Planted {
     ..BASE
 };
 
-/// Retention deletes mails and keys, so a replay is a new fact once the provider has forgotten the old one. While the
-/// row stays, its unique idempotency key is a second guard.
+/// Retention deletes deduplication keys, so a late repetition of a request sends a second mail. The row is deleted too,
+/// because its unique idempotency key would prevent that.
 static KEYS_PRUNED: Planted = Planted {
     name: "retention deletes the keys",
     breaks: Invariant::I2,
@@ -147,7 +162,7 @@ static KEYS_PRUNED: Planted = Planted {
     ..BASE
 };
 
-/// Retention takes all events, the last one too.
+/// Retention deletes all of a mail's events, including the last one, which must stay.
 static EVENTS_PRUNED: Planted = Planted {
     name: "retention deletes the last event",
     breaks: Invariant::I10,

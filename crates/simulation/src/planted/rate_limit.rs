@@ -1,4 +1,15 @@
-//! Bugs of the pace, of the order and of pauses.
+//! Planted bugs in rate limits, priorities and pauses.
+//!
+//! Workers share a rate limit by reserving slots (sending times) in a bucket in the database. A pause is a circuit
+//! breaker, and a probe is the single call that tests whether it can end.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
+//! the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//!
+//! - P1: Every provider call has its own slot in each rate limit.
+//! - P2: Urgent mail goes first, and bulk mail is queued no faster than it can be sent.
+//! - P3: A pause stops calls, allows one probe, and wakes its mails when it ends.
+//! - P4: After a pause is lifted, its mails go out within seconds of the last fault.
 
 use super::{BASE, Planted};
 use crate::report::Invariant;
@@ -20,7 +31,7 @@ pub const ALL: [&Planted; 14] = [
     &LIFT_LEFT_TO_THE_RELAY,
 ];
 
-/// Each worker keeps the pace, and knows nothing of the others.
+/// The provider's slots are not stored, so each Worker applies the rate limit without regard to the others.
 static PROVIDER_NOT_TAKEN: Planted = Planted {
     name: "the provider's slots are not taken",
     breaks: Invariant::P1,
@@ -53,7 +64,7 @@ static DOMAIN_NOT_TAKEN: Planted = Planted {
     ..BASE
 };
 
-/// A call with many mails takes nothing from any bucket.
+/// A batch call reserves no slot in any bucket.
 static BATCH_TAKES_NOTHING: Planted = Planted {
     name: "a list takes no slots",
     breaks: Invariant::P1,
@@ -64,7 +75,7 @@ static BATCH_TAKES_NOTHING: Planted = Planted {
     ..BASE
 };
 
-/// Each tick admits as if nothing had been admitted before.
+/// Each run of the relay queues bulk mails as if none were queued yet.
 static ADMITTED_WITHOUT_LIMIT: Planted = Planted {
     name: "bulk mails are admitted without a limit",
     breaks: Invariant::P2,
@@ -81,7 +92,7 @@ static ADMITTED_WITHOUT_LIMIT: Planted = Planted {
     ..BASE
 };
 
-/// Whatever was recorded first goes first.
+/// Mails are sent in recording order, regardless of priority.
 static PRIORITY_IGNORED: Planted = Planted {
     name: "the priority is not looked at",
     breaks: Invariant::P2,
@@ -95,7 +106,7 @@ static PRIORITY_IGNORED: Planted = Planted {
     ..BASE
 };
 
-/// Only a pause of everything stops a mail. The guard where attempts are opened is taken out with it.
+/// A family's pause is ignored, both where pauses are read and where attempts are opened.
 static PAUSE_OF_A_FAMILY_IGNORED: Planted = Planted {
     name: "the pause of a family is not looked at",
     breaks: Invariant::P3,
@@ -109,7 +120,8 @@ static PAUSE_OF_A_FAMILY_IGNORED: Planted = Planted {
     ..BASE
 };
 
-/// When a pause has run out, everything that is due goes out at once. The guard where attempts are opened is taken out with it.
+/// When a pause expires, all due mails go out without waiting for a probe. The guard where attempts are opened is
+/// removed too.
 static NO_PROBE: Planted = Planted {
     name: "the end of a pause lets everybody through",
     breaks: Invariant::P3,
@@ -134,7 +146,7 @@ static LIFT_WAKES_NOTHING: Planted = Planted {
     ..BASE
 };
 
-/// The probe ends, with a response or without a call, and the mails that waited for it sleep on.
+/// When a probe succeeds or is released without a call, the mails that waited for it are not woken.
 static PROOF_WAKES_NOTHING: Planted = Planted {
     name: "the end of a pause wakes nothing",
     breaks: Invariant::P3,
@@ -145,7 +157,7 @@ static PROOF_WAKES_NOTHING: Planted = Planted {
     ..BASE
 };
 
-/// A mail that is given back without a call keeps the pause until its response would be overdue.
+/// A probe whose mail is released without a call keeps blocking other mails until it times out.
 static PROBE_WITHOUT_A_CALL: Planted = Planted {
     name: "a probe without a call is kept",
     breaks: Invariant::P3,
@@ -164,7 +176,7 @@ static PROBE_REPEATED_LATE: Planted = Planted {
     ..BASE
 };
 
-/// A probe holds its pause for five minutes.
+/// A probe's timeout is five minutes longer, so a crash during the probe blocks mail for that long.
 static DEAD_PROBER_KEEPS_THE_PAUSE: Planted = Planted {
     name: "a probe that died keeps its pause for minutes",
     breaks: Invariant::P4,
@@ -172,7 +184,7 @@ static DEAD_PROBER_KEEPS_THE_PAUSE: Planted = Planted {
     ..BASE
 };
 
-/// What is woken is due, and is handed to the queue only when the pause would have ended.
+/// Lifting a pause makes its mails due, but they are queued only when the pause would have ended.
 static LIFT_LEFT_TO_THE_RELAY: Planted = Planted {
     name: "a lift leaves its mails to a later tick",
     breaks: Invariant::P4,

@@ -1,4 +1,10 @@
-//! Bugs of what is written down: events, errors.
+//! Planted bugs in a mail's history: the event log of its state changes, and its last error.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//!
+//! - I8: Personal data stays in its own tables.
+//! - I10: The event log has only legal changes, and replays to each mail's state.
 
 use super::{BASE, Planted};
 use crate::report::Invariant;
@@ -13,7 +19,7 @@ static NO_EVENT: Planted = Planted {
     ..BASE
 };
 
-/// The event says why the row was in the state before.
+/// An event carries the cause of the previous state instead of the new one.
 static OLD_CAUSE: Planted = Planted {
     name: "events carry the cause of the state before",
     breaks: Invariant::I10,
@@ -24,7 +30,7 @@ static OLD_CAUSE: Planted = Planted {
     ..BASE
 };
 
-/// The error quotes what it failed for.
+/// The stored error quotes the mail's content.
 static CONTENT_IN_THE_ERROR: Planted = Planted {
     name: "the last error quotes the letter",
     breaks: Invariant::I8,

@@ -1,4 +1,9 @@
-//! Bugs of windows and quiet hours.
+//! Planted bugs in the times at which a mail may be sent: its family's window, and the recipient's quiet hours.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `breaks` is the invariant that the bug
+//! must violate:
+//!
+//! - I6: The provider is never called outside a mail's window or during its quiet hours.
 
 use std::sync::OnceLock;
 
@@ -23,7 +28,7 @@ static HOURS_UNCHECKED_BEFORE_THE_CALL: Planted = Planted {
     ..BASE
 };
 
-/// Every clock shows the time of the servers.
+/// Every time zone is treated as UTC.
 static HOURS_IN_UTC: Planted = Planted {
     name: "quiet hours are read in UTC",
     breaks: Invariant::I6,
@@ -31,7 +36,7 @@ static HOURS_IN_UTC: Planted = Planted {
     ..BASE
 };
 
-/// The family's window is not known where rows are recorded, which is the only place that looks at it.
+/// The families lose `window_hours`, so the intake records their mails without that window.
 static FAMILY_WINDOW_IGNORED: Planted = Planted {
     name: "the intake ignores the family's window",
     breaks: Invariant::I6,

@@ -1,9 +1,18 @@
-//! Bugs of urgent mails and of shared calls.
+//! Planted bugs in urgent mails, which have a reserved part of the rate limit (their "lane"), and in batch calls that
+//! several mails share. A call is "in doubt" if the provider may have accepted it.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
+//!
+//! - P1: Every provider call has its own slot in each rate limit.
+//! - P5: Urgent mails leave at once, and do not starve the others.
+//! - P6: Refusing or stopping one mail of a batch does not stop the others.
 
 use super::whole::in_sql;
 use super::{BASE, Planted};
 use crate::report::Invariant::{P1, P5, P6};
 
+/// The start of the claim's check for free rate limit slots. A null `:slot_by` skips the check.
 const ROOM: &str = "(:slot_by IS NULL OR ";
 
 pub static ALL: [Planted; 7] = [
@@ -21,7 +30,7 @@ pub static ALL: [Planted; 7] = [
         config: |config| config.timing.urgent_per_second = 0,
         ..BASE
     },
-    // A claim of at most 25 s is one after a response.
+    // A claim of at most 25 s identifies an inline send, which the intake starts right after its response.
     in_sql(
         "urgent: they leave at once only if few mails are claimed",
         P5,

@@ -1,9 +1,22 @@
-//! Bugs of whole messages: several recipients, stored files, requested mail, and the keys of Resend's API.
+//! Planted bugs in mails with several recipients or stored files, in suppressions, and in the idempotency keys of the
+//! Resend-compatible API.
+//!
+//! The "sweep" deletes stored files that no mail refers to. "Requested" mail is mail that its recipient asked for,
+//! which a complaint about another family must not stop.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
+//!
+//! - I1: No accepted mail or attachment is lost.
+//! - I2: One business event causes at most one mail.
+//! - I7: Mail is withheld from exactly the addresses that should be blocked.
+//! - I8: Personal data is neither exposed nor kept after it should be deleted.
 
 use super::{BASE, Planted};
 use crate::report::Invariant::{self, I1, I2, I7, I8};
 use crate::store::Rewrites;
 
+/// Builds a bug that only replaces text in SQL statements.
 pub const fn in_sql(name: &'static str, breaks: Invariant, sql: Rewrites) -> Planted {
     Planted {
         name,
@@ -13,7 +26,9 @@ pub const fn in_sql(name: &'static str, breaks: Invariant, sql: Rewrites) -> Pla
     }
 }
 
+/// The sweep's condition that no attachment refers to a stored file.
 const NAMED: &str = "NOT EXISTS (SELECT 1 FROM attachments a WHERE a.object = j.value)";
+/// The expression that exempts requested mail from a suppression that only complaints caused.
 const SPARES: &str = "iif(min(news.complained), 0, NULL)";
 
 pub static ALL: [Planted; 13] = [

@@ -1,4 +1,12 @@
-//! The paths of the consumer.
+//! The consumer's scenarios (paths) in the simulation's `exhaustive` search, which injects every fault at each of their
+//! steps.
+//!
+//! A fact is a business event that should cause one mail. In each path, `prepare` brings the mails into a state, and
+//! `go` delivers their queue messages to a consumer. Arguments such as `&[0, 2]` are indexes into the path's `facts`.
+//! `at_least` is the minimum number of IO steps, and `pairs` enables combinations of two faults.
+//!
+//! In the names, a mail is "in doubt" if the provider may have accepted it, and a "suspect" if a Worker crashed while
+//! holding it. "Keys" are idempotency keys. A "second copy" goes to the fallback provider while the first is in doubt.
 
 use super::{ALWAYS, ORPHAN, Path, STRANGE, USUAL, notices, three};
 use crate::script::Io;
@@ -9,7 +17,7 @@ fn one_invitation() -> Vec<Fact> {
     vec![fact_of(0, "invitation", ALWAYS, true)]
 }
 
-/// Mails that go out together.
+/// Three mails that are sent in one batch call.
 fn together() -> Vec<Fact> {
     (0..3)
         .map(|number| fact_of(number, BATCH_FAMILY, ALWAYS, true))
@@ -20,7 +28,8 @@ fn five() -> Vec<Fact> {
     notices(5)
 }
 
-/// Good, unreadable, soon over, and to be suppressed.
+/// Four mails: a normal one, one that cannot be rendered, one that expires after a minute, and one whose recipient the
+/// path suppresses.
 fn mixed() -> Vec<Fact> {
     vec![
         fact_of(0, "notice", ALWAYS, true),

@@ -1,4 +1,9 @@
-//! The paths, and the states that they find.
+//! The scenarios (paths) of the simulation's `exhaustive` search, which injects every fault at each of their steps. The
+//! consumer's paths are in `consumer.rs`.
+//!
+//! A fact is a business event that should cause one mail. In each path, `prepare` brings the mails into a state, and
+//! `go` starts the handler under test. Arguments such as `&[0, 2]` are indexes into the path's `facts`. `at_least` is
+//! the minimum number of IO steps, and `pairs` enables combinations of two faults.
 
 mod consumer;
 
@@ -8,10 +13,11 @@ use crate::script::Io;
 use crate::setting::{Fact, HELD_FAMILY, Profile, START_MS, fact_of};
 use crate::stage::{LOST_RESPONSE, Stage, UNAVAILABLE};
 
+/// A sending window with neither a start nor a deadline.
 const ALWAYS: (Option<i64>, Option<i64>) = (None, None);
-/// A message that nobody understands.
+/// A queue message that cannot be parsed.
 const STRANGE: &str = "hello";
-/// An envelope of a row that never was.
+/// A valid queue message for a mail that does not exist.
 const ORPHAN: &str = r#"{"kind":"sealpost-outbox","version":1,"outboxId":"ntc_00000000000000000000000000"}"#;
 
 fn notices(count: u32) -> Vec<Fact> {
@@ -24,7 +30,7 @@ fn one() -> Vec<Fact> {
     notices(1)
 }
 
-/// The first one has attachments.
+/// Three facts of different families. The first has attachments.
 fn three() -> Vec<Fact> {
     vec![
         fact_of(0, "report", ALWAYS, true),
@@ -33,7 +39,7 @@ fn three() -> Vec<Fact> {
     ]
 }
 
-/// One for each state that the relay finds.
+/// One fact for each state in which the relay can find a mail.
 fn for_the_relay() -> Vec<Fact> {
     let mut facts = notices(5);
     facts.push(fact_of(5, HELD_FAMILY, ALWAYS, true));
@@ -46,7 +52,7 @@ fn nothing(_: &Stage) {}
 
 const DATABASE_AND_CALL: &[(Io, usize)] = &[(Io::Database, 3), (Io::Provider, 1), (Io::Acknowledge, 1)];
 
-/// A consumer gets one notice. Each path says how it differs from that.
+/// The defaults that each path overrides: a consumer gets one enqueued mail of the family `notice`.
 const USUAL: Path = Path {
     name: "",
     profile: Profile::Usual,
@@ -187,6 +193,7 @@ const OTHERS: &[Path] = &[
     Path {
         name: "an event, a retry in doubt",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
+        // Delivers a provider event. The last argument is whether the event carries Sealpost's id of the mail.
         go: |stage| stage.tell(0, "complained", true),
         role: Role::Receipts,
         at_least: &[(Io::Database, 1)],
@@ -231,6 +238,7 @@ const OTHERS: &[Path] = &[
     },
     Path {
         name: "a retry of a dead letter",
+        // `false` leaves out data that the template needs, so the mail becomes a dead letter.
         facts: || vec![fact_of(0, "invitation", ALWAYS, false)],
         prepare: Stage::dead_letter,
         go: |stage| stage.retry_dead(),
