@@ -51,7 +51,7 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         }
         Feed::Expired => Response::problem(
             RefusalCode::CursorExpired,
-            "Events after this cursor are past their retention. Ask without after to go on with the oldest that is kept.",
+            "Events after this cursor are past their retention. Omit after to continue with the oldest stored event.",
         ),
         Feed::UnknownCursor => query_invalid(),
     })

@@ -140,7 +140,7 @@ async fn decide<W: World>(world: &W, config: &Config, id: &str, body: &Value) ->
         Outcome::Otherwise(before, mail) => {
             let problem = ProblemDocument::new(
                 RefusalCode::DecidedOtherwise,
-                "Another decision stands; see decision. Nothing was written. To take it back, name its mail, as mailId says it, in replaces.",
+                "Another decision exists; see decision. Nothing was written. To change it, set replaces to this response's mailId.",
             );
             ProblemDocument {
                 decision: Some(before.as_str()),

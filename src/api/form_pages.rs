@@ -30,7 +30,7 @@ const TOO_LONG: &str = page!(
 
 const ARRIVED_BEFORE: &str = page!(
     "This form arrived before",
-    "<p>It had other words then, and those count. Load its page again to send another one.</p>"
+    "<p>It had different entries, which are kept. Load its page again to send another one.</p>"
 );
 
 const WAIT_A_MINUTE: &str = page!(
@@ -45,12 +45,12 @@ const WAIT_AN_HOUR: &str = page!(
 
 const NOT_A_PERSON: &str = page!(
     "Please pass the check again",
-    "<p>Nothing was sent, because the check for people was not passed. Go back, pass it, and send the form again.</p>"
+    "<p>Nothing was sent, because the anti-spam check was not passed. Go back, pass it, and send the form again.</p>"
 );
 
 const NOT_SET_UP: &str = page!(
     "This form cannot be sent",
-    "<p>Nothing was sent, and this is not your fault: the page of the form is not set up rightly. Please tell those whose page it is.</p>"
+    "<p>Nothing was sent, and this is not your fault: the form is not set up correctly. Please tell the owner of the website.</p>"
 );
 
 const TRY_AGAIN: &str = page!(

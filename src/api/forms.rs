@@ -85,7 +85,7 @@ pub(crate) fn preflight(config: &Config, request: &Request<'_>) -> Response {
 fn origin_refused() -> Response {
     Response::problem(
         RefusalCode::OriginNotAllowed,
-        "This page may not send forms. Name its origin in FORM_ORIGINS, or send the form from your own server with a producer token.",
+        "This page may not send forms. Name its origin in FORM_ORIGINS, or send the form from your own server with an app's token.",
     )
 }
 
@@ -99,7 +99,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         if config.forms.origins.is_empty() {
             return Err(Response::problem(
                 RefusalCode::EndpointClosed,
-                "No page may send forms yet. Set FORM_ORIGINS, or send a producer token.",
+                "No page may send forms yet. Set FORM_ORIGINS, or send an app's token.",
             ));
         }
         if allowed(&config.forms.origins, request).is_none() {
@@ -107,7 +107,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         }
     }
     let Some(body) = request.body.filter(|body| body.len() <= FORM_BYTES_MAX) else {
-        return Err(Response::problem(RefusalCode::BodyTooLarge, "A form holds 64 KiB."));
+        return Err(Response::problem(RefusalCode::BodyTooLarge, "Send at most 64 KiB."));
     };
     let data = is_json(request.content_type);
     let fields = Value::Object(if data {
@@ -202,7 +202,7 @@ impl Form {
                 let response = match problem.code.status() {
                     409 => Response::problem(
                         problem.code,
-                        "This form was sent before with other words. Nothing was written. Load the page again for a new one.",
+                        "This form was sent before with other data. Nothing was written. Load the page again for a new one.",
                     ),
                     429 => Response::problem(
                         problem.code,

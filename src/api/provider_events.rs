@@ -28,7 +28,7 @@ pub(crate) async fn respond<W: World>(
     request: &Request<'_>,
 ) -> Response {
     let Some(body) = request.body.filter(|body| body.len() <= EVENT_BYTES_MAX) else {
-        return Response::problem(RefusalCode::BodyTooLarge, "An event holds 256 KiB.");
+        return Response::problem(RefusalCode::BodyTooLarge, "Send at most 256 KiB.");
     };
     let webhook = Webhook {
         headers: request.headers,

@@ -110,7 +110,7 @@ const ERASE_ELSEWHERE: Field = optional(
     Input::Checkbox,
 );
 
-const FORGET: &str = "This erases what their mails said, and what they entered in forms. It cannot be undone. The states of the mails and any suppression stay, without the address.";
+const FORGET: &str = "This erases their mails' content, and what they entered in forms. It cannot be undone. The states of the mails and any suppression stay, without the address.";
 const PURGE: &str = "A canceled mail is not sent, unless an admin brings it back. Mails that are being sent, or that may have gone out, are left alone.";
 const SUPPRESS: &str = "Sealpost stops every mail to a suppressed recipient, including those that are waiting.";
 const LIFT: &str = "New mails to this recipient go out again. Mails that were suppressed meanwhile are not sent. The provider may keep a suppression list of its own.";
@@ -139,20 +139,20 @@ const ACTIONS: [Action; 29] = [
         &[MAIL, required("to", "Corrected email address", Input::Typed("text"))]),
     action(("send_again", None), "/mails", "Send the mail again",
         "Sealpost records a new mail with the same content.", &[MAIL]),
-    action(("cancel", None), "/mails", "Cancel the mail", "Sealpost makes no further try to send it.", &[MAIL]),
+    action(("cancel", None), "/mails", "Cancel the mail", "Sealpost makes no further attempt.", &[MAIL]),
     action(("try_now", Some(("ids", "*"))), "/mails", "Try the mail now",
         "Use this when the cause of its failure is over.", &[]),
     action(("try_now", None), "/mails", "Try failed mails now",
-        "Mails that failed wait longer and longer between their tries. Use this when an outage is over.", &[FAMILY]),
+        "Mails that failed wait longer before each new attempt. Use this when an outage is over.", &[FAMILY]),
     action(("purge", Some(("scope", "dead"))), "/dead_letters", "Cancel dead letters", PURGE,
         &[FAMILY, APP, FROM, UNTIL]),
     action(("purge", Some(("scope", "all"))), "/mails", "Cancel waiting mails and dead letters", PURGE,
         &[FAMILY, APP, FROM, UNTIL]),
     action(("purge", None), "/mails", "Cancel waiting mails", PURGE, &[FAMILY, APP, FROM, UNTIL]),
     action(("retry_dead", Some(("ids", "*"))), "/dead_letters", "Retry the mail",
-        "It gets a fresh set of tries. Fix its cause first, or it ends as a dead letter again.", &[]),
+        "Its attempts start over. Fix its cause first, or it ends as a dead letter again.", &[]),
     action(("retry_dead", None), "/dead_letters", "Retry dead letters",
-        "Each gets a fresh set of tries. Fix their cause first, or they end as dead letters again.", &[FAMILY]),
+        "Their attempts start over. Fix their cause first, or they end as dead letters again.", &[FAMILY]),
     action(("look_up", None), "/unknown", "Ask the provider",
         "If the provider has the mail, Sealpost marks it as sent. If not, that proves nothing, and the mail stays unknown.",
         &[MAIL]),

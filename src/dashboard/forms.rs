@@ -260,7 +260,7 @@ impl Form<'_> {
             (self.recipients)
             @if has_effect(response) {
                 @if has_more(response) {
-                    p { "More match than one step takes. You can go on with the rest afterwards." }
+                    p { "Too many match for one step. You can go on with the rest afterwards." }
                 }
                 (self.pledges(response))
                 (self.confirmation(proof))

@@ -73,11 +73,11 @@ const LISTS: [List; 20] = [
     list(("mails", Some(("which", "sent"))), "/mails", "Sent mails",
         "The provider has accepted these mails."),
     list(("mails", None), "/mails", "Waiting mails",
-        "These mails wait for their first try, or for another. Those whose turn comes first are at the top."),
+        "These mails wait for their first attempt, or a retry. Those whose turn comes first are at the top."),
     list(("unknown", None), "/unknown", "Mails with an unknown outcome",
         "The provider may have accepted these mails, but its response was lost. Sealpost does not risk sending them twice. Open each one and decide."),
     list(("dead_letters", Some(("class", "recipient"))), "/dead_letters", "Declined mails",
-        "The provider declined these mails until their tries were used up. None of them went out."),
+        "The provider declined these mails until no attempts were left. None of them went out."),
     list(("dead_letters", None), "/dead_letters", "Mails that are stuck",
         "These dead letters did not go out, and cannot go on by themselves. Fix the cause and retry them, or cancel them."),
     list(("undelivered", None), "/undelivered", "Mails without a delivery report",
@@ -107,7 +107,7 @@ const LISTS: [List; 20] = [
     list(("replays", None), "/replays", "Replays",
         "In a replay, an app hands over a backlog of mails once more. Sealpost records only those that it does not know."),
     list(("replay", None), "/replays", "One replay",
-        "This is what the requests of one replay came to."),
+        "These are the totals of one replay."),
 ];
 
 impl List {

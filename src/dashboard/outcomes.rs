@@ -134,8 +134,8 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             }
             OperationResponse::Cancel(done) if done.canceled => { "The mail " (be) " canceled." }
             OperationResponse::Cancel(done) if done.status.phase() == Phase::Open => { "Its copy goes on. Cancel that by its own id." }
-            OperationResponse::Cancel(_) => { "The mail " (be) " stopped, but an earlier try may have gone out already." }
-            OperationResponse::TryNow(done) => (some(done.woken.saturating_as(), "mail", "queued for another try")),
+            OperationResponse::Cancel(_) => { "The mail " (be) " stopped, but it may have gone out already." }
+            OperationResponse::TryNow(done) => (some(done.woken.saturating_as(), "mail", "queued for a retry")),
             OperationResponse::Purge(done) => {
                 (some(done.purged.saturating_as(), "mail", "canceled"))
                 @for (place, kind) in done.items.iter().enumerate() {
@@ -210,7 +210,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                 @let waiting = done.remaining.saturating_add(done.woken.saturating_as());
                 @if waiting > 0 { " " (some(waiting, "waiting mail", "released")) }
             }
-            OperationResponse::RetryEvents(done) => (some(done.retried.saturating_as(), "event", "queued for another try")),
+            OperationResponse::RetryEvents(done) => (some(done.retried.saturating_as(), "event", "queued for a retry")),
             OperationResponse::AcceptMissing(done) => { "The loss of " (counted(done.accepted, "mail")) " " (be) " accepted." }
             // These change nothing.
             OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Queues(_) | OperationResponse::Stats(_) | OperationResponse::Mails(_)

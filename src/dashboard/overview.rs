@@ -82,7 +82,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
                 (attention::tiles(Some(stats), None, events.ok()))
                 h2 { "Under way" }
                 ul.tiles {
-                    (stage("Waiting", stats.delayed, "for their time or their next try"))
+                    (stage("Waiting", stats.delayed, "for their time or a retry"))
                     (stage("Due", stats.ready, "on their way to a Worker"))
                     (stage("Being sent", stats.in_flight, "by a Worker, at this moment"))
                     (tile("Longest wait", "", &age(stats.pending_age_ms), "of a mail that is due", Tone::Info))

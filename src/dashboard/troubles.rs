@@ -355,13 +355,13 @@ fn other(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) -> Markup {
 /// dashboard offers a link instead.
 fn advice(alarm: Alarm) -> &'static str {
     match alarm.as_str() {
-        "rows_late" => "Mails have been owed for more than ten minutes. Each mail's page says what it waits for.",
+        "rows_late" => "Mails have been due for more than ten minutes. Each mail's page says what it waits for.",
         "provider_fails" => {
-            "The provider gives errors or no response, and mails wait for their next try. Look at its status page."
+            "The provider gives errors or no response, and mails wait for a retry. Look at its status page."
         }
         "sending_paused" => "The mails wait. Fix the reason of the pause, and then lift it.",
         "provider_down" => {
-            "Mails that it has certainly not taken go through the fallback until it works again. The pause names its reason."
+            "Mails that it has certainly not accepted go through the fallback until it recovers. The pause names its reason."
         }
         "input_parked" => "Sealpost has set it aside. Look at it, and have it read again or discard it.",
         "dead_letters" => "Each mail's page says why, and whether to retry it or to cancel it.",
@@ -392,7 +392,7 @@ const fn about(alarm: Alarm) -> (&'static str, &'static str) {
         Alarm::InputQuarantined => ("Some input could not be read", "parking"),
         Alarm::DeadLetters => ("Some mails cannot be sent", "dead_letters"),
         Alarm::MailsDropped => ("The provider dropped mails", "mails?which=unreached"),
-        Alarm::MailsExpired => ("Mails expired after a failed try", "mails?which=unreached"),
+        Alarm::MailsExpired => ("Mails expired after a failure", "mails?which=unreached"),
         Alarm::MailsFailing => ("Most mails of a family fail", "mails?which=unreached"),
         Alarm::RecipientLimit => ("A recipient has reached a family's limit", "mails?which=unreached"),
         Alarm::AppLimitNear => ("An app has used most of its daily limit", "mails"),

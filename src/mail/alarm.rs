@@ -137,40 +137,40 @@ impl Alarm {
     pub const fn text(self) -> &'static str {
         match self {
             Self::RowsLate => {
-                "Mails have been owed for more than ten minutes. Explain says of one why: the relay, the queue, its consumer or the provider."
+                "Mails have been due for more than ten minutes. Run sealpost explain on one to see why: relay, queue, consumer or provider."
             }
             Self::LetterboxLate => {
-                "Rows have waited in the letterbox for more than ten minutes. The log says why as letters_not_adopted."
+                "Rows have waited in the letterbox for more than ten minutes. See letters_not_adopted in the log."
             }
             Self::QueueStuck => {
                 "The queue holds messages that no consumer takes. Look at its consumer in the Cloudflare dashboard."
             }
             Self::QueueRefuses => {
-                "The queue refuses every message. Nothing is lost: the relay brings them again. Look at the queue in the Cloudflare dashboard."
+                "The queue refuses every message. Nothing is lost: the relay queues them again. Look at the queue in the Cloudflare dashboard."
             }
             Self::ProviderFails => {
-                "The provider gives errors or no response, and these mails wait for their next try. Look at its status page; when it is well again, try-now spares them the wait."
+                "The provider gives errors or no response, and these mails wait for a retry. Look at its status page; once it has recovered, try-now retries them at once."
             }
             Self::SendingPaused => {
                 "Sending is paused, and the mails wait. Run sealpost causes to see what to fix, then lift the pause."
             }
             Self::ProviderDown => {
-                "A provider is paused. Mails that it has certainly not taken go through the fallback until it works again. Run sealpost causes to see whether there is something to fix."
+                "A provider is paused. Mails that it has certainly not accepted go through the fallback until it recovers. Run sealpost causes to see whether there is something to fix."
             }
             Self::OutcomesUnknown => {
                 "Nobody knows whether these mails went out. Look each up at the provider, and decide."
             }
             Self::InputQuarantined => {
-                "Input arrived that nobody understood. Look at it in the quarantine (sealpost parked), and replay or discard it."
+                "Sealpost could not read some input. Look at it in the quarantine (sealpost parked), and replay or discard it."
             }
             Self::DeadLetters => {
-                "These mails cannot be sent as they are. Explain says of each why, and whether to retry it or to cancel it."
+                "These mails cannot be sent as they are. Run sealpost explain on each to see whether to retry or cancel it."
             }
             Self::MailsDropped => {
-                "The provider took these mails within the last day, and then did not send them: a quota, a domain, a key. Its events say why."
+                "The provider accepted these mails within the last day, but did not send them. Its events give the reason, such as a quota."
             }
             Self::MailsExpired => {
-                "These mails expired within the last day, after a try had failed. Each mail's page has the provider's response."
+                "These mails expired within the last day, after a failed attempt. Each mail's page has the provider's response."
             }
             Self::MailsFailing => {
                 "The provider has refused most of a family's latest mails for good. Each mail's page has its response. Fix the content or the account, and then send them again: none goes out by itself."
@@ -185,7 +185,7 @@ impl Alarm {
                 "An app's mails wait because of its per_day, and will use up the quota of the next days. If they are wanted, raise the limit; mails of a removed token need a new token and a limit. Otherwise run sealpost purge --app NAME."
             }
             Self::RowsMissing => {
-                "Rows were removed from the outbox by somebody else than Sealpost. Compare with a backup before anything is replayed, then accept it."
+                "Something other than Sealpost deleted mails from the outbox. Compare with a backup before any replay, then accept the loss."
             }
             Self::WebhookFails => {
                 "The app's endpoint does not accept events. Mail is not affected. Run sealpost undelivered-events to see why, and retry-events when it works again."

@@ -63,7 +63,7 @@ const GZIP: &[u8] = b"\x1f\x8b";
 /// Returns the advice for a syntax error at this position.
 pub fn advice(bytes: &[u8], line: usize, column: usize) -> String {
     if bytes.starts_with(GZIP) {
-        "Send the body as it is: this one is compressed.".to_owned()
+        "The body is compressed. Send it as plain JSON.".to_owned()
     } else {
         format!("Send one JSON document in UTF-8. Line {line}, column {column} is wrong.")
     }

@@ -99,14 +99,14 @@ pub const ALL: &[StateChange] = &[
         Causes::Of(&[Cause::AppLimit]),
     ),
     change(
-        "The queue takes its message",
+        "It is put into the queue",
         &[Pending, Retry],
         Enqueued,
         Causes::Of(&[Cause::Published]),
     ),
-    change("A worker claims it", OPEN, Processing, Causes::Of(&[Cause::Claimed])),
+    change("A Worker claims it", OPEN, Processing, Causes::Of(&[Cause::Claimed])),
     change(
-        "It is not called now, or is to be tried again",
+        "It has to wait, or is to be retried",
         &[Processing],
         Retry,
         Causes::Attempt(&[
@@ -124,13 +124,13 @@ pub const ALL: &[StateChange] = &[
         ]),
     ),
     change(
-        "The queue gives its message up",
+        "The queue's retries run out",
         WAITING,
         Retry,
         Causes::Of(&[Cause::QueueExhausted]),
     ),
     change(
-        "What kept it back is over",
+        "Its cause of waiting ends",
         &[Retry],
         Retry,
         Causes::Of(&[Cause::PauseLifted, Cause::PauseRanOut, Cause::Released, Cause::TriedNow]),
@@ -154,19 +154,19 @@ pub const ALL: &[StateChange] = &[
         Causes::Attempt(&[]),
     ),
     change(
-        "Its recipient must not be written to",
+        "Its recipient must not get mail",
         &[Processing, DeadLetter],
         Suppressed,
         Causes::Of(&[Cause::RecipientSuppressed, Cause::RecipientNotAllowed]),
     ),
     change(
-        "It is too late for it",
+        "Its deadline passes",
         &[Processing, DeadLetter],
         Expired,
         Causes::Of(&[Cause::WindowMissed]),
     ),
     change(
-        "It was called off while a worker held it, or repeats a mail that was sent",
+        "It was canceled while a Worker held it, or repeats a mail that was sent",
         &[Processing, DeadLetter],
         Canceled,
         Causes::Of(&[Cause::CanceledByProducer, Cause::FirstWasSent]),
@@ -195,7 +195,7 @@ pub const ALL: &[StateChange] = &[
         Suppressed,
         Causes::Of(&[Cause::Unsubscribed]),
     ),
-    change("It is called off", OPEN_OR_DEAD, Canceled, Causes::Of(CALLED_OFF)),
+    change("It is canceled", OPEN_OR_DEAD, Canceled, Causes::Of(CALLED_OFF)),
     change(
         "The same, where it may have been accepted",
         OPEN,
@@ -213,7 +213,7 @@ pub const ALL: &[StateChange] = &[
         Causes::Of(&[Cause::Restored]),
     ),
     change(
-        "An operator purges what waits",
+        "An operator purges it",
         &[Pending, Enqueued, Retry, DeadLetter],
         Canceled,
         Causes::Of(&[Cause::Purged]),

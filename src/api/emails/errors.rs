@@ -39,7 +39,7 @@ pub(in crate::api) fn in_resends_shape(request: &Request<'_>, response: Response
     let (status, name) = match response.status {
         401 if bearer(request).is_none_or(str::is_empty) => (401, "missing_api_key"),
         401 => {
-            message = "The API key is invalid. Use a producer token of this Sealpost, not a key of Resend.".to_owned();
+            message = "The API key is invalid. Use an app's token of this Sealpost, not a key of Resend.".to_owned();
             (403, "invalid_api_key")
         }
         // A request may not be proxied to Resend. Resend gives this error to a key that may only send mail.

@@ -31,7 +31,7 @@ const LIST_GOOD_FOR_MS: u32 = 300_000;
 
 const SERVER_KEY: &str = "io.modelcontextprotocol/serverInfo";
 
-const INSTRUCTIONS: &str = "Sealpost is a mail outbox. Begin with stats, unknown and dead_letters; explain says of one mail why it stands where it stands. A tool that changes something first only tries, and responds with a proof: show a person what the dry run says, and call it again with confirm only when they agree. Nothing here names a recipient.";
+const INSTRUCTIONS: &str = "Sealpost is a mail outbox. Begin with stats, unknown and dead_letters; explain gives the reason for one mail's state. A tool that changes something first does a dry run, and returns a token: show a person the dry run's result, and call it again with confirm only when they agree. Nothing here names a recipient.";
 
 /// Handles one JSON-RPC message. The negative numbers below are JSON-RPC's standard error codes.
 pub(crate) async fn respond<W: World>(
@@ -66,7 +66,7 @@ pub(crate) async fn respond<W: World>(
     if !id.is_string() && !id.is_i64() && !id.is_u64() {
         return refused(
             &Value::Null,
-            refusal(400, -32600, "Send an id that is a text or a whole number."),
+            refusal(400, -32600, "Send an id that is a string or an integer."),
         );
     }
     let none = Map::new();
@@ -166,8 +166,7 @@ fn tools(operator: &Operator) -> Value {
             {
                 properties.remove(DRY_RUN);
                 properties.remove(ORDER_ID);
-                let about =
-                    "The proof from the dry run of this very operation. Without it, the operation is only tried.";
+                let about = "The token from the dry run of the same operation. Without it, the call is only a dry run.";
                 properties.insert(CONFIRM.to_owned(), json!({ "type": "string", "description": about }));
             }
             json!({
@@ -231,7 +230,7 @@ async fn call<W: World>(
             Ok(Step::Changed(_, _)) => tool_result(
                 Response::problem(
                     RefusalCode::ConfirmationInvalid,
-                    "The proof is too old, or of another operation, or the operation would come to something else by now. Call the tool without it for a new dry run.",
+                    "The token in confirm has expired, is for another operation, or the result would now differ. Call the tool without it for a new dry run.",
                 ),
                 None,
             ),

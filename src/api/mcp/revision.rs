@@ -65,19 +65,19 @@ pub(super) fn is_modern(headers: &McpHeaders<'_>, method: &str, params: &Map<Str
     };
     let Some(version) = in_body else {
         return match headers.version {
-            Some(MODERN) => Err(refusal(400, -32602, "Say the protocol version in _meta, too.")),
+            Some(MODERN) => Err(refusal(400, -32602, "Put the protocol version in _meta, too.")),
             Some(version) if !WITH_HANDSHAKE.contains(&version) => Err(unsupported(version)),
             _ => Ok(false),
         };
     };
     if headers.version != Some(version) {
-        return Err(refusal(400, -32020, "MCP-Protocol-Version is not what _meta says."));
+        return Err(refusal(400, -32020, "MCP-Protocol-Version does not match _meta."));
     }
     if version != MODERN {
         return Err(unsupported(version));
     }
     if !meta.is_some_and(|meta| meta.get(CAPABILITIES_KEY).is_some_and(Value::is_object)) {
-        return Err(refusal(400, -32602, "Say the client's capabilities in _meta."));
+        return Err(refusal(400, -32602, "Put the client's capabilities in _meta."));
     }
     if headers.method != Some(method) {
         return Err(refusal(400, -32020, "Mcp-Method is not the method of the body."));

@@ -56,7 +56,7 @@ pub struct Explanation<'a> {
 }
 
 /// The advice for a pause after refusals that do not show whether the mails or the account are at fault.
-pub const REFUSES_ALL: &str = "The provider refused mails to several people, in words that Sealpost cannot place. Read its response: the addresses may be mistyped, a sending limit reached, the server in trouble, or the account blocked. Only bulk mails and retries wait, and the pause ends by itself when their family gets a mail through. If the account is at fault, fix that at the provider, and then lift the pause.";
+pub const REFUSES_ALL: &str = "The provider refused mails to several people, for a reason that is not clear. Read its response: the addresses may be mistyped, a sending limit reached, the server in trouble, or the account blocked. Only bulk mails and retries wait, and the pause ends by itself when their family gets a mail through. If the account is at fault, fix that at the provider, and then lift the pause.";
 /// The advice for a single mail that waits after an unexplained refusal.
 pub const REFUSES_ONE: &str = "The provider's refusal does not show whether the mail or the account is at fault, so the mail is kept and tried again. Read the response on the mail's page, or with sealpost message. If it is about the account, fix that and try the mail now; if it is about the mail, cancel it.";
 /// The advice for a mail that goes out without some of its recipients.

@@ -119,13 +119,11 @@ impl Why {
                 "It may have gone out, and must not be tried again. It ends as unknown, unless the provider reports on it."
             }
             Self::WillExpire => {
-                "It may have gone out, and its time runs out before its next try. It ends as unknown, unless the provider reports on it."
+                "It may have gone out, and its time runs out before a retry. It ends as unknown, unless the provider reports on it."
             }
-            Self::Paused => "It may have gone out. Further tries wait until the pause ends or is lifted.",
-            Self::OnHold => "It may have gone out. Further tries wait until its family is live.",
-            Self::OtherAccount => {
-                "It may have gone out. Further tries wait until PROVIDER_SCOPE names its account again."
-            }
+            Self::Paused => "It may have gone out. Retries wait until the pause ends or is lifted.",
+            Self::OnHold => "It may have gone out. Retries wait until its family is live.",
+            Self::OtherAccount => "It may have gone out. Retries wait until PROVIDER_SCOPE names its account again.",
             Self::BeingSent
             | Self::AppLimit
             | Self::Taken
@@ -152,11 +150,9 @@ impl Why {
     pub const fn text_for(self, recipients: usize) -> &'static str {
         match (self, recipients) {
             (Self::NotDelivered, 2..) => {
-                "The provider took it, and it failed for at least one of its recipients. Its timeline tells what is known of each."
+                "The provider accepted it, but it failed for at least one recipient. Its timeline shows the state of each."
             }
-            (Self::Unwanted, 2..) => {
-                "One of its recipients called it unwanted. Its timeline tells what is known of each."
-            }
+            (Self::Unwanted, 2..) => "One of its recipients marked it as spam. Its timeline shows the state of each.",
             _ => self.text(),
         }
     }
@@ -164,24 +160,22 @@ impl Why {
     /// Returns the text that describes the mail's state and what happens next.
     pub const fn text(self) -> &'static str {
         match self {
-            Self::BeingSent => {
-                "A worker is sending it. If the worker dies, the relay takes it up after the claim's end."
-            }
+            Self::BeingSent => "A Worker is sending it. After a crash, the relay requeues it when its claim expires.",
             Self::ClaimLost => {
-                "Its worker died or lost the database. The relay hands it to the queue again, and it goes out twice only if its family has at_least_once."
+                "Its Worker crashed or lost the database. The relay queues it again, and it goes out twice only if its family has at_least_once."
             }
             Self::Stopped => {
-                "As things stand it must not be sent any more, for the reason in stop: its next turn ends it."
+                "It must not be sent now; the field stop has the reason. It ends when it is next processed."
             }
-            Self::TooEarly => "Its window has not opened. The relay hands it to the queue then.",
+            Self::TooEarly => "It is scheduled for later. The relay queues it when it is due.",
             Self::WaitsForTry => {
-                "It waits for its next try, for the reason in cause. The relay hands it to the queue then."
+                "It waits for a retry; the field cause has the reason. The relay queues it when it is due."
             }
             Self::WillExpire => {
-                "What keeps it back lasts longer than its window: it expires then, unless a pause is lifted before."
+                "It has to wait beyond its deadline, so it will expire, unless a pause is lifted in time."
             }
             Self::Paused => {
-                "Sending is paused, of everything, of its family or of its provider. It goes on when the pause is over or lifted."
+                "Sending is paused for all mail, its family or its provider. It goes out when the pause ends or is lifted."
             }
             Self::AppLimit => {
                 "Its app has reached its daily limit (per_day), of which the last part is kept for more urgent mail. It goes out in its turn after 00:00 UTC, or when an admin raises the limit, unless it expires first. If the app's token was removed, it waits until the app has a token and a limit again."
@@ -193,51 +187,45 @@ impl Why {
                 "Its request was frozen for another account of the provider. It goes out when PROVIDER_SCOPE names that account again."
             }
             Self::WaitsForRateLimit => "It is due, and waits until the rate limit of bulk mail admits it.",
-            Self::ToBePublished => {
-                "It is due. The next tick of the relay hands it to the queue, if the intake has not done so yet."
-            }
+            Self::ToBePublished => "It is due. The next run of the relay queues it, unless it has just been queued.",
             Self::Queued => {
-                "It is in the queue, and a worker takes it as soon as there is one. The relay repeats its message if it got lost."
+                "It is in the queue, and waits for a free Worker. The relay queues it again if its message gets lost."
             }
-            Self::Taken => "The provider took it, and has said nothing final of its delivery yet.",
+            Self::Taken => "The provider accepted it, and has reported no final outcome yet.",
             Self::TakenWithoutReports => {
-                "The mail server took it. SMTP has no delivery reports, so a later bounce goes to the sender's mailbox."
+                "The mail server accepted it. SMTP has no delivery reports, so later bounces go to the sender's inbox."
             }
-            Self::Delivered => "It was delivered. A second mail on purpose needs a higher revision.",
+            Self::Delivered => "It was delivered. To send a second mail, use a higher revision.",
             Self::Unwanted => {
-                "It was delivered, and the recipient called it unwanted: they are suppressed, unless somebody lifted that."
+                "It was delivered, and the recipient marked it as spam: they are suppressed, unless that was lifted."
             }
             Self::NotDelivered => {
-                "The provider took it, and it did not reach its recipient: delivery says why. Once that is fixed, its producer sends it again with a higher revision."
+                "The provider accepted it, but it did not arrive: see the field delivery. Once that is fixed, the app can send it again with a higher revision."
             }
             Self::Refused => {
-                "Nothing went out: cause says who refused it. Once that is fixed, either an operator sends it again, or its producer does with a higher revision."
+                "Nothing went out: it was refused, see the field cause. Once that is fixed, an operator can send it again, or the app can with a higher revision."
             }
             Self::Suppressed => {
-                "Nothing went out: its recipient must not be written to. If that is over, lift the suppression, or add the recipient to ALLOWED_RECIPIENTS if the cause is recipient_not_allowed; then its producer sends it again with a higher revision."
+                "Nothing went out: its recipient must not get mail. To change that, lift the suppression, or add the recipient to ALLOWED_RECIPIENTS if the cause is recipient_not_allowed; then the app can send it again with a higher revision."
             }
             Self::RecipientLimit => {
                 "Nothing went out: its recipient had reached the family's max_per_recipient. That says nothing against the address, and new mails go out once the earlier ones are old enough. If the person needs this one, send it again before its deadline: the limit does not apply to that."
             }
-            Self::Expired => "Nothing went out, because its window closed first. It is too late for it now.",
-            Self::Canceled => {
-                "It was called off before it went out. If it is owed after all, it needs a higher revision."
-            }
+            Self::Expired => "Nothing went out, because its deadline passed. It cannot be sent any more.",
+            Self::Canceled => "It was canceled before it went out. To send it after all, use a higher revision.",
             Self::FirstWasSent => {
-                "It was made to be sent once more, and the first mail proved to have gone out. Nothing is missing."
+                "This copy is not needed, because the first mail proved to have gone out. Nothing is missing."
             }
             Self::Replaced => "It was a dead letter, and an operator sent it again. The new mail takes its place.",
-            Self::NotOurs => "Nothing goes out from here: another system sends it, or its family is only counted.",
-            Self::Dead => {
-                "It cannot go on by itself, and nothing went out. Fix what cause says, and retry it; or cancel it."
-            }
+            Self::NotOurs => "Nothing goes out from here: another system sends it, or it is in shadow mode.",
+            Self::Dead => "It cannot go on by itself, and nothing went out. Fix the cause and retry it, or cancel it.",
             Self::Incomplete => {
-                "It cannot be written, and nothing went out: its data do not fit its template, for the reason in cause. Its producer sends it again with a higher revision; then cancel this one."
+                "It cannot be rendered, and nothing went out: its data do not fit its template, see the field cause. Have the app send it again with a higher revision; then cancel this one."
             }
             Self::Unknown => {
                 "Nobody knows whether it went out, and nothing sends it again by itself. Look it up at the provider, or decide."
             }
-            Self::SentAgain => "Nobody knows whether it went out. A person had it sent again, under a key of its own.",
+            Self::SentAgain => "Nobody knows whether it went out. An operator had it sent again, as a new mail.",
         }
     }
 }

@@ -25,7 +25,7 @@ const BATCH_INVALID: Fault = Fault::new(
 );
 const MODE_INVALID: Fault = Fault::new(
     FieldCode::ReplayModeInvalid,
-    "Send send or backfill, or leave the field out.",
+    "Use send or backfill, or leave the field out.",
 );
 const FLAG_EXPECTED: Fault = Fault::new(FieldCode::FlagExpected, "Send true or false, or leave the field out.");
 

@@ -43,7 +43,7 @@ const CONTENT_UNEXPECTED: Fault = Fault::new(
 const CONTENT_TOO_LARGE: Fault = Fault::new(FieldCode::ContentTooLarge, "Send content of at most 256 KiB.");
 const STORED_TOO_LARGE: Fault = Fault::new(
     FieldCode::ContentTooLarge,
-    "Send less: html, text and the files in the database may have 4.5 MB together, as JSON. The R2 binding FILES takes files over 64 KiB out of that.",
+    "Send less: html, text and the files in the database may have 4.5 MB together, as JSON. With the R2 binding FILES, files over 64 KiB are exempt.",
 );
 const FAMILY_NOT_ALLOWED: Fault = Fault::new(
     FieldCode::FamilyNotAllowed,

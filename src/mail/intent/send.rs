@@ -38,11 +38,11 @@ const SECRET_NAME_INVALID: Fault = Fault::new(
 );
 const SECRET_NOT_PRINTED: Fault = Fault::new(
     FieldCode::SecretNotPrinted,
-    "Remove this secret or correct its name; the template of this family prints none of that name.",
+    "Remove this secret or correct its name; the template of this family does not use it.",
 );
 const SECRET_IN_DATA: Fault = Fault::new(
     FieldCode::SecretInData,
-    "Rename this member of the data; the template sees the field secret under its name.",
+    "Rename this member of the data; templates use this name for the field secret.",
 );
 
 request! {

@@ -39,12 +39,12 @@ pub(super) fn check(sent: &Member<'_>, spelling: Spelling, problems: &mut Proble
 
 const fn tag_fault(error: TagError) -> Fault {
     match error {
-        TagError::Reserved => Fault::new(FieldCode::TagReserved, "Choose another tag name; this one is ours."),
+        TagError::Reserved => Fault::new(FieldCode::TagReserved, "Choose another tag name; it is reserved."),
         TagError::TooMany => TAGS_TOO_MANY,
         TagError::Empty => TAG_INVALID,
         TagError::TooLong => Fault::new(
             FieldCode::TagTooLong,
-            "Send a shorter tag: what is no letter, digit, hyphen or underscore takes four characters a byte.",
+            "Send a shorter tag: each byte other than a letter, digit, hyphen or underscore counts as four.",
         ),
     }
 }

@@ -21,16 +21,13 @@ const REORDERED_FIELDS_MAX: usize = 3;
 
 const ONE_OF_TWO: Fault = Fault::new(
     FieldCode::IdentityRequired,
-    "Send exactly one of key and idempotencyKey; it tells a repetition from a new fact.",
+    "Send exactly one of key and idempotencyKey; it identifies a repeated request.",
 );
 const NOT_DECLARED: Fault = Fault::new(
     FieldCode::KeyNotDeclared,
     "Send idempotencyKey; this family declares no key fields.",
 );
-const PART_EXPECTED: Fault = Fault::new(
-    FieldCode::KeyPartExpected,
-    "Send a string or an integer of 64 bits with its sign.",
-);
+const PART_EXPECTED: Fault = Fault::new(FieldCode::KeyPartExpected, "Send a string or a signed 64-bit integer.");
 const PART_INVALID: Fault = Fault::new(
     FieldCode::KeyPartInvalid,
     "Send 1 to 2048 bytes of text without control characters.",

@@ -75,7 +75,7 @@ request! {
         tags: Option<Vec<Tag>>,
         #[schemars(length(max = ATTACHMENTS_MAX))]
         attachments: Option<Vec<EmailAttachment<'static>>>,
-        /// An ISO 8601 time, or a distance such as `in 5 minutes`.
+        /// An ISO 8601 time, or a delay such as `in 5 minutes`.
         scheduled_at: Option<String>,
         /// One-time codes and links in the mail, which no operator sees. Resend has no such member, so an SDK may drop it.
         secret: Option<std::collections::BTreeMap<String, String>>,
@@ -86,7 +86,7 @@ request! {
     /// Another time for a scheduled mail.
     #[schemars(example = json!({ "scheduled_at": "in 2 hours" }))]
     struct EmailUpdateRequest<'a> {
-        /// An ISO 8601 time, or a distance such as `in 5 minutes`.
+        /// An ISO 8601 time, or a delay such as `in 5 minutes`.
         scheduled_at: String,
     }
 

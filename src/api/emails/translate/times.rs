@@ -21,7 +21,7 @@ const UNITS: [(&str, i64); 8] = [
 
 const TIME_INVALID: Fault = Fault::new(
     FieldCode::TimeInvalid,
-    "Send an ISO 8601 time such as 2026-01-31T09:00:00Z, or a distance such as \"in 5 minutes\".",
+    "Send an ISO 8601 time such as 2026-01-31T09:00:00Z, or a delay such as \"in 5 minutes\".",
 );
 
 /// Reads `scheduled_at`. A time without an offset, as Python writes it, is in UTC.

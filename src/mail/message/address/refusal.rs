@@ -84,7 +84,7 @@ impl AddressError {
             ),
             Self::LocalCharacter => Fault::new(
                 FieldCode::AddressLocalCharacter,
-                "Remove the character before the @ that no address may have.",
+                "Remove the invalid character before the @.",
             ),
             Self::LocalTooLong => Fault::new(
                 FieldCode::AddressLocalTooLong,
