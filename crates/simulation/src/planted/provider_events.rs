@@ -208,7 +208,7 @@ static FULL_MAILBOX: Planted = Planted {
     ..BASE
 };
 
-/// An event without Sealpost's id is not matched with the mails of a former provider account.
+/// Disables the search through all provider accounts that finds an event's mail by its message id.
 static ONLY_THIS_ACCOUNT: Planted = Planted {
     name: "an event finds no mail of a former account",
     breaks: Invariant::I1,
