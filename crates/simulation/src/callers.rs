@@ -1,5 +1,9 @@
-//! Producers: they state facts, repeat themselves, race each other, give up waiting, and sometimes contradict
-//! themselves.
+//! Simulated apps ("callers") that submit mails to the intake. They repeat requests, race each other and give up
+//! waiting.
+//!
+//! A *fact* is a business event that must lead to at most one mail. Sometimes a caller *contradicts* a fact: it submits
+//! the same key with different data, which must be reported as a conflict. Each response is passed to the oracle, the
+//! simulation's invariant checker. `report.rs` explains invariant ids such as `I1`.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -18,41 +22,41 @@ use super::setting::{Fact, Program};
 use super::sim::Sim;
 use super::urgent::after_the_response;
 
-/// How often a caller repeats a request that was not answered well.
+/// The most attempts that a caller makes for one request.
 const TRIES_MAX: u32 = 5;
 /// The longest that a caller waits for a response, in ms.
 const WAIT_MAX_MS: i64 = 30_000;
-/// How long before its mail is too late a caller may state a fact, in ms.
+/// A last-minute request comes at most this long before its mail's send window closes, in ms.
 const LAST_MOMENT_MS: u32 = 15_000;
-/// The same before quiet hours begin, in ms: a mail is under way for about as long.
+/// A last-minute request comes at most this long before quiet hours begin, in ms. Sending takes about as long.
 const EVENING_MS: u32 = 2_000;
-/// A busy caller looks for its response this often, in ms.
+/// How often a caller polls for its response, in ms.
 const LOOK_MS: i64 = 200;
 
-/// What a request was answered with.
+/// The result of a request, as the caller sees it.
 #[derive(Clone, Debug)]
 enum CallerResponse {
     /// 202 with the ids in the order of the request.
     Accepted(Vec<String>),
-    /// The response of a replay, fact by fact.
+    /// The response to a replay (a bulk resubmission of intents), with one entry for each fact.
     Replayed(Vec<Replayed>),
-    /// 409: another meaning is known.
+    /// 409: the key is already recorded with different data.
     OtherFingerprint,
-    /// Another error of the request.
+    /// Any other 4xx status.
     Refused(u16),
     /// 5xx.
     Failed,
-    /// The instance died.
+    /// The handler crashed before it responded.
     Cut,
 }
 
-/// One request's facts and which of their meanings it states.
+/// The facts of one request. The flag is true if the request carries the fact's conflicting intent.
 #[derive(Clone)]
 struct Request {
     facts: Vec<(Fact, bool)>,
 }
 
-/// Starts all callers of a run.
+/// Schedules one to three requests for each fact of the run.
 pub fn start(sim: &Rc<Sim>) {
     crowd(sim);
     let setting = &sim.setting;
@@ -75,7 +79,7 @@ pub fn start(sim: &Rc<Sim>) {
                 (300, LAST_MOMENT_MS)
             };
             if let Some(end) = fact.last_moment.filter(|_| sim.choices.chance(Subject::Callers, often)) {
-                // In the last moment.
+                // Submit just before the window closes or quiet hours begin, so that sending races that deadline.
                 at = (end - sim.now() - i64::from(sim.choices.below(Subject::Callers, moment))).max(0);
             }
             let caller = Rc::clone(sim);
@@ -87,7 +91,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
-/// A hundred facts and more at once, none of which can move.
+/// Submits the run's backlog of mails whose family is on hold, if it has one. They must not delay other mails.
 fn crowd(sim: &Rc<Sim>) {
     for chunk in crate::setting::crowd(sim.setting.crowd).chunks(60) {
         let facts = chunk.iter().map(|fact| (fact.clone(), false)).collect();
@@ -97,7 +101,7 @@ fn crowd(sim: &Rc<Sim>) {
     }
 }
 
-/// States these facts in one request.
+/// Submits these facts in one request, in the background.
 pub fn state(sim: &Rc<Sim>, facts: Vec<Fact>) {
     let request = Request {
         facts: facts.into_iter().map(|fact| (fact, false)).collect(),
@@ -106,7 +110,7 @@ pub fn state(sim: &Rc<Sim>, facts: Vec<Fact>) {
     sim.kernel.spawn(0, async move { call(&caller, request).await });
 }
 
-/// The same for facts that the run did not have.
+/// Registers facts that were not planned at the start of the run with the oracle, and submits them.
 pub fn state_new(sim: &Rc<Sim>, facts: &[Fact]) {
     for fact in facts {
         sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
@@ -114,7 +118,7 @@ pub fn state_new(sim: &Rc<Sim>, facts: &[Fact]) {
     state(sim, facts.to_vec());
 }
 
-/// States every fact once more, long after.
+/// Submits every fact again. Used after retention has ended, when duplicates must still be recognised.
 pub fn repeat_everything(sim: &Rc<Sim>) {
     for fact in &sim.setting.facts {
         let request = Request {
@@ -125,6 +129,7 @@ pub fn repeat_everything(sim: &Rc<Sim>) {
     }
 }
 
+/// Sends a request, retries it with back-off, and passes the result to the oracle.
 async fn call(sim: &Rc<Sim>, request: Request) {
     for attempt in 0..TRIES_MAX {
         let impatient = sim.mix().is_some() && sim.choices.chance(Subject::Callers, 100);
@@ -152,7 +157,7 @@ async fn call(sim: &Rc<Sim>, request: Request) {
                 contradiction(sim, &request);
                 return;
             }
-            // A version that was rolled back knows fewer families; its producer comes again.
+            // A rolled-back version lacks a family, so this refusal is correct and the caller retries.
             Some(CallerResponse::Refused(422)) if sim.setting.programs.contains(&Program::RolledBack) => {
                 sim.oracle
                     .report()
@@ -170,7 +175,7 @@ async fn call(sim: &Rc<Sim>, request: Request) {
     }
 }
 
-/// A refusal for another meaning is right only where somebody has stated another meaning.
+/// Checks a conflict response: it is correct only if both versions of one of the facts were submitted.
 fn contradiction(sim: &Rc<Sim>, request: &Request) {
     sim.counted(OTHERS[7]);
     sim.oracle.report().checked(Invariant::I2);
@@ -183,8 +188,9 @@ fn contradiction(sim: &Rc<Sim>, request: &Request) {
     }
 }
 
+/// Makes one attempt on a random instance, which may crash. Returns `None` if no response came within `wait_ms`.
 async fn ask(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<CallerResponse> {
-    // The mails of a replay wait for the relay, which does not run while a recovery is timed.
+    // Replayed mails wait for the relay, which may not run while a scenario measures latency, so avoid replays then.
     let replayed = !sim.recovery.is_timed.get() && ledger::is_replayed(sim);
     for (fact, other) in &request.facts {
         sim.oracle.stated(&fact.name, *other);
@@ -224,7 +230,7 @@ async fn ask(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<CallerRes
     });
     let told = Rc::clone(&response);
     let handler = async move {
-        // On the way in; who dies here has done nothing.
+        // This first await allows a crash before the handler has done anything.
         worker.sim.kernel.sleep(1).await;
         handle(&worker, &intents, replayed, &told).await;
     };
@@ -258,7 +264,7 @@ fn shown(response: &CallerResponse) -> String {
     }
 }
 
-/// The handler: records, answers, and publishes after the response.
+/// Imitates the Worker's handler: records the intents, responds, and then publishes the mails.
 async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCell<Option<CallerResponse>>) {
     let config = apps::config_of_caller(worker);
     let body = json!({ "intents": intents }).to_string();

@@ -1,8 +1,9 @@
-//! The simulation's checks of itself. They print their results in the format of Rust's test runner.
+//! Self-tests of the simulation harness, run by `cargo test`. This binary has its own `main`, so it prints their
+//! results in the format of Rust's test runner.
 
 use std::panic::catch_unwind;
 
-/// A check has a name, and panics where something is wrong.
+/// A test's name and its function, which panics on failure.
 type Check = (&'static str, fn());
 
 const CHECKS: &[Check] = &[

@@ -1,65 +1,68 @@
-//! Every decision of a run, drawn from one seed, written down, and repeatable.
+//! The source of every random decision in a simulated run.
 //!
-//! Zero is always the harmless choice: no fault, the shortest wait, the first of a list. A run that is given a shorter
-//! or an emptier tape is therefore a calmer run, and that is all the shrinker needs to know.
+//! Decisions are drawn from a seed and recorded on *tapes*: lists of the numbers drawn, one list for each subject.
+//! Replaying the tapes repeats the run exactly.
+//!
+//! Zero is always the harmless choice: no fault, the shortest wait, the first of a list. So the shrinker can simplify a
+//! failing run by cutting or zeroing its tapes, without understanding the numbers.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use sealpost_testkit::{Seeded, mix};
 
-/// What a decision is about. Each subject has a tape of its own, so that emptying one does not shift the others.
+/// The topic of a decision. Each has its own tape, so that changing one topic's decisions does not shift the others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
-    /// What the run is about: facts, versions, which faults there are at all.
+    /// The plan of the run: its mails, Worker versions and enabled faults.
     Setting,
-    /// What callers do.
+    /// The timing and contents of apps' requests.
     Callers,
-    /// What the database's wire does.
+    /// Faults of the database connection.
     Database,
-    /// What the provider does.
+    /// Faults of the provider.
     Provider,
-    /// What the queue does.
+    /// Delays and faults of the queue.
     Queue,
-    /// When the schedule fires.
+    /// Skipped and overlapping cron ticks, and the instance that runs an invocation.
     Schedule,
-    /// Who dies, and when.
+    /// Crashes of invocations and instances.
     Deaths,
-    /// What operators do.
+    /// Suppressions and pauses that are written directly into the database.
     Operators,
-    /// How long things take.
+    /// Network latency.
     Latency,
-    /// What the provider says afterwards, and what people do about it.
+    /// Provider events, and requests by operators and recipients.
     EventKind,
-    /// What facts say of their time, and when the run begins.
+    /// Send windows, quiet hours and the run's start time.
     Times,
-    /// Names of sends, replays, backfills, revisions.
+    /// App-chosen ids, replays, backfills and revisions.
     Ledger,
-    /// The pace that is set, and the pauses of operators.
+    /// Rate limits, operators' pauses, and the recovery from a pause.
     Pace,
-    /// What apps put into the letterbox.
+    /// Intents that apps write into the letterbox table.
     Letters,
     /// Several recipients, large files and their store, Resend's API.
     Whole,
-    /// Apps that hear of their mails, and all that the webhook and the feed meet.
+    /// Events for apps, and faults of their webhook and feed.
     Apps,
-    /// Urgent families, shared calls, and deaths after a response.
+    /// Urgent families, batched provider calls, and crashes after a response.
     Urgent,
     /// Deployments with other settings, and the requests that are repeated across them.
     Deploys,
-    /// Which versions have a fallback, and what befalls one provider alone.
+    /// Which versions have a fallback provider, and outages of a single provider.
     Fallback,
-    /// Mail servers and SES, second copies, and the outage of a quiet app.
+    /// The choice of SMTP or SES, `at_least_once`, and the scenario in `outage.rs`.
     Routes,
     /// Shared transactions, and many requests at once.
     Rush,
-    /// Limits for recipients and apps, and the mails that meet them.
+    /// The limits `max_per_recipient` and `per_day`, and the mails that reach them.
     Limits,
-    /// Junk addresses, loops and mailings, and the good mail beside them.
+    /// Junk addresses, loops and mailings, which must not delay legitimate mail.
     Bystander,
 }
 
-/// All subjects, in the order of their tapes, by their names.
+/// The names of the tapes in saved runs (`finds/*.txt`), in the order of `Subject`.
 pub const NAMES: [&str; SUBJECTS] = [
     "setting",
     "callers",
@@ -92,13 +95,16 @@ pub const SUBJECTS: usize = 23;
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; SUBJECTS];
 
+/// The state of one subject's decisions.
 struct Track {
     random: Seeded,
+    /// The tape to replay instead of using `random`.
     given: Option<Vec<u32>>,
+    /// The numbers drawn so far.
     taken: Vec<u32>,
 }
 
-/// The source of all decisions. A copy reads on from the same place: it knows what was decided when the run is gone.
+/// The source of all decisions. Clones share their state, so a clone can still return the tapes after a run panics.
 #[derive(Clone)]
 pub struct Choices(Rc<RefCell<Vec<Track>>>);
 
@@ -113,7 +119,7 @@ impl Choices {
         })
     }
 
-    /// Decisions read from tapes; where one ends, everything is zero.
+    /// Replays decisions from tapes. Past the end of a tape, every decision is zero.
     pub fn from_tapes(tapes: &Tapes) -> Self {
         Self::new(|subject| (Seeded::new(0), Some(tapes[subject].clone())))
     }
@@ -139,17 +145,17 @@ impl Choices {
         drawn
     }
 
-    /// True so many times in a thousand.
+    /// Returns true with a probability of `permille` in 1,000.
     pub fn chance(&self, subject: Subject, permille: u32) -> bool {
         self.below(subject, 1_000) >= 1_000 - permille.min(1_000)
     }
 
-    /// One of a list; the first where the tape says nothing.
+    /// Picks an element of the list. A zero on the tape picks the first.
     pub fn one<T: Copy>(&self, subject: Subject, list: &[T]) -> T {
         list[self.below(subject, u32::try_from(list.len()).expect("short")) as usize]
     }
 
-    /// What was decided so far.
+    /// Returns the decisions made so far.
     pub fn tapes(&self) -> Tapes {
         let tracks = self.0.borrow();
         std::array::from_fn(|subject| tracks[subject].taken.clone())

@@ -1,5 +1,7 @@
-//! The command line. `npm run simulate -- ...` passes its words on; without any, or with what `cargo test` passes to
-//! every test binary, the harness checks itself.
+//! The simulation's command line, reached with `npm run simulate -- ...`.
+//!
+//! The same binary is run by `cargo test`. If the arguments name no mode, it treats them as test filters and runs the
+//! harness's self-tests.
 
 use std::hash::{BuildHasher as _, RandomState};
 use std::process::ExitCode;
@@ -24,34 +26,37 @@ struct Words {
 
 #[derive(Debug, Subcommand)]
 enum Mode {
-    /// Runs seeds; the word itself may be left out.
+    /// Runs one simulation for each seed. The word `seeds` may be left out.
     Seeds(SeedWords),
-    /// Runs every kept find again.
+    /// Replays every saved run that once found a bug.
     Finds,
     /// Runs some seeds several times and compares their traces.
     Same(RangeWords),
-    /// Hunts every planted bug, or those whose name contains a text.
+    /// Checks that the simulation catches each planted (deliberately inserted) bug.
     Planted(PlantedWords),
-    /// Injects every fault at every step of every path, or of those whose name contains a text; with a path's whole name
-    /// and a plan, repeats one run with its trace.
+    /// Injects every fault at every step of every code path.
+    ///
+    /// One argument filters the paths by name. A path's full name and a fault plan repeat one run with its trace.
     Exhaustive(Leftover),
-    /// Runs two invocations of one row in every order up to a bound, or the pairs whose name contains a text; with a
-    /// pair's whole name, grain, answer and decisions, repeats one run with its trace.
+    /// Runs pairs of invocations on one mail in every order, up to a bound.
+    ///
+    /// One argument filters the pairs by name. A pair's full name, granularity, provider response and scheduling
+    /// decisions repeat one run with its trace.
     Interleavings(Leftover),
-    /// Prints one number for everything that some seeds did.
+    /// Prints a hash of the results of some seeds, to compare them between processes.
     #[command(hide = true)]
     Digest(RangeWords),
 }
 
 #[derive(Debug, Args)]
 struct PlantedWords {
-    /// Seeds that one bug may take until it shows itself.
+    /// The most seeds to try for each bug.
     #[arg(long, default_value_t = 8_000)]
     seeds: u64,
-    /// A part of the bugs' names.
+    /// Tries only the bugs whose name contains this text.
     #[arg(long, default_value = "", hide_default_value = true)]
     only: String,
-    /// Writes down the seeds that showed the bugs, which are tried first from then on.
+    /// Saves the seeds that caught the bugs, so that later runs try them first.
     #[arg(long, conflicts_with = "only")]
     remember: bool,
 }
@@ -70,7 +75,7 @@ struct RangeWords {
     seeds: u64,
 }
 
-/// What to run, and what to do with what it breaks.
+/// The arguments of the `seeds` mode.
 #[derive(Debug, Args)]
 pub struct SeedWords {
     /// How many seeds.
@@ -79,16 +84,17 @@ pub struct SeedWords {
     /// The first seed; without it, a new one each time.
     #[arg(long, default_value_t = new_seed(), hide_default_value = true)]
     pub from: u64,
-    /// Begins no more seeds after so many minutes.
+    /// Starts no further seed after this many minutes.
     #[arg(long)]
     pub minutes: Option<u64>,
-    /// This seed alone.
+    /// Runs only this seed.
     #[arg(long, conflicts_with_all = ["seeds", "from"])]
     pub seed: Option<u64>,
-    /// Prints all that happened.
+    /// Prints the run's full trace.
     #[arg(long)]
     pub trace: bool,
-    /// Looks for the shortest trace that breaks the same promise; of many seeds, for the first of each promise.
+    /// Searches for the shortest trace that violates the same invariant. With many seeds, uses each invariant's first
+    /// violation.
     #[arg(long)]
     pub shrink: bool,
     /// Writes the shrunk run to crates/simulation/finds/NAME.txt.
@@ -97,28 +103,28 @@ pub struct SeedWords {
     /// With --keep: what went wrong and why.
     #[arg(long, requires = "keep", default_value = "", hide_default_value = true)]
     pub why: String,
-    /// With --keep: the subject of the commit that mended it.
+    /// With --keep: the subject of the commit that fixed the bug.
     #[arg(long, requires = "keep", default_value = "", hide_default_value = true)]
     pub fixed_by: String,
-    /// With this bug put in on purpose: to see how a violation looks.
+    /// Inserts this bug on purpose, to show what a violation looks like.
     #[arg(long, value_name = "NAME", conflicts_with = "keep", value_parser = planted_bug)]
     pub planted: Option<&'static Planted>,
-    /// Writes and reads every transaction as the protocol of the database has it.
+    /// Sends every transaction through the database's wire protocol.
     #[arg(long, conflicts_with = "planted")]
     pub with_protocol: bool,
-    /// How many threads; as a rule as many as there are cores.
+    /// The number of threads; by default, one for each core.
     #[arg(long, default_value_t = runner::threads(), hide_default_value = true)]
     pub threads: usize,
 }
 
 impl SeedWords {
-    /// A place to run in as the words say.
+    /// Creates one thread's executor of runs, configured by these arguments.
     pub fn lane(&self) -> Lane {
         let lane = Lane::new(self.planted.unwrap_or(&planted::NOTHING));
         if self.with_protocol { lane.with_protocol() } else { lane }
     }
 
-    /// What a person adds to a command that is to run the same program.
+    /// The flags to append to a suggested command, so that it repeats the run under the same conditions.
     pub fn suffix(&self) -> String {
         let bug = self.planted.map(|bug| format!(" --planted {:?}", bug.name));
         let protocol = self.with_protocol.then(|| " --with-protocol".to_owned());
@@ -131,7 +137,7 @@ fn new_seed() -> u64 {
     RandomState::new().hash_one(()) % 1_000_000_000
 }
 
-/// A bug that can be put in, by its name.
+/// Looks up a planted bug by name. The error lists all names.
 fn planted_bug(name: &str) -> Result<&'static Planted, String> {
     let mut bugs = planted::all();
     bugs.extend([&super::shrink::FORGETS, &super::shrink::PANICS]);
@@ -140,7 +146,7 @@ fn planted_bug(name: &str) -> Result<&'static Planted, String> {
     found.ok_or_else(|| format!("there are:\n  {}", names.join("\n  ")))
 }
 
-/// The words that begin a mode; with anything else, this is a test binary among others.
+/// The first arguments that select a mode.
 const MODES: [&str; 9] = [
     "seeds",
     "finds",
@@ -153,7 +159,7 @@ const MODES: [&str; 9] = [
     "help",
 ];
 
-/// What the arguments ask for: a mode, or the checks with these filters.
+/// Parses the arguments into a mode, `Ok(Ok(..))`, or into name filters for the self-tests, `Ok(Err(..))`.
 fn understood(mut words: Vec<String>) -> Result<Result<Words, Vec<String>>, clap::Error> {
     let first = words.first().map(String::as_str).unwrap_or_default();
     let seeds = first
@@ -177,7 +183,7 @@ fn understood(mut words: Vec<String>) -> Result<Result<Words, Vec<String>>, clap
     Ok(Ok(words))
 }
 
-/// Does what the arguments ask for.
+/// Runs the mode that the arguments select.
 pub fn main() -> ExitCode {
     let mode = match understood(std::env::args().skip(1).collect()) {
         Ok(Ok(words)) => words.mode,
@@ -256,7 +262,7 @@ fn compare(from: u64, seeds: u64) -> bool {
     compared.is_ok()
 }
 
-/// What people type, what `cargo test` passes, and what nobody can mean.
+/// Self-test: parses valid commands and the arguments of `cargo test`, and rejects invalid combinations.
 pub fn check_words() {
     let words = |text: &str| understood(text.split_whitespace().map(str::to_owned).collect());
     let seeds = |text: &str| match words(text) {

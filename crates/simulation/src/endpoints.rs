@@ -1,4 +1,7 @@
-//! Requests to the endpoints, from whoever makes them: the provider, operators, recipients.
+//! Sends requests to the Worker's real router on behalf of simulated apps, providers, operators and recipients.
+//!
+//! Each request runs as its own task on a simulated Worker instance, and may crash at an `await`. The oracle, the
+//! simulation's invariant checker, searches every response for personal data.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -19,14 +22,14 @@ use super::ports::Worker;
 use super::sim::{Instance, Sim};
 use super::urgent::after_the_response;
 
-/// The longest that anybody waits for a response, in ms.
+/// The client's timeout, in ms.
 const WAIT_MS: i64 = 15_000;
-/// They look for the response this often, in ms.
+/// How often the client polls for the response, in ms.
 const LOOK_MS: i64 = 500;
-/// Awaits of a request at which its instance may die.
+/// An injected crash happens within this many awaits of the handler.
 const AWAITS: u32 = 5;
 
-/// The path that stands for the queue of the provider's events.
+/// A pseudo path: the body is delivered as a message of Cloudflare's provider event queue, not by HTTP.
 pub const EVENTS_QUEUE: &str = "the queue of events";
 
 /// One request.
@@ -37,14 +40,15 @@ pub struct Ask {
     pub body: String,
     pub authorization: Option<&'static str>,
     pub idempotency_key: Option<&'static str>,
+    /// Whether to send `x-batch-validation: permissive`, with which a batch may be accepted in part.
     pub is_permissive: bool,
-    /// The site of the page that sends it.
+    /// The `Origin` header, for a form that a web page posts.
     pub origin: Option<&'static str>,
     /// Id, timestamp and signature of an event.
     pub signature: Option<[String; 3]>,
 }
 
-/// What came back; `None` where no response came.
+/// A response's status and body, or `None` after a crash or timeout.
 pub type Responded = Option<(u16, Json)>;
 
 /// Makes a request to some instance, and waits for its response.
@@ -58,7 +62,7 @@ pub async fn ask(sim: &Rc<Sim>, role: Role, what: &Ask) -> Responded {
     ask_instance(sim, role, what, instance, dies_in).await
 }
 
-/// The same for this instance, and for an invocation that dies at this await.
+/// Sends a request to the given instance. With `Some(n)`, the handler crashes at its n-th await.
 pub async fn ask_instance(
     sim: &Rc<Sim>,
     role: Role,
@@ -78,7 +82,7 @@ pub async fn ask_instance(
     });
     let (what, told) = (what.clone(), Rc::clone(&responded));
     let handler = async move {
-        // On the way in; who dies here has done nothing.
+        // This first await allows a crash before the handler has done anything.
         worker.sim.kernel.sleep(1).await;
         handle(&worker, instance, &what, &told).await;
     };
@@ -96,7 +100,7 @@ pub async fn ask_instance(
     }
 }
 
-/// The handler: answers, and publishes after the response.
+/// Imitates the Worker's handler: responds, and then does the background work, such as publishing mails.
 async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<Option<Responded>>) {
     let config = worker.config();
     if what.path == EVENTS_QUEUE {
@@ -108,7 +112,7 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
         apps::wake(&worker.sim);
         let status = match decisions[..] {
             [AckOrRetry::Acknowledge] => 200,
-            // A call runs whose response may tell whose event it is.
+            // Too early: a provider call is still running whose response may identify the event's mail.
             [AckOrRetry::Retry { delay_seconds: 60 }] => 425,
             _ => 503,
         };
@@ -149,7 +153,7 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
         apps::wake(&worker.sim);
     }
     if response.sweeps {
-        // It does the relay's work, and is held to the relay's promises.
+        // The sweep is the relay's work, so it runs in that role and the relay's invariants apply.
         let relay = Worker::new(&worker.sim, Role::Relay, instance);
         sweep(&relay, &relay.broker(), &relay.config()).await;
     }

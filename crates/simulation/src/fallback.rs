@@ -1,4 +1,7 @@
-//! Runs with `FALLBACK_PROVIDER`: any provider stands in for any other, in all versions or in some. All other faults go on.
+//! Plans the simulated runs that set `FALLBACK_PROVIDER`.
+//!
+//! It picks the fallback provider, the Worker versions that have the setting, and outages that hit one provider at a
+//! time. The run's other faults apply as well.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -11,12 +14,13 @@ use super::setting::{Profile, Program};
 use super::sim::Sim;
 
 const ABOUT: Subject = Subject::Fallback;
-/// How many of a thousand runs have a fallback. Most profiles send through Resend, so fewer of their runs have one.
+/// How many runs in 1,000 have a fallback, by primary provider. Resend is the primary in most runs, so its share is
+/// lower.
 const RESEND_RUNS_PERMILLE: u32 = 150;
 const BINDING_RUNS_PERMILLE: u32 = 350;
 const OTHER_RUNS_PERMILLE: u32 = 600;
 pub const PROVIDERS: [&str; 4] = ["resend", "cloudflare", "ses", "smtp"];
-/// What an outage of one provider is made of. Each call meets one of its faults.
+/// The kinds of outage. During an outage, each call fails with a random fault from its list.
 const OUTAGES: [&[FaultKind]; 6] = [
     &[FaultKind::InvalidKey, FaultKind::UnverifiedDomain],
     &[FaultKind::DailyQuota],
@@ -25,17 +29,17 @@ const OUTAGES: [&[FaultKind]; 6] = [
     &[FaultKind::Refuse, FaultKind::InternalError],
     &[FaultKind::Refuse],
 ];
-/// More of them for a mail server and SES: limits in unknown words, a sandbox, late refusals.
+/// Further outages for SMTP and SES. `ports/` maps these to unrecognised quota errors, a sandbox and late refusals.
 const MORE_OUTAGES: [&[FaultKind]; 3] = [
     &[FaultKind::MonthlyQuota, FaultKind::InProgress],
     &[FaultKind::Conflict],
     &[FaultKind::InternalError, FaultKind::OkHtml],
 ];
 
-/// What all versions of a run have, whether or not they set `FALLBACK_PROVIDER`.
+/// Routing options that all versions of a run share, whether or not they set `FALLBACK_PROVIDER`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Routes {
-    /// The provider that stands in for the profile's.
+    /// The fallback provider.
     pub other: &'static str,
     at_least_once: bool,
 }
@@ -51,26 +55,27 @@ impl Routes {
     }
 }
 
-/// Who has a fallback in one run, and what befalls one provider alone.
+/// One run's fallback configuration and per-provider outages.
 #[derive(Clone, Debug, Default)]
 pub struct Fallback {
-    /// Whether the first version has one, those beside it, and the last.
+    /// Whether `FALLBACK_PROVIDER` is set in the first version, in the intermediate ones, and in the last.
     versions: [bool; 3],
     /// How long the outage lasts. It begins with the run, when most mails make their first attempts.
     outage_ms: i64,
     /// The providers that the outage hits, and how.
     down: BTreeMap<&'static str, &'static [FaultKind]>,
-    /// The provider that the run's other faults leave alone.
+    /// A provider that is exempt from the run's random faults.
     pub spared: Option<&'static str>,
     pub routes: Routes,
-    /// Whether an API looks at a request's fields first, so that a health check shows few of its faults.
+    /// Whether HTTP providers validate a request first. A health check, which has no recipient, then misses most
+    /// outages.
     pub blinds_checks: bool,
-    /// The fault that each provider has in the scene of the quiet app.
+    /// Each provider's constant fault during the scenario in `outage.rs`.
     pub in_the_scene: RefCell<BTreeMap<&'static str, FaultKind>>,
 }
 
 impl Fallback {
-    /// Drawn from a tape of its own.
+    /// Randomly decides whether the run has a fallback, and its details.
     pub fn draw(choices: &Choices, profile: Profile) -> Self {
         let own = profile.provider();
         let permille = match own {
@@ -108,7 +113,7 @@ impl Fallback {
         }
     }
 
-    /// That of a run in which nothing is drawn.
+    /// The configuration for a scripted run, which makes no random decisions.
     pub fn calm(profile: Profile) -> Self {
         let has_one = profile == Profile::SecondCopy;
         Self {
@@ -121,7 +126,7 @@ impl Fallback {
         }
     }
 
-    /// All versions have this one, and there is no outage.
+    /// A configuration without outages in which every version falls back to `other`.
     pub fn steady(other: &'static str) -> Self {
         Self {
             versions: [true; 3],
@@ -141,7 +146,7 @@ impl Fallback {
         }]
     }
 
-    /// What a call to this provider meets, and none to the other.
+    /// Returns the fault and its name for the next call to `provider`, if that provider has an outage.
     pub fn fault_of(&self, sim: &Sim, provider: &str) -> Option<(Fault, &'static str)> {
         let is_on = !sim.quiet.get() && sim.now() - sim.setting.start_ms < self.outage_ms;
         let kinds = self.down.get(provider).filter(|_| is_on);

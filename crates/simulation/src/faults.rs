@@ -1,13 +1,14 @@
-//! The faults there are: their names for the report, and which of them a run has.
+//! The faults that the simulation can inject, their names in the coverage report, and the random selection of faults
+//! for one run. Other modules refer to the names by their index, so keep the order of each list.
 
 use sealpost_provider_model::fault::FaultKind;
 
 use super::choices::{Choices, Subject};
 
-/// What the database's wire does to one request.
+/// A way in which one database request fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DatabaseFault {
-    /// It never reaches the server.
+    /// The request never reaches the server.
     Refused,
     /// The server commits and the response is lost.
     ResponseLost,
@@ -19,9 +20,9 @@ pub enum DatabaseFault {
     Late,
     /// The write lock is taken; nothing ran.
     Busy,
-    /// The server gave the transaction up; nothing of it is left.
+    /// The server rolls the transaction back.
     Aborted,
-    /// The server refuses us: a token, an address.
+    /// The server responds with 401, as for a wrong token.
     Unauthorized,
 }
 
@@ -51,7 +52,7 @@ impl DatabaseFault {
     }
 }
 
-/// What the provider does to one call: every kind of the development provider that a control endpoint does not need.
+/// The ways in which one provider call fails, with their names in the report.
 pub const PROVIDER: [(FaultKind, &str); 25] = [
     (FaultKind::ServiceUnavailable, "provider: 503"),
     (FaultKind::AcceptThenDrop, "provider: accepted, connection cut"),
@@ -86,7 +87,7 @@ pub fn provider_name(kind: FaultKind) -> &'static str {
     known.expect("a known fault").1
 }
 
-/// What the queue does.
+/// Faults of the queue.
 pub const QUEUE: [&str; 6] = [
     "queue: refused",
     "queue: stored, and answered with an error",
@@ -96,7 +97,7 @@ pub const QUEUE: [&str; 6] = [
     "queue: input that nobody understands",
 ];
 
-/// What else goes wrong.
+/// Crashes, outages, and faults of cron, clocks and callers.
 pub const OTHERS: [&str; 13] = [
     "death: at an await",
     "death: of an instance with all it does",
@@ -113,7 +114,7 @@ pub const OTHERS: [&str; 13] = [
     "death: of everybody who touches one row",
 ];
 
-/// What happens to the provider's events.
+/// Faults in the delivery of provider events.
 pub const WEBHOOKS: [&str; 9] = [
     "webhook: delivered twice",
     "webhook: lost",
@@ -126,10 +127,10 @@ pub const WEBHOOKS: [&str; 9] = [
     "webhook: input that nobody understands",
 ];
 
-/// What the file store does to one request.
+/// Faults of the store for large attachments.
 pub const FILE_STORE: [&str; 2] = ["file store: refused", "file store: done, and the answer lost"];
 
-/// What an app's endpoint does to a post.
+/// Faults of an app's webhook endpoint.
 pub const APP_ENDPOINT: [&str; 5] = [
     "app: refused",
     "app: never answered",
@@ -153,30 +154,35 @@ pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::ne
     all
 });
 
-/// Which faults one run has, and how often: a few kinds at a time find more than all at once.
+/// The faults enabled in one run, with their probabilities in 1,000. A few kinds at a time find more bugs than all at
+/// once.
 #[derive(Clone, Debug, Default)]
 pub struct Mix {
     pub database: Vec<DatabaseFault>,
     pub database_permille: u32,
     pub provider: Vec<(FaultKind, &'static str)>,
     pub provider_permille: u32,
-    /// The provider names times of a second or two.
+    /// Whether the provider's `Retry-After` is always one or two seconds.
     pub short_limits: bool,
     /// In the order of [`QUEUE`].
     pub queue_permille: [u32; 6],
+    /// The probability that an invocation crashes.
     pub death_permille: u32,
+    /// How many times a whole instance crashes.
     pub instance_deaths: u32,
+    /// The probability that a cron tick is skipped.
     pub skip_permille: u32,
+    /// The probability that two cron ticks run at once.
     pub overlap_permille: u32,
-    /// Requests to the database around which the worker is not run for a while.
+    /// The probability that the Worker is suspended for a while before or after a database request.
     pub freeze_permille: u32,
-    /// While it lasts, nothing reaches the database, every call meets the same fault, the queue takes nothing.
+    /// During one of these three outages, every request to that service fails.
     pub database_outage: Option<Outage>,
     pub provider_outage: Option<(Outage, (FaultKind, &'static str))>,
     pub queue_outage: Option<Outage>,
 }
 
-/// A time in which something is wholly away, in ms since the run's start.
+/// A period in which a service is down, in ms since the run's start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outage {
     pub from: i64,
@@ -185,7 +191,7 @@ pub struct Outage {
 
 impl Outage {
     fn draw(choices: &Choices) -> Self {
-        // Half of them are there from the start, when most rows make their first attempts.
+        // Half of the outages begin with the run, when most mails make their first attempts.
         let from = choices.one(Subject::Setting, &[0, 600_000]);
         let from = i64::from(choices.below(Subject::Setting, from));
         let lasts = choices.one(Subject::Setting, &[60_000, 300_000, 1_800_000]);

@@ -1,6 +1,8 @@
-//! What the simulation has found, kept for ever: `crates/simulation/finds/*.txt`, one file each, with the decisions of
-//! the run (they stay what they are when a seed comes to mean something else) and the trace as a person reads it. Every
-//! find is run again by the gate, and must find nothing any more.
+//! Saves and replays *finds*: simulated runs that once exposed a bug, kept as regression tests in
+//! `crates/simulation/finds/*.txt`. `npm test` replays them all and expects no violation.
+//!
+//! A file holds the run's *tapes*, the lists of its random decisions, because a seed produces a different run when the
+//! simulation changes. It also holds the trace, for people to read.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
@@ -9,20 +11,21 @@ use super::choices::{NAMES, Subject, Tapes};
 use super::lane::{Kind, Lane};
 use super::planted::Planted;
 
-/// Decisions of one tape; a longer one is a mistake in the file.
+/// The most decisions on one tape. A longer tape means that the file is damaged.
 const TAPE_MAX: usize = 1_000_000;
 
-/// One find.
+/// One saved run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Find {
+    /// The invariant that was violated, or a panic.
     pub broke: Kind,
     /// What went wrong and why, in a sentence.
     pub why: String,
-    /// The subject of the commit that mended it.
+    /// The subject of the commit that fixed the bug.
     pub fixed_by: String,
     pub seed: u64,
     pub tapes: Tapes,
-    /// For people; nobody compares it.
+    /// Only documentation: a replay does not compare its trace with this one.
     pub trace: Vec<String>,
 }
 
@@ -32,7 +35,7 @@ pub fn folder() -> PathBuf {
 }
 
 impl Find {
-    /// The text of its file.
+    /// Formats the find as the text of its file.
     pub fn text(&self) -> String {
         let mut text = String::new();
         let mut field = |name: &str, value: &str| writeln!(text, "{}", format!("{name}: {value}").trim_end());
@@ -55,7 +58,7 @@ impl Find {
         text
     }
 
-    /// Reads a file; the error is a sentence.
+    /// Parses the text of a file. The error describes the problem.
     pub fn read(text: &str) -> Result<Self, String> {
         let (head, trace) = text.split_once("trace:\n").ok_or("there is no \"trace:\"")?;
         let mut fields = std::collections::BTreeMap::new();
@@ -85,7 +88,7 @@ impl Find {
     }
 }
 
-/// `0*12 5 7*2`: equal neighbours are written once.
+/// Run-length encodes a tape: `0*12 5 7*2` means twelve zeros, a five and two sevens.
 fn short(tape: &[u32]) -> String {
     let runs = tape.chunk_by(|one, other| one == other).map(|run| match run.len() {
         1 => run[0].to_string(),
@@ -94,6 +97,7 @@ fn short(tape: &[u32]) -> String {
     runs.collect::<Vec<_>>().join(" ")
 }
 
+/// Decodes a run-length encoded tape.
 fn long(text: &str) -> Result<Vec<u32>, String> {
     let mut tape = Vec::new();
     for word in text.split_whitespace() {
@@ -108,7 +112,7 @@ fn long(text: &str) -> Result<Vec<u32>, String> {
     Ok(tape)
 }
 
-/// Writes a find; refuses a name that is taken or that no file should have.
+/// Writes a find to `NAME.txt`. Fails if the name is invalid or the file exists.
 pub fn keep(folder: &Path, name: &str, find: &Find) -> Result<PathBuf, String> {
     let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     if name.is_empty() || !name.chars().all(plain) {
@@ -124,7 +128,7 @@ pub fn keep(folder: &Path, name: &str, find: &Find) -> Result<PathBuf, String> {
     Ok(path)
 }
 
-/// Runs every find of a folder again: how many there are, and what is wrong with them.
+/// Replays every find in a folder. Returns their number, and a message for each violation or invalid file.
 pub fn replay(folder: &Path, planted: &'static Planted) -> (usize, Vec<String>) {
     let (mut lane, mut wrong) = (Lane::new(planted), Vec::new());
     let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
@@ -152,7 +156,7 @@ pub fn replay(folder: &Path, planted: &'static Planted) -> (usize, Vec<String>) 
     (paths.len(), wrong)
 }
 
-/// What is written is read again, and what is no find is refused with a reason.
+/// Self-test: a find survives formatting and parsing, and malformed text is rejected with a reason.
 pub fn check_text() {
     let mut tapes = Tapes::default();
     tapes[0] = vec![3, 0, 0, 0, 7, 7, 1];
@@ -184,7 +188,7 @@ pub fn check_text() {
     }
 }
 
-/// A find of a planted bug is kept under a name of its own, fails where the bug is, and passes where it is not.
+/// Self-test: a saved run fails while a deliberately planted bug is present, and passes without that bug.
 pub fn check_replay() {
     let folder = tempfile::tempdir().expect("a folder");
     let (bug, kind) = (&super::shrink::FORGETS, Kind::Promise(super::shrink::FORGETS.breaks));

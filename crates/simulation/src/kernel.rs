@@ -1,8 +1,8 @@
-//! Virtual time and the tasks that live in it: a discrete event simulation on one thread.
+//! The simulation's single-threaded async executor, with a virtual clock.
 //!
-//! Every await of the code under test ends in a [`Kernel::sleep_until`]; the kernel wakes the earliest sleeper, moves
-//! time to it and polls its task. A task may die at any of its awaits: it is dropped where it stands, as an isolate
-//! that is evicted drops all it was doing.
+//! Every await of the code under test ends in a [`Kernel::sleep_until`]. The kernel takes the earliest sleeper,
+//! advances the clock to its time and polls its task. To simulate a crash, the kernel drops a task at one of its
+//! awaits, just as an evicted Worker isolate loses all its running work.
 
 use std::cell::{Cell, RefCell};
 use std::cmp::Reverse;
@@ -14,7 +14,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::{Context, Poll, Wake, Waker};
 
-/// How often tasks are dropped that were started by the dropping of others; once is what it takes today.
+/// The most rounds of dropping tasks at the end of a run. Dropping a task can spawn another.
 const ENDINGS_MAX: usize = 8;
 
 /// Names a task.
@@ -23,11 +23,11 @@ type Work = Pin<Box<dyn Future<Output = ()>>>;
 
 struct Task {
     work: Option<Work>,
-    /// Whose death ends it; 0 for what belongs to the world itself.
+    /// The Worker instance whose crash kills this task. 0 marks the simulation's own tasks, which never crash.
     group: u64,
-    /// At how many more suspended polls it dies.
+    /// The task crashes when it has returned `Pending` this many more times.
     dies_in: Option<u32>,
-    /// What the world does when it is dead.
+    /// Called after the task has crashed.
     on_death: Option<Box<dyn FnOnce()>>,
     ready: Arc<Ready>,
 }
@@ -46,7 +46,7 @@ struct Sleeper {
     task: TaskId,
 }
 
-/// Which of several sleepers wakes: one number for each, their task. By default the earliest.
+/// Receives the sleeping tasks, earliest first, and returns the index of the one to wake.
 pub type Scheduler = Box<dyn FnMut(&[TaskId]) -> usize>;
 
 /// Time, tasks and sleepers of one run.
@@ -69,7 +69,7 @@ impl Kernel {
         Rc::new(kernel)
     }
 
-    /// Milliseconds since 1970: the true time, which no instance knows exactly.
+    /// The true virtual time, in Unix ms. An instance's clock may be skewed against it.
     pub fn now(&self) -> i64 {
         self.now.get()
     }
@@ -84,7 +84,7 @@ impl Kernel {
         self.running.get()
     }
 
-    /// Replaces the rule that says who wakes next.
+    /// Sets a custom order for waking tasks. `None` restores the default, earliest first.
     pub fn schedule_by(&self, scheduler: Option<Scheduler>) {
         self.scheduler.replace(scheduler);
     }
@@ -94,12 +94,12 @@ impl Kernel {
         self.order.get()
     }
 
-    /// Starts a task; its first poll comes before anything else at this time.
+    /// Starts a task, to be polled at the current time. Group 0 is for tasks that belong to no Worker instance.
     pub fn spawn(self: &Rc<Self>, group: u64, work: impl Future<Output = ()> + 'static) -> TaskId {
         self.spawn_mortal(group, None, None, work)
     }
 
-    /// Starts a task that dies at its `dies_in`-th suspended poll (from 1), or with its group.
+    /// Starts a task that crashes with its group or, given `Some(n)`, at its n-th suspension (counted from 1).
     pub fn spawn_mortal(
         self: &Rc<Self>,
         group: u64,
@@ -121,7 +121,7 @@ impl Kernel {
         id
     }
 
-    /// Puts a bare wake-up of a task into the heap.
+    /// Schedules a poll of the task at the time `at`.
     pub fn wake_at(&self, at: i64, task: TaskId) {
         let waker = match self.tasks.borrow().get(&task) {
             Some(task) => Waker::from(Arc::clone(&task.ready)),
@@ -164,7 +164,7 @@ impl Kernel {
         }
     }
 
-    /// Kills a task where it stands. The one that runs dies at its next suspension.
+    /// Drops a task as a crash would. The running task is dropped at its next suspension.
     pub fn kill(self: &Rc<Self>, id: TaskId) {
         if id == self.running.get() {
             if let Some(task) = self.tasks.borrow_mut().get_mut(&id) {
@@ -193,18 +193,17 @@ impl Kernel {
             {
                 return Some(*at);
             }
-            // The sleeper's task is dead: it must not be mistaken for something that happens at this time.
+            // The sleeper's task is gone, so discard its wake-up.
             sleepers.remove(id);
             heap.pop();
         }
         None
     }
 
-    /// Drops whatever still waits. Tasks hold the world and the world holds them: without this, no run would ever be
-    /// forgotten, and a million of them would fill the memory.
+    /// Drops all remaining tasks. They and the simulation state form `Rc` cycles, so every run would otherwise leak.
     pub fn end(&self) {
         for _ in 0..ENDINGS_MAX {
-            // Some start another task when they are dropped.
+            // Dropping a task can spawn another, hence the loop.
             let tasks = self.tasks.take();
             self.sleepers.take();
             self.heap.take();
@@ -214,19 +213,18 @@ impl Kernel {
         }
     }
 
-    /// Moves time without waking anybody, where nobody would have woken before.
+    /// Advances the clock to `at`, but not past the next wake-up. Polls no task.
     pub fn skip_to(&self, at: i64) {
         let at = self.next_at().map_or(at, |next| at.min(next));
         self.now.set(self.now().max(at));
     }
 
-    /// Moves time although somebody would have woken before, who then wakes late: as if all of this machine had stood
-    /// still.
+    /// Advances the clock past pending wake-ups, which then happen late, as if the whole machine had been suspended.
     pub fn stand_still(&self, ms: i64) {
         self.now.set(self.now().saturating_add(ms));
     }
 
-    /// The tasks that are not the world's own.
+    /// The tasks that run on a Worker instance.
     pub fn mortals(&self) -> Vec<TaskId> {
         let tasks = self.tasks.borrow();
         tasks
@@ -236,7 +234,7 @@ impl Kernel {
             .collect()
     }
 
-    /// Wakes one sleeper and polls its task. `false` where nobody sleeps.
+    /// Wakes one sleeper and polls its task. Returns false if there is no sleeper.
     pub fn step(self: &Rc<Self>) -> bool {
         let Some((at, sleeper)) = self.pop() else {
             return false;
@@ -251,7 +249,7 @@ impl Kernel {
     fn pop(&self) -> Option<(i64, Sleeper)> {
         let mut heap = self.heap.borrow_mut();
         let mut sleepers = self.sleepers.borrow_mut();
-        // Those whose task is gone are gone too.
+        // Sleepers whose task is gone are discarded.
         let tasks = self.tasks.borrow();
         if let Some(scheduler) = self.scheduler.borrow_mut().as_mut() {
             let mut waiting: Vec<(i64, u64)> = heap.drain().map(|Reverse(entry)| entry).collect();
@@ -261,7 +259,7 @@ impl Kernel {
                     .is_some_and(|sleeper| tasks.contains_key(&sleeper.task))
             });
             waiting.sort_unstable();
-            // Of each task, its first sleeper.
+            // The scheduler chooses among the earliest sleepers of each task.
             let mut firsts: Vec<(i64, u64)> = Vec::new();
             let mut seen: Vec<TaskId> = Vec::new();
             for entry in &waiting {
@@ -323,7 +321,7 @@ impl Kernel {
     }
 }
 
-/// A wait for a true time.
+/// A future that completes at a virtual time.
 pub struct Sleep {
     kernel: Rc<Kernel>,
     at: i64,

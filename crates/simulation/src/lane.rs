@@ -1,5 +1,5 @@
-//! One thread's place to run in: a database of its own, and a net under the program. A panic in a run is a find like
-//! any other; the lane goes on.
+//! A `Lane` executes simulated runs one after another on one thread, and reuses one in-memory database for them. It
+//! catches a panic in a run and reports it like a violated invariant, so that later runs continue.
 
 use std::cell::{Cell, RefCell};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -13,12 +13,12 @@ use super::run;
 use super::store::Store;
 use super::trace::Trace;
 
-/// What was broken.
+/// The way in which a run failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// A promise that the oracle watches.
+    /// An invariant was violated. `report.rs` lists them.
     Promise(Invariant),
-    /// The program must never panic, whatever the world does.
+    /// The code panicked, which no injected fault may cause.
     Panic,
 }
 
@@ -31,7 +31,7 @@ impl Kind {
         }
     }
 
-    /// The kind of a name.
+    /// The inverse of `name`.
     pub fn named(name: &str) -> Option<Self> {
         super::report::INVARIANTS
             .into_iter()
@@ -48,28 +48,29 @@ impl Kind {
     }
 }
 
-/// One thing that was broken in a run.
+/// One violation or panic in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Broken {
     pub kind: Kind,
     pub what: String,
-    /// After how many lines of the trace it was seen.
+    /// The length of the trace when the failure was detected.
     pub line: usize,
 }
 
-/// What came of a run, whether it ended or panicked.
+/// The result of a run, whether it finished or panicked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ran {
     pub broken: Vec<Broken>,
     pub report: Report,
     pub trace: Vec<String>,
-    /// Lines of the trace, kept or not.
+    /// The number of trace lines, which are counted even if `trace` is not kept.
     pub lines: usize,
+    /// The run's recorded random decisions, from which it can be replayed.
     pub tapes: Tapes,
 }
 
 impl Ran {
-    /// The first break of a kind.
+    /// The first failure of this kind.
     pub fn first(&self, kind: Kind) -> Option<&Broken> {
         self.broken.iter().find(|broken| broken.kind == kind)
     }
@@ -80,7 +81,7 @@ thread_local! {
     static LAST_WORDS: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Keeps what a watched run says when it panics; panics of the harness itself are printed as ever.
+/// Installs a panic hook that stores the message of a panic inside a run. Other panics are printed as usual.
 fn listen() {
     static LISTENING: Once = Once::new();
     LISTENING.call_once(|| {
@@ -95,9 +96,10 @@ fn listen() {
     });
 }
 
-/// A place to run in. Not shared between threads.
+/// One thread's executor of runs.
 pub struct Lane {
     store: Option<Rc<Store>>,
+    /// The bug that is inserted on purpose to test the simulation, or `NOTHING`.
     planted: &'static Planted,
     protocol: bool,
 }
@@ -112,7 +114,7 @@ impl Lane {
         }
     }
 
-    /// The same, with every transaction written and read as the protocol of the database has it.
+    /// Makes every transaction go through the database's wire protocol.
     pub fn with_protocol(self) -> Self {
         Self { protocol: true, ..self }
     }
@@ -125,7 +127,7 @@ impl Lane {
         }
     }
 
-    /// Runs what the choices say.
+    /// Executes one run, which draws its random decisions from `choices`.
     pub fn run(&mut self, choices: Choices, keep_trace: bool) -> Ran {
         let planted = self.planted;
         let store = self.store.take().unwrap_or_else(|| Rc::new(self.open()));
@@ -177,7 +179,7 @@ impl Lane {
         self.run(Choices::from_seed(seed), keep_trace)
     }
 
-    /// Runs tapes.
+    /// Replays a run from its recorded decisions.
     pub fn tapes(&mut self, tapes: &Tapes, keep_trace: bool) -> Ran {
         self.run(Choices::from_tapes(tapes), keep_trace)
     }

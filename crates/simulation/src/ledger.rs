@@ -1,5 +1,11 @@
-//! The ledger under load: sends with names, facts in several revisions with one-time codes, replays of everything that
-//! was stated, and backfills that race the intents that they speak of.
+//! Adds features to a simulated run that stress duplicate detection.
+//!
+//! - App-chosen `id`s that several intents share.
+//! - Revisions of one mail, each with a secret link.
+//! - Replays: intents that are submitted through the bulk replay API.
+//! - Backfills, which record a mail as sent by another system, while apps submit the same mail.
+//!
+//! A *fact* is a business event that must lead to at most one mail. The oracle, the invariant checker, verifies that.
 
 use std::rc::Rc;
 
@@ -20,30 +26,30 @@ use super::times::Times;
 
 const DAY: i64 = 86_400_000;
 
-/// The family whose mails carry a link that is made anew by every caller.
+/// The family whose mails carry a secret link, which is different in every request.
 pub const SECRET_FAMILY: &str = "renewal_notice";
-/// Where that link begins.
+/// The prefix of that link.
 pub const LINK: &str = "https://example.org/cancel?t=";
 
-/// What a run's callers do beside stating facts.
+/// How much one run uses each of these features.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Ledger {
-    /// So many names are shared by all sends; 0 for none.
+    /// The number of distinct `id`s that the intents share; 0 for no `id`.
     names: u32,
-    /// So many of a thousand requests come as a replay.
+    /// How many requests in 1,000 are sent as a replay.
     replays: u32,
-    /// So many facts are said to have been sent by another system, at some time of the run.
+    /// The number of backfills, each for a random fact at a random time.
     backfills: u32,
-    /// Revisions of one fact whose mails carry a link.
+    /// The number of revisions of the mail with the secret link.
     pub revisions: u32,
 }
 
-/// What became of one fact of a replay.
+/// The result for one intent of a replay.
 #[derive(Clone, Debug)]
 pub struct Replayed {
-    /// The row.
+    /// The mail's id.
     pub id: String,
-    /// Its key is known with another meaning.
+    /// Whether the key was already recorded with different data.
     pub changed: bool,
 }
 
@@ -58,7 +64,7 @@ impl Ledger {
         }
     }
 
-    /// The facts that it adds to those of a run that begins at `start`; and every send gets its name.
+    /// Appends the revisions to the facts of a run that begins at `start`, and sets each intent's `id`.
     pub fn add(&self, facts: &mut Vec<Fact>, start: i64) {
         let number = facts.len();
         facts.extend((0..self.revisions).map(|revision| revised(number, revision, start)));
@@ -74,12 +80,12 @@ impl Ledger {
 /// One revision of the fact that has a link.
 fn revised(number: usize, revision: u32, start: i64) -> Fact {
     let name = format!("fact {} revision {revision}", number);
-    // The first two go to one person, whose address is written in two ways, so that each mail tells its fact.
+    // The first two revisions go to the same person. The spelling differs so that the oracle can distinguish the mails.
     let to = format!(
         "{MARKER}.{}@example.org",
         ["rest", "REST", "else"][revision as usize % 3]
     );
-    // Its window is open from a day before the run on until a day after its begin.
+    // This opens the send window from a day before the start of the run until a day after it.
     let charge = start + 2 * DAY;
     let intent = json!({
         "family": SECRET_FAMILY, "to": to, "revision": revision,
@@ -105,7 +111,7 @@ fn revised(number: usize, revision: u32, start: i64) -> Fact {
     }
 }
 
-/// The intent as one caller states it: every caller mints a link of its own for each revision.
+/// Returns the intent with a secret link that is unique to this caller and revision. Other families are unchanged.
 pub fn minted(intent: &Json, caller: u64) -> Json {
     let mut intent = intent.clone();
     if intent["family"] == SECRET_FAMILY && !intent["revision"].is_null() {
@@ -122,7 +128,7 @@ pub fn is_replayed(sim: &Sim) -> bool {
     permille > 0 && sim.choices.chance(Subject::Ledger, permille)
 }
 
-/// Takes a request as a replay; what its items came to is told in the order of the request.
+/// Submits the intents as a replay. Returns their results in request order, and the mails to publish.
 pub async fn take(
     worker: &Worker,
     config: &Config,
@@ -149,7 +155,7 @@ pub async fn take(
     Ok((items.collect(), accepted))
 }
 
-/// Starts whoever says that another system sent some of the facts.
+/// Schedules the run's backfills.
 pub fn start(sim: &Rc<Sim>) {
     let facts = u32::try_from(sim.setting.facts.len()).expect("few");
     let spread = u32::try_from(sim.setting.active_ms.min(120_000)).expect("short");
@@ -170,7 +176,7 @@ async fn backfill(sim: &Rc<Sim>, fact: &Fact) {
     let config = worker.config();
     let body = json!({ "batch": "legacy", "mode": "backfill", "intents": [fact.intent] }).to_string();
     sim.note(|| format!("{} is said to have been sent by another system", fact.name));
-    // Whatever it is answered, even nothing: the oracle looks at the rows.
+    // An error needs no handling here, because the oracle also inspects the database.
     if let Ok((_, _, Responded::Done(done))) = replay(&worker, &config, body.as_bytes(), &[]).await {
         for item in done.items {
             let made = item.outcome == Outcome::New;

@@ -1,5 +1,8 @@
-//! Apps that share the database: they put letters into the letterbox in transactions of their own, say the same ones again,
-//! state facts that came to the endpoint as well, and are gone after their commit. Some wake the program, and most do not.
+//! Simulated apps that use the letterbox, a table into which an app writes intents in its own transaction.
+//!
+//! They write some of the run's *facts* (business events that must each lead to at most one mail), which other callers
+//! also submit by HTTP. Some then call `/v1/wake`; most leave the row to the relay. At the end, a lost row is reported
+//! to the oracle, the invariant checker, as a violation of I1 (nothing accepted is lost).
 
 use std::rc::Rc;
 
@@ -13,11 +16,11 @@ use super::report::Invariant;
 use super::setting::{Fact, Program};
 use super::sim::Sim;
 
-/// How many of a thousand runs have such apps.
+/// How many runs in 1,000 use the letterbox.
 const RUNS_PERMILLE: u32 = 300;
-/// How many of a thousand facts come this way there, too.
+/// How many facts in 1,000 such a run writes into the letterbox.
 const FACTS_PERMILLE: u32 = 400;
-/// The links of letters are unlike those of requests.
+/// Keeps the caller numbers in the secret links of letterbox rows apart from those of HTTP requests.
 const MINTED_FROM: u64 = 1_000_000;
 
 /// Starts the apps of a run.
@@ -44,6 +47,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
+/// Writes a fact into the letterbox. With `other`, writes its conflicting intent: the same key with different data.
 pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
     sim.oracle.stated(&fact.name, other);
     let number = id
@@ -54,7 +58,7 @@ pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
     sim.letterbox_rows.borrow_mut().insert(id.to_owned(), fact.name.clone());
     sim.note(|| format!("an app puts {} into the letterbox as {id}", fact.name));
     sim.oracle.report().event("letter: put into the letterbox");
-    // Whoever lost the response to its commit says it again.
+    // An app that lost the response to its commit repeats the insert.
     if sim.choices.chance(Subject::Letters, 200) {
         sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
     }
@@ -75,7 +79,7 @@ pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
     }
 }
 
-/// Whether no letter waits any more.
+/// Whether every letterbox row has become a mail or has been refused.
 pub fn are_closed(sim: &Rc<Sim>) -> bool {
     sim.letterbox_rows
         .borrow()
@@ -83,7 +87,7 @@ pub fn are_closed(sim: &Rc<Sim>) -> bool {
         .all(|id| sim.store.letterbox_row(id) != (None, None))
 }
 
-/// When all has been quiet: every letter became the row of its fact, or asks for a person with a reason that is true.
+/// The final check: each letterbox row became its fact's mail, or was refused for a valid reason and quarantined.
 pub fn end(sim: &Rc<Sim>) {
     for (id, fact) in sim.letterbox_rows.borrow().iter() {
         sim.oracle.report().checked(Invariant::I1);

@@ -1,4 +1,9 @@
-//! The simulation. See docs/testing.md.
+//! The deterministic simulation: runs the Worker's own code and SQL against simulated providers, queues and clocks,
+//! with injected faults and crashes.
+//!
+//! Every random decision of a run follows from one number, the seed, so a failure can be repeated exactly. The *oracle*
+//! observes the run and checks invariants such as "no second mail". Start reading at `run.rs` for the phases of a run
+//! and `report.rs` for the invariants. docs/testing.md describes the commands.
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,

@@ -1,9 +1,14 @@
-//! The scene of a quiet app: one mail every three minutes, while its provider has the same fault all the time. Nothing else goes
-//! wrong, ticks come every minute, and no operator helps. All is judged by the calls that the providers saw.
+//! A scenario at the end of some simulated runs: a provider outage for an app with little traffic.
 //!
-//! - A3: A mail that was certainly not taken goes out soon while a provider would take it. With `at_least_once`, so does one in doubt.
-//! - F2: While the fallback works, at most one mail in half an hour is put in doubt.
-//! - F3: When the provider works again, new mails return to it.
+//! The app sends one mail every three minutes while its provider keeps failing in the same way. Nothing else fails, the
+//! relay ticks every minute, and no operator helps. The oracle (the invariant checker) records the provider calls of
+//! each mail, here called a *fact*. These invariants are checked against that record:
+//!
+//! - A1: A mail fails only by a refusal that is about that mail.
+//! - A3: A mail that was certainly not accepted goes out soon while some provider works. With `at_least_once`, so does
+//!   a mail in doubt (one that may have been accepted).
+//! - F2: While the fallback works, at most one mail in half an hour ends up in doubt.
+//! - F3: When the primary provider works again, new mails return to it.
 
 use std::rc::Rc;
 
@@ -26,22 +31,25 @@ use super::{recovery, run};
 const ABOUT: Subject = Subject::Routes;
 /// The number of the scene's first fact.
 const FACTS_FROM: u32 = 950;
-/// Between two mails, in ticks.
+/// The interval between two mails, in ticks.
 const APART_TICKS: i64 = 3;
-/// From the request until the fallback has a mail, in ms, beside the time for which the first call hangs: a wait of 1 s that the
-/// queue may round up to 2 s, 2 s by which two clocks differ, and 2 s for the calls at the slowest pace and the round trips.
+/// The time allowed until the fallback has accepted a mail, in ms, not counting a first call that hangs.
+///
+/// It adds 2 s for a wait of 1 s that the queue rounds up, 2 s of clock skew, and 2 s for the strictest rate limit and
+/// the round trips.
 const MOVED_MS: i64 = 6_000;
-/// A mail moves after three short rate limits, in ms: each lasts up to 5 s, by another clock.
+/// Extra time in ms if the provider throttles: a mail switches provider after three waits of up to 5 s, plus clock
+/// skew.
 const RATE_LIMITS_MS: i64 = 20_000;
 /// From the end of an outage until its mails have left, in ticks: the longest wait of 15 minutes, and two ticks.
 const RECOVERED_TICKS: i64 = 17;
-/// The same for mails that were put off for their recipients' sake, whose back-off grows to an hour.
+/// The same bound for greylisted mails, whose back-off grows to an hour.
 const GREYLISTED_TICKS: i64 = 62;
-/// After an unclear answer, no mail probes for this many ticks.
+/// After an ambiguous response, no mail is used to probe the paused provider for this many ticks.
 const BLIND_TICKS: i64 = 30;
-/// That time grows with the age of the pause, up to this.
+/// The interval without probing mails grows with the age of the pause, up to this many ticks.
 const BLIND_TICKS_MAX: i64 = 240;
-/// Outages of Resend and of the binding. A mail server and SES have one for each fault.
+/// The faults used for Resend and Cloudflare. SMTP and SES get every fault except the refusal of a single mail.
 const OF_THE_OTHERS: [Kind; 8] = [
     Kind::InvalidKey,
     Kind::UnverifiedDomain,
@@ -55,14 +63,17 @@ const OF_THE_OTHERS: [Kind; 8] = [
 
 struct Scene<'a> {
     sim: &'a Rc<Sim>,
+    /// The primary provider.
     own: &'static str,
     fault: Kind,
+    /// Whether a working fallback exists.
     has_a_way_out: bool,
     family: &'static str,
     facts: Vec<String>,
 }
 
-/// Plays the scene if the last version has a fallback, and in every second run with a mail server or SES alone; whether it did.
+/// Runs the scenario if the last version has a fallback, and in half of the other SMTP or SES runs. Returns whether it
+/// ran.
 pub fn play(sim: &Rc<Sim>) -> bool {
     let providers = &sim.config(Program::Last).providers;
     let (own, fallback) = (providers.usual, providers.fallback);
@@ -78,6 +89,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         .map(|(kind, _)| *kind)
         .filter(|kind| *kind != Kind::Refuse);
     let faults = Vec::from_iter(faults.filter(|kind| takes_mime(own) || OF_THE_OTHERS.contains(kind)));
+    // For SMTP and SES, the fault `Conflict` simulates a sandbox account, which refuses every recipient.
     let in_its_sandbox = fallback.filter(|fallback| takes_mime(fallback) && sim.choices.chance(ABOUT, 300));
     let mut scene = Scene {
         sim,
@@ -90,10 +102,10 @@ pub fn play(sim: &Rc<Sim>) -> bool {
     let down = &sim.setting.fallback.in_the_scene;
     sim.recovery.is_timed.set(true);
     if is_untimed {
-        // Only the end counts.
+        // Rate limits or pauses may rightly delay the mail, so check only that it is sent eventually.
         down.borrow_mut().extend(fallback.map(|_| (own, Kind::InvalidKey)));
         let fact = scene.new_mail();
-        // A tick may bring back a dead letter that the fallback cannot carry.
+        // A tick may revive a dead letter with two reply addresses, which Cloudflare cannot send. Do not wait for it.
         run::settle_all_but(sim, |row| {
             let content = sim
                 .store
@@ -131,7 +143,7 @@ impl Scene<'_> {
         fact
     }
 
-    /// Lets so many ticks pass, or fewer if it is done before.
+    /// Lets `count` ticks pass, or fewer if `is_done` becomes true.
     fn ticks(&self, count: i64, is_done: impl Fn() -> bool) {
         for _ in (0..count).take_while(|_| !is_done()) {
             schedule::fire(self.sim);
@@ -147,7 +159,7 @@ impl Scene<'_> {
         self.sim.store.pauses().contains_key(&pause_scope(self.own))
     }
 
-    /// It fails at once, and stops nobody: the next mail has the same bounds as any.
+    /// Sometimes sends a mail that the provider refuses. It must fail at once, without delaying the next mail.
     fn has_one_bad_mail(&mut self) {
         let sim = self.sim;
         if sim.choices.chance(ABOUT, 300) {
@@ -166,16 +178,18 @@ impl Scene<'_> {
         }
     }
 
+    /// Sends one mail during the outage that began at `since`, checks A3 and F2, and waits until the next is due.
     fn sends_in_the_outage(&mut self, since: i64) {
         let (sim, was_paused) = (self.sim, self.is_paused());
         let (fact, began) = (self.new_mail(), sim.now());
-        // The shortest timeout ends within the time for the move, so whether the call hangs is seen before that.
+        // Check for a hanging call halfway, because the shortest provider timeout ends before `MOVED_MS`.
         wait(sim, MOVED_MS / 2);
         let is_running = || sim.oracle.calls_for(&fact).first().is_some_and(|call| !call.has_ended);
         let hangs = is_running();
         let rate_limits = RATE_LIMITS_MS * i64::from(self.fault == Kind::RateLimit);
         wait(sim, began + MOVED_MS + rate_limits - sim.now());
         if hangs || is_running() {
+            // After the final dot of a message, the SMTP client waits longer for the reply.
             let has_its_dot = self.own == "smtp" && self.is_in_doubt(&fact);
             wait(
                 sim,
@@ -210,6 +224,7 @@ impl Scene<'_> {
         schedule::fire(sim);
     }
 
+    /// Checks that the waiting mails go out once the outage is over.
     fn recovers(&self) {
         let oracle = &self.sim.oracle;
         let has_gone = |fact: &String| {
@@ -218,7 +233,7 @@ impl Scene<'_> {
                 .iter()
                 .any(|call| call.accepted || call.is_unclear())
         };
-        // Greylisting is about the recipient, so it uses up the mail's tries.
+        // Greylisting concerns the recipient, so it uses up the mail's attempts.
         let is_greylisting = (self.own, self.fault) == ("smtp", Kind::NoContent);
         let ticks = if is_greylisting {
             GREYLISTED_TICKS
@@ -242,7 +257,7 @@ impl Scene<'_> {
         run::run_until(self.sim, end.unwrap_or_default());
     }
 
-    /// All works. A health check ends the pause, or where that may be blind, the next mail.
+    /// Checks F3 while all providers work. A health check must end the pause or, if it is inconclusive, the next mail.
     fn returns(&mut self) {
         let sim = self.sim;
         self.waits_for_the_pauses();

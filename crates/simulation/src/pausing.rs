@@ -1,4 +1,7 @@
-//! Operators who pause everything or one family, and lift it again, through their endpoint and at the worst moments.
+//! Simulated operators who pause all mail or one family through the API, and lift the pause again.
+//!
+//! To provoke races, they wait for critical moments, such as a running provider call. They inform the oracle, the
+//! simulation's invariant checker, which verifies that nothing is sent during a pause.
 
 use std::rc::Rc;
 
@@ -11,26 +14,26 @@ use super::sim::Sim;
 
 /// How many of a thousand runs have such operators.
 const PAUSING_PERMILLE: u32 = 300;
-/// What they pause.
+/// The scopes to pause: a family, or `*` for all mail.
 const SCOPES: [&str; 6] = ["*", "notice", "campaign", "invitation", "report", "*"];
-/// They look for their moment this often, and so many times.
+/// An operator polls for the chosen moment at this interval in ms, at most `LOOKS_MAX` times.
 const LOOK_MS: i64 = 37;
 const LOOKS_MAX: u32 = 2_000;
-/// When most happens, in ms since the start.
+/// Operators begin within this time after the start, in ms, when most mails are under way.
 const BUSY_MS: u32 = 240_000;
 
-/// The moment at which an order is given.
+/// The moment that an operator waits for before acting.
 #[derive(Clone, Copy, Debug)]
 enum Moment {
-    /// Any.
+    /// No waiting.
     Now,
-    /// A row is claimed.
+    /// A consumer has claimed a mail.
     Claimed,
-    /// The provider is called.
+    /// A provider call is running.
     Calling,
-    /// A pause is probed.
+    /// A probe is testing whether a pause can end.
     Probing,
-    /// Something waits for the end of a pause.
+    /// A mail is waiting for a pause to end.
     Waiting,
 }
 
@@ -59,7 +62,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
-/// Pauses once, and perhaps lifts, and perhaps pauses again.
+/// Pauses one scope once or twice, and usually lifts the pause early.
 async fn operator(sim: &Rc<Sim>) {
     let about = Subject::Pace;
     let scope = sim.choices.one(about, &SCOPES);
@@ -106,7 +109,7 @@ async fn moment(sim: &Rc<Sim>, kinds: &[Moment]) {
 async fn pause(sim: &Rc<Sim>, scope: &'static str, lasts: i64) {
     let until = sim.now() + lasts;
     let order = json!({ "scope": scope, "until": Millis::new(until).to_string(), "reason": "maintenance" });
-    // A version that was rolled back does not know every family, and an order that is repeated may come too late.
+    // 422 is expected if a rolled-back version lacks the family, or if a retry arrives after `until`.
     let response = give(sim, "operator: pauses", "/v1/pauses".to_owned(), &order, &[422]).await;
     if response.is_some_and(|response| response["scope"] == scope) {
         sim.oracle.is_paused(scope, until);

@@ -1,4 +1,8 @@
-//! People, while workers run: operators who judge, retry, suppress, lift and replay, and recipients who have had enough.
+//! Simulated people who call the API while mails are being sent.
+//!
+//! Operators resolve `unknown` mails, retry dead letters, purge the queue, suppress addresses and replay quarantined
+//! input. Apps cancel mails, and recipients unsubscribe. The oracle, the simulation's invariant checker, supplies the
+//! mails' rows and what the provider really accepted. A valid request that is refused counts as a violation of I1.
 
 use std::rc::Rc;
 
@@ -15,18 +19,18 @@ use super::store::OutboxRow;
 
 const OPERATOR: &str = "Bearer operator";
 const PRODUCER: &str = "Bearer producer";
-/// How often a person repeats what got no good answer, and how long they wait before, in ms.
+/// The most attempts for one request, and the wait between two attempts in ms.
 const TRIES_MAX: u32 = 4;
 const AGAIN_MS: i64 = 20_000;
-/// A person knows that nothing went out when the provider has nothing this long after the last call, in ms: past every
-/// time limit of a call that still runs.
+/// If the provider has no mail this long after the last call, in ms, none was sent: every running call has ended by
+/// then.
 const KNOWN_AFTER_MS: i64 = 300_000;
 
 /// How busy people are in one run.
 pub struct People {
-    /// Orders while faults last.
+    /// The number of random operations during the fault phase.
     orders: u32,
-    /// They tidy up when all is quiet.
+    /// Whether operators resolve unknown mails and dead letters after the fault phase.
     tidy: bool,
 }
 
@@ -44,7 +48,7 @@ impl People {
     }
 }
 
-/// Starts what people do while faults last.
+/// Schedules random operations for the fault phase.
 pub fn start(sim: &Rc<Sim>) {
     let active = u32::try_from(sim.setting.active_ms).expect("hours");
     for _ in 0..sim.people.orders {
@@ -57,7 +61,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
-/// When all is quiet, whatever asks for a person is decided. Whether anybody does so in this run.
+/// In some runs, resolves all unknown mails and retries the dead letters. Returns whether this run does.
 pub fn tidy(sim: &Rc<Sim>) -> bool {
     if !sim.people.tidy {
         return false;
@@ -79,7 +83,7 @@ fn asks(row: &OutboxRow) -> bool {
     row.status == "unknown" && row.resolved_at.is_none()
 }
 
-/// One thing that somebody does now.
+/// Performs one random operation.
 async fn act(sim: &Rc<Sim>) {
     let rows = sim.oracle.rows();
     let any = |sim: &Sim| {
@@ -96,7 +100,7 @@ async fn act(sim: &Rc<Sim>) {
         }
         2 => fix_dead(sim).await,
         3 => {
-            // Rather somebody who is suppressed.
+            // Prefer a recipient who is suppressed, so that there is something to lift.
             let suppressed = sim.store.suppressed();
             let row = rows
                 .values()
@@ -142,6 +146,7 @@ async fn act(sim: &Rc<Sim>) {
             }
         }
         _ => {
+            // `parking` is the quarantine. `?1` is there only because `one_text` always binds an argument.
             let hash = sim.store.one_text(
                 "SELECT hash FROM parking WHERE state = 'parked' AND ?1 = '' LIMIT 1",
                 "",
@@ -154,7 +159,7 @@ async fn act(sim: &Rc<Sim>) {
     }
 }
 
-/// A little later, sends one mail again that ended unsent, and brings back all that were purged or have failed.
+/// After a short wait, sends one purged or failed mail again, and then retries all of them in bulk.
 async fn undo(sim: &Rc<Sim>) {
     sim.kernel.sleep(AGAIN_MS).await;
     let rows = sim.oracle.rows();
@@ -168,7 +173,7 @@ async fn undo(sim: &Rc<Sim>) {
     }
 }
 
-/// Its producer cancels a mail, which may be too late.
+/// Cancels a mail as its app. 409 means that it is too late.
 pub async fn cancel(sim: &Rc<Sim>, row: &OutboxRow) {
     let path = format!("/v1/intents/{}/cancel", row.id);
     give_as(sim, PRODUCER, "producer: cancels", path, &json!({}), &[409]).await;
@@ -196,8 +201,10 @@ pub async fn retry_dead(sim: &Rc<Sim>) {
     give(sim, "operator: retries", path, &json!({ "limit": 100 }), &[]).await;
 }
 
-/// A verdict about a row that asks: what the provider has, where it has something; nothing, where that is certain; and
-/// otherwise once more, with the risk that it may be twice.
+/// Resolves an `unknown` mail as a truthful operator would.
+///
+/// If the provider has the mail, the operator may declare it sent or request a look-up. If the provider certainly lacks
+/// it, they may declare it not sent. Otherwise they send it again, and accept the risk of a duplicate.
 pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
     let path = format!("/v1/unknown/{}/resolve", row.id);
     let mails = sim.oracle.mails_of(&row.id);
@@ -227,7 +234,7 @@ pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
     }
 }
 
-/// Gives this order now, and again until it is answered well. What has been decided before is a good answer.
+/// Posts an operation in the background, with retries. 409 (already decided) counts as success.
 pub fn order(sim: &Rc<Sim>, path: String, order: &'static str) {
     let order: Json = serde_json::from_str(order).expect("an order is JSON");
     let world = Rc::clone(sim);
@@ -243,7 +250,8 @@ pub fn order(sim: &Rc<Sim>, path: String, order: &'static str) {
     });
 }
 
-/// Gives an order until it is answered well. A status among `also` is a good answer too.
+/// Posts an operation as an operator, with retries. Returns the body of a 2xx response, or of one whose status is in
+/// `also`.
 pub async fn give(sim: &Rc<Sim>, name: &'static str, path: String, order: &Json, also: &[u16]) -> Option<Json> {
     give_as(sim, OPERATOR, name, path, order, also).await
 }
@@ -279,7 +287,7 @@ async fn give_as(
     None
 }
 
-/// The recipient of a row follows the link in its mail, whether or not they can have one yet.
+/// The recipient follows the mail's unsubscribe link, even if the mail has not been sent yet.
 pub async fn click(sim: &Rc<Sim>, row: &OutboxRow) {
     // A mail with several recipients never has a link.
     if sim

@@ -1,18 +1,19 @@
-//! Signs of life on the error stream. What a run found is on the other one, and is the same however many threads ran.
+//! Prints the progress of a long simulation to stderr. The results go to stdout, which thus does not depend on timing
+//! or on the number of threads.
 
 use std::time::{Duration, Instant};
 
-/// How often something is said; shorter would be noise, longer would look like a hang.
+/// The interval between two progress lines.
 const EVERY: Duration = Duration::from_secs(5);
 
-/// How far a long step has come.
+/// The progress of one long job.
 pub struct Progress {
     began: Instant,
     said: Instant,
     unit: &'static str,
     all: u64,
     done: u64,
-    /// Violations, where they are counted.
+    /// The number of violations so far, or `None` if this job does not count them.
     found: Option<u64>,
 }
 
@@ -29,7 +30,7 @@ impl Progress {
         }
     }
 
-    /// The same, with violations on the way.
+    /// Like `of`, but the line also shows the number of violations.
     pub fn with_violations(all: u64, unit: &'static str) -> Self {
         Self {
             found: Some(0),
@@ -37,13 +38,13 @@ impl Progress {
         }
     }
 
-    /// So many more are done, with so many violations in them.
+    /// Adds finished units, and the violations found in them.
     pub fn add(&mut self, done: u64, found: u64) {
         self.done += done;
         self.found = self.found.map(|before| before + found);
     }
 
-    /// Says how far it is, where it is time to.
+    /// Prints a progress line if the interval has passed.
     pub fn tick(&mut self) {
         if self.said.elapsed() < EVERY {
             return;
@@ -52,7 +53,7 @@ impl Progress {
         eprintln!("  {}", self.line(self.began.elapsed()));
     }
 
-    /// How many a second so far.
+    /// The average number of units finished per second.
     pub fn per_second(&self) -> f64 {
         self.done as f64 / self.began.elapsed().as_secs_f64().max(0.001)
     }
@@ -89,7 +90,7 @@ fn now() -> Instant {
     Instant::now()
 }
 
-/// A span of seconds for people.
+/// Formats a duration as seconds, minutes or hours.
 pub fn span(seconds: u64) -> String {
     match seconds {
         0..=99 => format!("{seconds} s"),
@@ -98,7 +99,7 @@ pub fn span(seconds: u64) -> String {
     }
 }
 
-/// The line of a run in the middle, and of one that has done nothing yet.
+/// Self-test of the progress line, before and after the first results.
 pub fn check_progress() {
     let mut progress = Progress::with_violations(1_000, "seeds");
     assert!(progress.line(Duration::from_secs(3)).ends_with("time left unknown"));

@@ -1,5 +1,8 @@
-//! A queue with the platform's rules: at least once, in any order, in batches, one decision for each message, a delay
-//! for a retry, a dead-letter queue for what was retried too often, and no promise that a message is there for ever.
+//! The simulation's model of a Cloudflare queue. It delivers batches to the Worker's real consumers.
+//!
+//! A consumer acknowledges each message or retries it with a delay. After too many retries, a message moves to the
+//! dead-letter queue. Injected faults duplicate, reorder or lose messages, and crash consumers. The oracle, the
+//! invariant checker, is notified of every acknowledgement.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -18,16 +21,15 @@ use super::ports::Worker;
 use super::script::Io;
 use super::sim::Sim;
 
-/// Consumers of one queue at a time.
+/// The most concurrent consumers of one queue.
 const CONSUMERS_MAX: u32 = 2;
-/// Copies that a queue makes in one run: copies of copies of a message that is retried would double without end, which
-/// no queue does.
+/// The most duplicates in one run. Without a cap, duplicates of retried duplicates would multiply without end.
 const COPIES_MAX: u32 = 60;
-/// How soon a batch of a dead consumer comes again, at the least.
+/// The least delay before a crashed consumer's messages are redelivered.
 const VISIBLE_AFTER_MS: i64 = 10_000;
-/// Looks for a free consumer at a time.
+/// The most tasks that poll for a free consumer at once.
 const LOOKS_MAX: u32 = 20;
-/// Input of other producers and other times.
+/// Invalid messages: foreign input, an unknown envelope version, and a mail that does not exist.
 const STRANGE: [&str; 4] = [
     "hello",
     r#"{"kind":"sealpost-outbox","version":99,"outboxId":"ntc_00000000000000000000"}"#,
@@ -43,11 +45,11 @@ pub struct Queue {
     max_retries: u32,
     messages: queue::Queue,
     consumers: Cell<u32>,
-    /// Copies that it made by itself.
+    /// The number of duplicates injected so far.
     copies: Cell<u32>,
-    /// Delivers nothing by itself.
+    /// Whether automatic delivery is off, so that a scripted test can deliver by hand.
     held: Cell<bool>,
-    /// How many wait to look for a free consumer.
+    /// The number of tasks that are polling for a free consumer.
     looks: Cell<u32>,
 }
 
@@ -65,12 +67,12 @@ impl Queue {
         }
     }
 
-    /// Messages that wait, for whom nobody works.
+    /// The number of waiting messages, without those that a consumer is processing.
     pub fn len(&self) -> usize {
         self.messages.0.borrow().len()
     }
 
-    /// Whether nothing waits and nobody works.
+    /// Whether the queue is empty and no consumer is running.
     pub fn is_idle(&self) -> bool {
         self.len() == 0 && self.consumers.get() == 0
     }
@@ -85,7 +87,7 @@ impl Queue {
             .collect()
     }
 
-    /// Stores a message, to be seen after a delay.
+    /// Stores a message that becomes visible after `delay_ms`. `deliveries` counts its earlier deliveries.
     pub fn put(&self, sim: &Rc<Sim>, body: String, delay_ms: i64, deliveries: u32) {
         let due_at = Millis::new(sim.now() + delay_ms);
         self.messages.0.borrow_mut().push(Message {
@@ -101,7 +103,7 @@ impl Queue {
         self.look(sim, delay_ms + wait);
     }
 
-    /// Looks for a batch after a while.
+    /// Schedules a delivery attempt.
     fn look(&self, sim: &Rc<Sim>, wait_ms: i64) {
         let (later, role) = (Rc::clone(sim), self.role);
         sim.kernel.spawn(0, async move {
@@ -110,7 +112,8 @@ impl Queue {
         });
     }
 
-    /// Looks again when a consumer may be free. Each message looks for itself: of many that wait, some are enough.
+    /// Retries a delivery because all consumers are busy. One delivery takes a whole batch, so a few retries are
+    /// enough.
     fn look_again(&self, sim: &Rc<Sim>) {
         if self.looks.get() >= LOOKS_MAX {
             return;
@@ -133,12 +136,12 @@ impl Queue {
         }
     }
 
-    /// Takes everything that waits, so that nobody is given it.
+    /// Removes and returns all waiting messages.
     pub fn take(&self) -> Vec<Message> {
         self.messages.0.take()
     }
 
-    /// Delivers nothing by itself, or begins to again.
+    /// Suspends or resumes automatic delivery.
     pub fn hold(&self, sim: &Rc<Sim>, held: bool) {
         self.held.set(held);
         if !held && self.len() > 0 {
@@ -161,7 +164,7 @@ impl Queue {
         self.hand_over(sim, batch);
     }
 
-    /// Gives a batch to a consumer.
+    /// Starts a consumer for the batch. If the consumer crashes, its messages are redelivered.
     pub fn hand_over(&self, sim: &Rc<Sim>, batch: Vec<Message>) -> TaskId {
         self.consumers.set(self.consumers.get() + 1);
         let (_, instance) = sim.any_instance();
@@ -199,7 +202,7 @@ impl Queue {
             .spawn_mortal(instance.group, dies_in, Some(on_death), handle(worker, role, batch))
     }
 
-    /// Takes what is visible, in some order, and does to it what queues do.
+    /// Takes the due messages and injects faults. The numbers are indexes into the fault list `QUEUE`.
     fn batch(&self, sim: &Rc<Sim>) -> Vec<Message> {
         let now = Millis::new(sim.now());
         let chance = |at: usize| {
@@ -237,10 +240,10 @@ impl Queue {
         batch
     }
 
-    /// A message that was not acknowledged.
+    /// Redelivers an unacknowledged message, or gives up on it if its retries are used up.
     fn again(&self, sim: &Rc<Sim>, message: Message, wait_ms: i64) {
         let deliveries = message.deliveries + 1;
-        // A queue that gives up after a few retries is one more fault: a recovery is timed with the hundred of wrangler.toml.
+        // A low retry limit is itself a fault, so scenarios that measure latency use the 100 of wrangler.toml.
         let max_retries = if sim.recovery.is_timed.get() {
             100
         } else {
@@ -260,7 +263,7 @@ impl Queue {
     }
 }
 
-/// One batch, as the platform's handler runs it.
+/// Imitates the Worker's queue handler for one batch.
 async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
     let sim = Rc::clone(&worker.sim);
     let config = worker.config();
@@ -283,7 +286,7 @@ async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
             sim.oracle.acknowledged(worker.who, &message.body, &sim.store);
         }
     }
-    // Written, and not yet acknowledged.
+    // Allow a crash here, after the database writes and before the acknowledgement.
     let scripted = sim.script.next(worker.who, Io::Acknowledge);
     sim.kernel.sleep(sim.latency()).await;
     scripted.before(&sim).await;
@@ -291,7 +294,7 @@ async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
     let mut acknowledged = 0;
     for (number, message) in batch.into_iter().enumerate() {
         match decisions.get(number) {
-            // The platform takes a message without a decision for acknowledged.
+            // Cloudflare treats a message without a decision as acknowledged.
             Some(AckOrRetry::Acknowledge) | None => acknowledged += 1,
             Some(AckOrRetry::Retry { delay_seconds }) => queue.again(&sim, message, i64::from(*delay_seconds) * 1_000),
         }

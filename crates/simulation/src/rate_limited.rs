@@ -1,4 +1,8 @@
-//! Runs in which a pace is set that really binds: of the provider, of each family, of each recipient's domain.
+//! Gives some simulated runs rate limits that are low enough to delay mails: for the provider, for each family, or for
+//! each recipient domain. The `PACE_…` settings are these rate limits.
+//!
+//! Some of these runs also submit a burst of *facts* (business events, one for each mail). The oracle, the invariant
+//! checker, compares the provider calls with the `Intervals` computed here.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -13,24 +17,24 @@ use super::setting::{BATCH_FAMILY, Fact, Program, Setting, fact_of};
 use super::sim::Sim;
 use super::store::OutboxRow;
 
-/// How many of a thousand runs have a pace beside their profile's.
+/// How many runs in 1,000 get a rate limit on top of their base settings (their `Profile`).
 const RATE_LIMITED_PERMILLE: u32 = 350;
 
-/// Which buckets are small.
+/// The rate limits of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Buckets {
-    /// The profile's own, which is none but for one.
+    /// Only those of the base settings. Of these, only `Profile::RateLimited` has one.
     #[default]
     AsTheProfile,
     /// One call a second.
     Provider,
     /// A mail to a domain every ten seconds.
     Domain,
-    /// A mail of a family every half minute, so that four bulk mails are admitted.
+    /// A mail of a family every half minute, so that the relay queues four bulk mails at a time.
     Family,
-    /// All of them.
+    /// Limits for the provider, domains and families together.
     Each,
-    /// What a project has that sets none.
+    /// The product's default limits.
     Defaults,
     /// Three calls a second, planned three seconds ahead.
     Tight,
@@ -66,7 +70,7 @@ impl Buckets {
         }
     }
 
-    /// The families with this pace.
+    /// Sets the families' `rate_per_minute`.
     pub fn kinds(self, mut kinds: Vec<FamilyVersion>) -> Vec<FamilyVersion> {
         for kind in &mut kinds {
             kind.family.rate_per_minute = self.of_a_family();
@@ -75,16 +79,16 @@ impl Buckets {
     }
 }
 
-/// How many of a thousand runs with a pace have a rush.
+/// How many rate-limited runs in 1,000 have a burst of mails.
 const RUSHES_PERMILLE: u32 = 500;
-/// The kinds and the domains of the mails of a rush.
+/// The families and recipient domains of a burst.
 const RUSHING: [&str; 4] = ["notice", "invitation", "report", BATCH_FAMILY];
 const DOMAINS: [&str; 3] = ["example.org", "example.net", "example.com"];
-/// The number of the first fact of a rush.
+/// The number of a burst's first fact.
 const RUSH_FROM: u32 = 300;
 
 impl Setting {
-    /// Perhaps a pace is set. Drawn from a tape of its own. A crowd of more than a hundred would wait for hours.
+    /// Randomly adds rate limits, except to a run with a large backlog (`crowd`), which would take hours to send.
     pub fn perhaps_rate_limited(mut self, choices: &Choices) -> Self {
         let about = Subject::Pace;
         if !choices.chance(about, RATE_LIMITED_PERMILLE) || self.crowd > 0 {
@@ -93,14 +97,14 @@ impl Setting {
         self.rate_limit = choices.one(about, &RATE_LIMITS[1..5]);
         if choices.chance(about, RUSHES_PERMILLE) {
             let count = 4 + choices.below(about, 6);
-            // Of one kind, or of all.
+            // The burst has mails of all families, or of a single one.
             let kinds = choices.one(about, &[&RUSHING[..], &RUSHING[..1], &RUSHING[3..]]);
             self.facts.extend((RUSH_FROM..RUSH_FROM + count).map(|number| {
                 let fact = fact_of(number, choices.one(about, kinds), (None, None), true);
                 fact.at_domain(choices.one(about, &DOMAINS))
             }));
             if choices.chance(about, 300) {
-                // The provider has a limit of its own, which it says often and for a moment.
+                // The provider also responds with 429 frequently, with a short `Retry-After`.
                 let limit = PROVIDER.into_iter().find(|(kind, _)| *kind == FaultKind::RateLimit);
                 self.mix.provider = limit.into_iter().collect();
                 self.mix.provider_permille = choices.one(about, &[100, 300]);
@@ -111,7 +115,7 @@ impl Setting {
     }
 }
 
-/// A rush is stated in one request.
+/// Submits the run's burst, if it has one, in a single request.
 pub fn start(sim: &Rc<Sim>) {
     let is_rushing = |fact: &&Fact| {
         let number = fact
@@ -128,7 +132,7 @@ pub fn start(sim: &Rc<Sim>) {
 }
 
 impl Fact {
-    /// The same for a recipient at this domain.
+    /// Moves the fact's recipient to this domain.
     fn at_domain(mut self, domain: &str) -> Self {
         let name = self.to.split('@').next().unwrap_or_default();
         self.to = format!("{name}@{domain}");
@@ -139,17 +143,17 @@ impl Fact {
     }
 }
 
-/// The time between two mails of a bucket, in ms; 0 for no limit.
+/// The least time between two sends under each rate limit, in ms; 0 for no limit.
 #[derive(Clone, Debug, Default)]
 pub struct Intervals {
-    /// Without the part that is kept for urgent mails.
+    /// For the provider's rate, without the share that is reserved for urgent mails.
     pub provider: i64,
-    /// Of that part.
+    /// For the share that is reserved for urgent mails.
     pub urgent: i64,
     pub urgent_families: &'static [&'static str],
     pub domain: i64,
     pub families: BTreeMap<String, i64>,
-    /// How long what is admitted may take to drain.
+    /// The relay may queue only as many bulk mails as can be sent in this time.
     pub drain: i64,
 }
 
@@ -158,10 +162,10 @@ impl Intervals {
         self.urgent_families.contains(&row.family.as_str())
     }
 
-    /// By the world's own reckoning, from what is set and not from what the program makes of it.
+    /// Computes the intervals from the settings, independently of the Worker's own calculation.
     pub fn of(setting: &Setting) -> Self {
         let version = setting.version(Program::First);
-        // A version that does not know a family does not know its pace.
+        // The rolled-back version lacks the family `invitation`, so that family's limit cannot be checked.
         let rolled_back = setting.programs.contains(&Program::RolledBack);
         let every = |within: i64, count: u32| {
             if count == 0 {
@@ -173,7 +177,7 @@ impl Intervals {
         let timing = &version.config.timing;
         let families = version.config.policy.families();
         let urgent_families = setting.urgency.urgent();
-        // Half, as docs/families.md says.
+        // Half of the rate is reserved for urgent mails, as docs/families.md says.
         let kept = match timing.calls_per_second {
             rate_limit if rate_limit > 1 && !urgent_families.is_empty() => rate_limit / 2,
             _ => 0,
@@ -192,8 +196,7 @@ impl Intervals {
     }
 }
 
-/// A bulk row that waits while others of its family, or of all where the provider's pace counts, were admitted and are not
-/// settled: its turn comes after them.
+/// Whether this bulk mail rightly waits, because a rate limit is set and other bulk mails are still queued or claimed.
 pub fn waits_for_others(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
     sim.setting.rate_limit != Buckets::AsTheProfile
         && ["pending", "retry"].contains(&row.status.as_str())

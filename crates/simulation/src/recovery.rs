@@ -1,6 +1,9 @@
-//! The scene that ends some runs, in whatever state they have left: a wrong key pauses some new mails, it is mended, an operator
-//! lifts the pause, and the next probes meet the last faults. What is promised (P4): every mail that met no fault itself is sent
-//! within seconds of the last one. No tick runs meanwhile, as in production none may for a minute.
+//! A scenario at the end of some simulated runs: recovery from a pause.
+//!
+//! A wrong API key pauses some new mails (*facts*). The key is fixed, and an operator lifts the pause. The next probes,
+//! the calls that test whether the pause can end, may still fail. The oracle then checks invariant P4: every mail that
+//! met no fault itself is sent within seconds of the last fault. No relay tick runs meanwhile, because in production
+//! the next one may be a minute away.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -17,33 +20,35 @@ use super::setting::{Fact, Program, fact_of};
 use super::sim::Sim;
 use super::{callers, pausing};
 
-/// How many of a thousand runs end so.
+/// How many runs in 1,000 have this scenario.
 const RECOVERY_PERMILLE: u32 = 400;
-/// The numbers of its facts: more mails than faults, and none that a run has.
+/// The numbers of the scenario's mails, unused elsewhere. There are more mails than faults, so one is always
+/// unaffected.
 const FACTS: std::ops::Range<u32> = 900..904;
-/// How long the key is wrong, in ms: the queue still has messages of the mails, or it has none.
+/// How long the key is wrong, in ms. The two values cover mails with and without a message left in the queue.
 const WRONG_KEY_MS: [i64; 2] = [90_000, 15_000];
 
-/// From the end of the last fault until the last mail is sent, in ms:
+/// The time allowed from the end of the last fault until the last mail is sent, in ms:
 ///
-/// - 10 s until the next probe: the second pause of a provider without keys, whose first is 5 s. Others wait 4 s.
-/// - Twice 3 s: a mail asks every 2 s whether the probe before it is over, and the queue counts whole seconds. It may wait behind
-///   the probe that fails, and behind the one that succeeds.
-/// - 2 s by which two clocks differ.
-/// - 2 s for the calls at the slowest pace, and the round trips.
+/// - 10 s until the next probe. That is the second pause of a provider without idempotency keys, whose first is 5 s.
+///   Other providers wait 4 s.
+/// - Twice 3 s: a mail checks every 2 s whether the running probe is over, and the queue rounds to whole seconds. It
+///   may wait behind the probe that fails, and behind the one that succeeds.
+/// - 2 s of clock skew.
+/// - 2 s for the strictest rate limit and the round trips.
 const SOON_MS: i64 = 20_000;
-/// A dead worker's messages come again after this long at most, in ms: the mails that shared its batch have no others.
+/// The longest time until a crashed consumer's batch is redelivered, in ms. The batch's other mails must wait for that.
 const REDELIVERY_MS: i64 = 70_000;
 
-/// What a probe meets.
+/// A way in which a probe fails.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Mishap {
     Provider(FaultKind),
-    /// Its worker dies with the attempt open.
+    /// The Worker crashes after recording the attempt.
     Death,
 }
 
-/// What leaves a probe without a result.
+/// Failures that leave open whether the key works.
 const NO_RESULT: [Mishap; 6] = [
     Mishap::Provider(FaultKind::ServiceUnavailable),
     Mishap::Provider(FaultKind::RateLimit),
@@ -56,25 +61,25 @@ const NO_RESULT: [Mishap; 6] = [
 /// The faults of the scene.
 #[derive(Default)]
 pub struct Recovery {
-    /// While the bound is measured, no round trip is slow: that would be one more fault.
+    /// Set while any scenario measures latency. It disables slow round trips, which would be a further fault.
     pub is_timed: Cell<bool>,
     key_is_wrong: Cell<bool>,
-    /// What the next calls meet.
+    /// The failures for the next calls, in order.
     to_come: RefCell<VecDeque<Mishap>>,
-    /// The bodies of the calls that met one.
+    /// The bodies of the calls that got one of these failures.
     hit: RefCell<Vec<String>>,
     /// When all other mails must be sent.
     deadline: Cell<i64>,
 }
 
 impl Recovery {
-    /// Whether the worker that is about to send this body dies.
+    /// Whether the Worker that is about to send this body must crash.
     pub fn kills(&self, sim: &Sim, body: &str) -> bool {
         let dies = self.to_come.borrow().front() == Some(&Mishap::Death);
         dies && self.next(sim, body).is_some()
     }
 
-    /// What the provider does to the call with this body.
+    /// Returns the fault for the call with this body, if any, and its name.
     pub fn fault_of(&self, sim: &Sim, body: &str) -> Option<(Fault, &'static str)> {
         let kind = if self.key_is_wrong.get() {
             FaultKind::InvalidKey
@@ -86,6 +91,7 @@ impl Recovery {
         Some((Fault::once(kind), provider_name(kind)))
     }
 
+    /// Takes the next planned failure, and extends the deadline by the time that it costs.
     fn next(&self, sim: &Sim, body: &str) -> Option<Mishap> {
         let mishap = self.to_come.borrow_mut().pop_front()?;
         let timeout = sim.config(Program::Last).timing.provider_timeout;
@@ -104,7 +110,7 @@ impl Recovery {
     }
 }
 
-/// Plays the scene, in some runs; whether it did.
+/// Runs the scenario in some runs. Returns whether it ran.
 pub fn play(sim: &Rc<Sim>) -> bool {
     let about = Subject::Pace;
     if !sim.choices.chance(about, RECOVERY_PERMILLE) || sim.setting.rate_limit != Buckets::default() || is_hindered(sim)
@@ -123,7 +129,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
     for _ in 0..sim.choices.below(about, 3) {
         scene.to_come.borrow_mut().push_back(sim.choices.one(about, &NO_RESULT));
     }
-    // A refusal for the mail's own sake ends the pause, so it comes last.
+    // A refusal of the mail itself proves that the key works and ends the pause, so it must come last.
     if sim.choices.chance(about, 200) {
         scene
             .to_come
@@ -152,7 +158,8 @@ pub fn play(sim: &Rc<Sim>) -> bool {
     true
 }
 
-/// Whether mails would wait for something else, rightly: a version with the other account, another pause.
+/// Whether latency cannot be measured: a version uses another provider account, a pause is active or just over, or I1
+/// (nothing is lost) is already violated.
 pub fn is_hindered(sim: &Sim) -> bool {
     let pauses = sim.store.pauses();
     sim.setting.programs.contains(&Program::OtherAccount)

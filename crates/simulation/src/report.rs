@@ -1,89 +1,96 @@
-//! What a run exercised: faults, arrows and invariants, counted. A zero is a failure, not a pass.
+//! The simulation's invariants, and its coverage report.
+//!
+//! The report counts injected faults, state transitions of mails ("arrows"), invariant checks and notable situations. A
+//! long simulation fails if an expected count is zero, because that case was never tested.
 
 use std::collections::BTreeMap;
 
-/// The promises that the oracle watches.
+/// The invariants ("promises") that the oracle, the simulation's checker, verifies. Traces name them by these ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Invariant {
-    /// Nothing accepted is lost: in the end every intent is settled or asks for a person.
+    /// No accepted mail is lost: in the end each has a final state or waits for an operator.
     I1,
     /// The provider accepts at most one mail for one business fact.
     I2,
-    /// No row says that nothing went out while something may have.
+    /// No mail's state claims that it was not sent if the provider may have accepted it.
     I3,
-    /// `sent` has the message id of the very mail.
+    /// A `sent` mail has the message id that the provider gave to that mail.
     I4,
-    /// All requests for one mail are the same bytes under the same key.
+    /// All provider requests for one mail have the same bytes and the same idempotency key.
     I5,
-    /// No call at a time, under a claim or through an account that does not allow it.
+    /// No provider call happens outside the mail's allowed times, without a valid claim, or through the wrong account.
     I6,
     /// No call for an address that was suppressed before the claim.
     I7,
-    /// No personal data outside its tables.
+    /// Personal data appears only in the tables that are meant for it.
     I8,
-    /// The write of a lost claim changes nothing but its own attempt and proof of acceptance.
+    /// A consumer that has lost its claim writes only its own attempt and the proof that the provider accepted the
+    /// mail.
     I9,
     /// The states add up to the intents recorded, and the event log replays to the current state.
     I10,
-    /// Each delivered message gets one decision, and an acknowledgement only after its write.
+    /// Each queue message is either acknowledged or retried, and is acknowledged only after the database write.
     I11,
-    /// Rows that cannot move never hold back rows that can.
+    /// Mails that cannot be sent never delay mails that can.
     I12,
-    /// Whatever was deployed since, a request that was recorded gets its first response and no refusal.
+    /// Repeating a recorded request returns the first response and no refusal, even after a deployment.
     D1,
-    /// Whatever was deployed since, a corrected notice does not go out any more.
+    /// A renewal notice is not sent after its correction, even across deployments.
     D2,
-    /// Every call has a slot of its own in the buckets of the provider, of its family and of its domain.
+    /// Every call respects the rate limits of its provider, its family and its recipient's domain.
     P1,
-    /// What is urgent goes first, and no more bulk mails are handed over than the pace drains.
+    /// Urgent mails go first, and no more bulk mails are queued than the rate limit lets through.
     P2,
-    /// Nothing is called while a pause stands; one probe goes first, and what ends the pause wakes what it put aside.
+    /// No call is made during a pause. A single probe goes first, and the end of the pause wakes the waiting mails.
     P3,
     /// Once a pause is lifted, its mails go out within seconds of the last fault, without a tick of the relay.
     P4,
-    /// Without faults, an urgent mail leaves at once whatever waits, and other mails get through a flood of urgent ones.
+    /// Without faults, an urgent mail is sent at once despite a backlog, and a flood of urgent mails does not starve
+    /// others.
     P5,
-    /// One mail of a shared call that is refused, canceled or suppressed leaves the others sent.
+    /// If one mail of a batched call is refused, canceled or suppressed, the others are still sent.
     P6,
     /// Each event reaches its app's endpoint, or is tried for a day and can be sent again.
     E1,
-    /// An event has happened, has one id and a right signature, and goes to no other app.
+    /// An event for an app is true, has one id and a valid signature, and goes to no other app.
     E2,
     /// The feed has each event once, or says that the cursor is too old.
     E3,
-    /// Where nothing is wrong, an event is posted within 2 s of a run's start, whatever is refused, and again only after its wait.
+    /// Without faults, the webhook posts an event within 2 s, even if other events are refused, and retries only after
+    /// its back-off.
     E4,
-    /// Without a webhook or a reader, no row is written for them.
+    /// No event row is written for apps unless there is a webhook or a feed reader.
     E5,
-    /// Polling agrees with the last event of state, and neither denies a mail that a provider took.
+    /// A mail's polled status agrees with its last state event, and neither denies a mail that a provider accepted.
     E6,
     /// No mail fails because the fallback refuses it.
     F1,
-    /// While a mail's own provider works it gets the mail, and while either works the mail is no needless probe of the other.
+    /// A mail uses its own provider while that works. While one provider works, no mail needlessly probes the other.
     F2,
     /// Mails return to their own provider when it works again.
     F3,
-    /// A mail fails only by a refusal that was about it.
+    /// A mail fails only by a refusal that concerns that mail, and not the account.
     A1,
-    /// A mail to a mail server is in doubt from its handover on, and not before.
+    /// An SMTP mail is in doubt (possibly accepted) only from the transaction just before its final dot.
     A2,
-    /// A mail that was certainly not taken goes out soon while a provider would take it.
+    /// A mail that was certainly not accepted goes out soon while some provider would accept it.
     A3,
-    /// A caller who shares a transaction gets its own answer, and soon, whichever other conflicts or dies.
+    /// A request that shares a transaction promptly gets its own response, even if another one conflicts or crashes.
     G1,
     /// Nobody gets more mails than `max_per_recipient` allows.
     L1,
-    /// A mail is kept only from a person whose limit is used up, and its app is told.
+    /// `max_per_recipient` stops a mail only if the recipient's limit is used up, and the response reports that.
     L2,
     /// No app sends more on a day than `per_day` allows.
     L3,
-    /// Only an app's own limit holds its mails, and each tick releases as many as it has room for.
+    /// Only an app's own `per_day` holds its mails, and each tick releases as many as the quota allows.
     L4,
     /// A family is paused exactly when enough of its own mails bounce, and not again for the same ones.
     L5,
     /// Among junk addresses, loops, mailings and limits, a good urgent mail goes out within seconds while a provider would take it.
     B1,
-    /// A guard loses no good mail. An account at its limit raises an alarm, and is not hammered by a mailing.
+    /// No protective limit or pause loses a legitimate mail. An exhausted provider quota raises an alarm and gets few
+    /// calls.
     B2,
 }
 
@@ -177,7 +184,8 @@ impl Invariant {
     }
 }
 
-/// Limits that must have kept something back, or a promise about them was held against nothing.
+/// Situations that a long simulation must reach at least once. Otherwise the invariants about them would hold
+/// trivially.
 pub const BOUND: &[&str] = &[
     "pace: the provider's kept a call back",
     "pace: a family's kept a call back",
@@ -308,7 +316,7 @@ impl Report {
         }
     }
 
-    /// What was never exercised and should have been.
+    /// Lists the faults, transitions, situations and invariants that were expected but never exercised.
     pub fn zeros(&self) -> Vec<String> {
         let mut zeros = Vec::new();
         let faults = super::faults::ALL
@@ -332,7 +340,7 @@ impl Report {
         zeros
     }
 
-    /// Promises that nothing was held against.
+    /// Lists the invariants that were never checked.
     pub fn unchecked(&self) -> impl Iterator<Item = String> {
         let checks = INVARIANTS
             .iter()
@@ -340,7 +348,7 @@ impl Report {
         checks.map(|invariant| format!("invariant {invariant:?}"))
     }
 
-    /// The tables that a person reads.
+    /// Formats the counts as tables.
     pub fn lines(&self) -> Vec<String> {
         let mut lines = vec!["invariants checked:".to_owned()];
         for invariant in INVARIANTS {

@@ -1,4 +1,11 @@
-//! One run: faults for a while, then quiet, then everything must have come to its end.
+//! The phases of one simulated run.
+//!
+//! 1. In the fault phase, apps and operators use the Worker while faults are injected.
+//! 2. In the quiet phase, faults stop, the last version is deployed, and every mail must reach a final state.
+//! 3. Some runs then play scripted scenarios, or skip ahead past the retention period.
+//!
+//! Throughout, the *oracle* checks invariants, whose ids such as `I12` are explained in `report.rs`. A *row* is a
+//! mail's row in `outbox`; it is unfinished while `relay_at` is set.
 
 use std::rc::Rc;
 
@@ -33,30 +40,31 @@ use super::together;
 use super::urgent;
 use super::whole;
 
-/// Says that a run did not end by itself.
+/// The violation message for a run that exceeds `STEPS_MAX`.
 pub const NEVER_ENDS: &str = "the run never ends";
-/// Steps of one run; more means that something runs in circles. A queue that waits three hours for a free consumer takes
-/// up to 864,000.
+/// A run with more steps is considered an endless loop. A queue that waits three hours for a free consumer takes up to
+/// 864,000.
 const STEPS_MAX: u64 = 2_000_000;
-/// Rounds of the quiet time; each moves to the next row that is due.
+/// The most rounds of the quiet phase. Each runs one tick and may skip ahead to the next due mail.
 const ROUNDS_MAX: usize = 120;
-/// In the quiet time the relay looks at a row that is due within so many ticks.
+/// In the quiet phase, the relay must handle a due mail within this many ticks.
 const LATE_TICKS_MAX: i64 = 4;
-/// How long people take to tidy up, with all that they have to repeat, in ms.
+/// The time that operators get to resolve unknown mails and dead letters, including retries, in ms.
 const TIDY_MS: i64 = 180_000;
-/// How long retention is over after, in ms.
+/// Longer than the retention period, in ms.
 const WEEK_AND_MORE_MS: i64 = 9 * 86_400_000;
 
-/// What came of a run.
+/// The result of a run.
 pub struct Outcome {
     pub violations: Vec<Violation>,
     pub report: Report,
     pub trace: Vec<String>,
     pub lines: usize,
+    /// The recorded random decisions, from which the run can be replayed.
     pub tapes: Tapes,
 }
 
-/// Runs what the choices say.
+/// Executes one run. `planted` is a bug that is inserted on purpose to test the simulation, or `NOTHING`.
 pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_trace: bool) -> Outcome {
     store.clear();
     let setting = bystander::setting(&choices).unwrap_or_else(|| Setting::draw(&choices));
@@ -116,7 +124,7 @@ pub fn run_until(sim: &Rc<Sim>, end: i64) {
     sim.kernel.skip_to(end);
 }
 
-/// A planted bug that showed itself: the rest of the run adds nothing.
+/// Whether the planted bug has been detected, so that the run can stop early.
 fn is_caught(sim: &Sim) -> bool {
     sim.planted.is_planted() && sim.oracle.has_broken(sim.planted.breaks)
 }
@@ -129,25 +137,25 @@ fn runs_in_circles(sim: &Rc<Sim>) -> bool {
     circles
 }
 
-/// Faults stop, the last version runs, time runs on: every row must come to an end, and none may wait for another.
+/// Runs the quiet phase: stops faults, deploys the last version, and ticks until every mail is finished.
 pub fn settle(sim: &Rc<Sim>) {
     settle_all_but(sim, |_| false);
 }
 
-/// The same while some rows have no provider that would take them.
+/// Like `settle`, but does not wait for the mails that `is_stuck` selects because no provider can send them.
 pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
     sim.quiet.set(true);
     sim.note(|| "all is quiet".to_owned());
-    // Who waits for a pause now is not late the moment it ends.
+    // Record which mails wait for a pause, so that they do not count as overdue as soon as it ends.
     for row in sim.oracle.rows().values() {
         waited_for_a_pause(sim, row);
-        // A bulk row that the queue refused until now shows nothing of that: its ticks count from here.
+        // A bulk mail's row does not show that the queue has refused it, so measure its delay from now.
         if row.bulk && ["pending", "retry"].contains(&row.status.as_str()) {
             sim.paused_at.borrow_mut().insert(row.id.clone(), sim.now());
         }
     }
     if sim.setting.quiet_before_the_last {
-        // The same versions, without faults: what they hold back must hold back nothing else.
+        // Keep the old versions for a while: the mails that they hold must not delay any others.
         for _ in 0..2 * LATE_TICKS_MAX {
             schedule::fire(sim);
             run_until(sim, sim.now() + schedule::TICK_MS);
@@ -168,11 +176,11 @@ pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
             break;
         }
         nobody_is_late(sim);
-        // Between now and the next row that is due nothing would happen but ticks that find nothing.
+        // Skip ahead to the next due mail, because the ticks until then would find nothing.
         let due = open.iter().filter_map(|row| waits_until(sim, row)).min();
         if let Some(due) = due.filter(|due| *due > sim.now() + 2 * schedule::TICK_MS && idle) {
             run_until(sim, due);
-            // No tick has run meanwhile: whoever waits, also since then, is late from now on.
+            // No tick ran during the skip, so measure every mail's delay from now.
             let waits = |row: &OutboxRow| (row.id.clone(), sim.now());
             sim.paused_at.borrow_mut().extend(sim.oracle.rows().values().map(waits));
         }
@@ -184,12 +192,12 @@ pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
     sim.oracle.end(is_stuck);
 }
 
-/// In the quiet time, a row whose time has come is looked at by one of the next ticks, whatever the other rows do.
+/// Checks I12: in the quiet phase, a due mail is handled within a few ticks, whatever other mails do.
 fn nobody_is_late(sim: &Rc<Sim>) {
     let allowed = LATE_TICKS_MAX * schedule::TICK_MS;
     for row in sim.oracle.rows().values() {
         sim.oracle.report().checked(Invariant::I12);
-        // A row that cannot move harms nobody by waiting.
+        // Held and paused mails are expected to wait.
         if ["held", "paused"].contains(&row.cause.as_str()) || waited_for_a_pause(sim, row) {
             continue;
         }
@@ -200,12 +208,12 @@ fn nobody_is_late(sim: &Rc<Sim>) {
     }
 }
 
-/// A bulk row is not admitted while its family, everything or all its providers are paused, and nothing is written about it meanwhile.
+/// Whether a bulk mail waits for a pause. The relay skips such a mail without writing a cause into its row.
 fn waits_for_a_pause(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
     ["pending", "retry"].contains(&row.status.as_str()) && row.bulk && paused_until(sim, row) > 0
 }
 
-/// Nor while its family is not live in a version that runs.
+/// Whether a bulk mail waits because its family is not live in some running version.
 fn waits_for_its_family(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
     let holds = |program| {
         sim.config(program)
@@ -218,7 +226,7 @@ fn waits_for_its_family(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
         && ["pending", "retry"].contains(&row.status.as_str())
 }
 
-/// The same, or what it waited for came a moment ago.
+/// Whether a mail has a valid reason to wait, or had one within the last few ticks. Records the time if it has one now.
 fn waited_for_a_pause(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
     if waits_for_a_pause(sim, row) || waits_for_its_family(sim, row) || rate_limited::waits_for_others(sim, row) {
         sim.paused_at.borrow_mut().insert(row.id.clone(), sim.now());
@@ -228,7 +236,7 @@ fn waited_for_a_pause(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
     paused_at.get(&row.id).is_some_and(|at| at + allowed >= sim.now())
 }
 
-/// When something may happen to an open row.
+/// The earliest time at which an unfinished mail can make progress. A mail over `per_day` waits for the next day.
 fn waits_until(sim: &Rc<Sim>, row: &OutboxRow) -> Option<i64> {
     let relay_at = row.relay_at?;
     Some(if waits_for_a_pause(sim, row) {
@@ -240,7 +248,7 @@ fn waits_until(sim: &Rc<Sim>, row: &OutboxRow) -> Option<i64> {
     })
 }
 
-/// When the last pause of a row ends; 0 where there is none.
+/// The end of the pauses that block a mail: global, of its family, or of all its providers. 0 if there is none.
 fn paused_until(sim: &Rc<Sim>, row: &OutboxRow) -> i64 {
     const PAUSED_UNTIL: &str = "SELECT coalesce(max(until), 0) FROM pauses WHERE scope IN ('*', ?1)";
     let (pauses, instances) = (sim.store.pauses(), sim.instances.borrow());
@@ -251,7 +259,8 @@ fn paused_until(sim: &Rc<Sim>, row: &OutboxRow) -> i64 {
     of_providers.fold(sim.store.one_number(PAUSED_UNTIL, &row.family), i64::max)
 }
 
-/// Where mails were sealed for both accounts, a version for each runs on.
+/// Deploys the last version. If the run used two provider accounts, each keeps an instance to send the mails frozen for
+/// it.
 fn deploy_last(sim: &Rc<Sim>) {
     let both = sim.setting.programs.contains(&Program::OtherAccount);
     let mut instances = sim.instances.borrow_mut();
@@ -269,7 +278,8 @@ fn deploy_last(sim: &Rc<Sim>) {
     }
 }
 
-/// More than a week later: the letters are gone, and whatever comes again finds the mail's tombstone.
+/// Skips past retention, which deletes the content, and repeats all queue messages and requests. No mail may go out
+/// twice.
 fn after_life(sim: &Rc<Sim>) {
     run_until(sim, sim.now() + WEEK_AND_MORE_MS);
     sim.oracle.report().event("a week later");
@@ -284,7 +294,7 @@ fn after_life(sim: &Rc<Sim>) {
     settle(sim);
 }
 
-/// Closes a run: what must not be public is looked for, and everything is counted.
+/// Ends a run: searches the database and queues for leaked personal data, and collects the results.
 pub fn finish(sim: &Rc<Sim>) -> Outcome {
     for (table, text) in sim.store.public_texts() {
         sim.oracle.public_text(&table, &text);

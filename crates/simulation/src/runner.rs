@@ -1,5 +1,5 @@
-//! Runs a range of seeds on all cores, and hands over what came of them in the order of the seeds, so that nobody can
-//! tell from the result how many threads there were.
+//! Runs the simulation for a range of seeds on several threads. Results are reported in seed order, so the output does
+//! not depend on the number of threads. Each thread has a `Lane`, which executes runs in its own database.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -12,32 +12,32 @@ use super::lane::{Broken, Lane};
 use super::planted::{NOTHING, Planted};
 use super::report::Report;
 
-/// Seeds that a thread takes at a time: enough to be worth a message, few enough to stop soon.
+/// How many seeds a thread takes at a time. Kept small, so that a request to stop takes effect soon.
 const CHUNK: u64 = 8;
-/// Chunks that wait for being added up.
+/// The capacity of the channel for finished chunks.
 const WAITING_MAX: usize = 64;
-/// How often the one who waits looks up.
+/// How often the callback is called while no result arrives.
 const LOOK: Duration = Duration::from_millis(500);
 
-/// A seed and what it broke.
+/// A violation or panic, and the seed that produced it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
     pub seed: u64,
     pub broken: Broken,
 }
 
-/// What came of some seeds that follow each other.
+/// The results of consecutive seeds.
 pub struct Chunk {
     pub seeds: Range<u64>,
     pub report: Report,
     pub found: Vec<Found>,
 }
 
-/// What the caller hears while seeds run.
+/// The argument of the progress callback.
 pub enum EventKind {
     /// More seeds are done; chunks come in order and without a gap.
     Done(Chunk),
-    /// Nothing is new.
+    /// No new result has arrived.
     Waiting,
 }
 
@@ -46,7 +46,7 @@ pub fn threads() -> usize {
     std::thread::available_parallelism().map_or(1, usize::from)
 }
 
-/// Runs seeds until they are done, or until `stop` says so. Chunks that were begun are ended and handed over.
+/// Runs the seeds until all are done or `stop` is set. Chunks that have started are still finished and reported.
 pub fn run(
     seeds: Range<u64>,
     threads: usize,
@@ -97,7 +97,8 @@ fn chunk(lane: &mut Lane, seeds: Range<u64>) -> Chunk {
     Chunk { seeds, report, found }
 }
 
-/// Does `count` pieces of work on all cores, each thread with a thing of its own; the results come in their order.
+/// Calls `work` for each index below `count` on all cores, and returns the results in order. `own` creates each
+/// thread's state.
 pub fn side_by_side<L, T: Send>(
     count: usize,
     own: impl Fn() -> L + Sync,
@@ -123,8 +124,7 @@ pub fn side_by_side<L, T: Send>(
     done.into_inner().expect("no thread panics").into_values().collect()
 }
 
-/// The same range on one thread and on three gives the same totals and the same finds in the same order, also where
-/// the program panics.
+/// Self-test: one thread and three give the same totals and failures in the same order, even if runs panic.
 pub fn check_threads() {
     let never = AtomicBool::new(false);
     let all = |threads| {
@@ -152,7 +152,7 @@ pub fn check_threads() {
     assert!(one.1.iter().any(|found| found.broken.what.contains("planted panic")));
 }
 
-/// A run that is asked to stop hands over a beginning of its range.
+/// Self-test: after a request to stop, the reported seeds are a prefix of the range, without gaps.
 pub fn check_stop() {
     static ENDS_AT_ONCE: Planted = Planted {
         config: |_| panic!("planted panic"),

@@ -1,7 +1,10 @@
-//! Runs in which the invocations of an instance share their transactions. In all others, each is alone in its isolate.
+//! Simulates group commit, where concurrent invocations of one Worker instance share a database transaction. Only some
+//! runs enable it.
 //!
-//! A *rush* is a dozen requests to one instance at once, and later their mails' events at once. One comes amid all faults. Another
-//! comes when all is quiet, and only its own callers make trouble: no other may notice that (G1).
+//! A *rush* is about a dozen simultaneous requests to one instance, followed by their mails' provider events. Each
+//! request submits a *fact*, a business event that must lead to at most one mail. One rush happens during the fault
+//! phase. A second one follows without faults, except that some of its own requests crash or conflict. That must not
+//! harm the other requests (invariant G1; see `report.rs`). Violations go to the oracle, the invariant checker.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -24,24 +27,25 @@ use super::sim::{Instance, Sim};
 use super::{recovery, scenes, webhooks};
 
 const ABOUT: Subject = Subject::Rush;
-/// How many of a thousand runs share transactions, and how many of those with limits.
+/// How many runs in 1,000 share transactions: in general, and among those with `per_day` or `max_per_recipient`.
 const RUNS_PERMILLE: u32 = 200;
 const LIMITED_RUNS_PERMILLE: u32 = 500;
-/// The facts of a rush, and the keys of those that come through Resend's API.
+/// The number of facts in a rush, and for each rush the idempotency keys of the two that use Resend's API.
 const FACTS: u32 = 7;
 const KEYS: [[&str; 2]; 2] = [["rush 1", "rush 2"], ["rush 3", "rush 4"]];
 /// The number of the first fact.
 const FACTS_FROM: u32 = 3_000;
 /// The requests of a rush come within this time, in ms.
 const WITHIN_MS: u32 = 40;
-/// Awaits of a request at which it may die: its way in, two waits, and a round trip.
+/// An injected crash happens within this many awaits: the arrival, two waits, and a round trip.
 const AWAITS: u32 = 5;
-/// How long a response may take when all is quiet, in ms: two dead leaders in a row, and a transaction of its own.
+/// The time allowed for a response without faults, in ms. It covers two crashed group leaders and a separate
+/// transaction.
 const RESPONSE_MS: i64 = 3_000;
 /// When the events come, in ms after the requests: while the calls run, or after them.
 const EVENTS_AFTER_MS: [i64; 3] = [20_000, 1_200, 300];
 
-/// The groups of each life of an instance; `None` in a run that has none.
+/// The group commit state of each isolate, by the isolate's id. `None` if the run shares no transactions.
 pub struct Sharing(Option<RefCell<BTreeMap<u64, Groups>>>);
 
 impl Sharing {
@@ -55,6 +59,7 @@ impl Sharing {
     }
 }
 
+/// Adds a call to a group of its isolate, and counts the case for the report. `None` means that it runs alone.
 pub fn join(sim: &Sim, life: u64, mut call: Call, now: Millis) -> Option<Member> {
     let (mut all, kernel) = (sim.sharing.0.as_ref()?.borrow_mut(), Rc::clone(&sim.kernel));
     (sim.planted.call)(&mut call);
@@ -73,6 +78,7 @@ pub fn join(sim: &Sim, life: u64, mut call: Call, now: Millis) -> Option<Member>
     member
 }
 
+/// Creates a signal with which another member of the group can wake the current task.
 fn signal(kernel: &Rc<Kernel>) -> Signal {
     let (kernel, task, is_raised) = (Rc::clone(kernel), kernel.current(), Rc::new(Cell::new(false)));
     let seen = Rc::clone(&is_raised);
@@ -87,12 +93,12 @@ fn signal(kernel: &Rc<Kernel>) -> Signal {
     }
 }
 
-/// Runs with deployments have other tokens and families.
+/// Runs with deployments get no rushes, because their tokens and families differ.
 fn has_rushes(sim: &Sim) -> bool {
     sim.sharing.0.is_some() && !sim.setting.deploys.any(|_| true)
 }
 
-/// The rush amid faults.
+/// Schedules the rush of the fault phase.
 pub fn start(sim: &Rc<Sim>) {
     if has_rushes(sim) {
         let (world, at) = (Rc::clone(sim), sim.choices.below(ABOUT, 20_000));
@@ -103,7 +109,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
-/// The rush when all is quiet.
+/// Runs the rush that follows the fault phase.
 pub fn play(sim: &Rc<Sim>) {
     if has_rushes(sim) && !recovery::is_hindered(sim) {
         sim.recovery.is_timed.set(true);
@@ -117,9 +123,9 @@ pub fn play(sim: &Rc<Sim>) {
 /// One request of a rush.
 struct Caller {
     fact: Fact,
-    /// Its key, if it uses Resend's API.
+    /// The idempotency key, if the request uses Resend's API.
     key: Option<&'static str>,
-    /// Whether it states the fact's other meaning.
+    /// Whether the request has the fact's key with conflicting data.
     contradicts: bool,
     /// Whether no other request has its fact.
     is_only: bool,
@@ -141,6 +147,7 @@ async fn rush(sim: Rc<Sim>, is_quiet: bool) {
         );
         fact.family = key.map_or(fact.family, |_| "emails");
         sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
+        // One entry for each request of this fact; true makes the request a conflicting one.
         let fingerprints: &[bool] = choices.one(ABOUT, &[&[false][..], &[false], &[false, false], &[false, true]]);
         for contradicts in fingerprints {
             sim.oracle.stated(&fact.name, *contradicts);
@@ -168,7 +175,7 @@ async fn rush(sim: Rc<Sim>, is_quiet: bool) {
     facts.iter().for_each(|fact| tell_of(&sim, fact, event_type));
 }
 
-/// Whether the mail went only to providers that tell of their mails.
+/// Whether the mail went only to providers that send events in the simulation.
 pub fn is_told_of(sim: &Sim, fact: &Fact) -> bool {
     let calls = sim.oracle.calls_for(&fact.name);
     calls
@@ -176,7 +183,7 @@ pub fn is_told_of(sim: &Sim, fact: &Fact) -> bool {
         .all(|call| ["resend", "cloudflare"].contains(&call.provider))
 }
 
-/// The provider sends these events about the mail, if it has it and tells of its mails.
+/// Makes the provider send these events about the fact's mail, if it accepted the mail and sends events at all.
 pub fn tell_of<const N: usize>(sim: &Rc<Sim>, fact: &Fact, event_type: impl Fn() -> [&'static str; N]) {
     let row = sim.oracle.row_of(&fact.name).filter(|_| is_told_of(sim, fact));
     let scopes = Vec::from_iter(sim.providers.borrow().keys().cloned());

@@ -1,5 +1,8 @@
-//! The same seed gives the same trace, byte for byte: in a used database and in a new one, on another thread, from its
-//! own tapes, with the protocol of the database, and in another process.
+//! Checks that the simulation is deterministic.
+//!
+//! A seed must give the same trace, byte for byte: in a reused database and a new one, on another thread, replayed from
+//! its tapes (its recorded random decisions), through the database's wire protocol, and in another process. A `Lane`
+//! executes runs in one database; `NOTHING` means that no bug is planted.
 
 use std::ops::Range;
 use std::process::Command;
@@ -9,10 +12,10 @@ use sha2::{Digest, Sha256};
 use super::lane::{Lane, Ran};
 use super::planted::NOTHING;
 
-/// Seeds that the short check compares.
+/// The number of seeds that the self-test compares.
 pub const CHECK_SEEDS: u64 = 3;
 
-/// One number for everything that some seeds did.
+/// A hash of the complete results of these seeds.
 pub fn digest(seeds: Range<u64>, lane: Lane) -> String {
     digest_of(traced(seeds, lane))
 }
@@ -30,7 +33,7 @@ fn digest_of(runs: impl IntoIterator<Item = Ran>) -> String {
     hex::encode(bytes)
 }
 
-/// Runs some seeds again and again; the error says where two runs of one seed part.
+/// Runs the seeds in each of these ways. The error describes the first difference.
 pub fn compare(seeds: Range<u64>) -> Result<(), String> {
     let run = || traced(seeds.clone(), Lane::new(&NOTHING)).collect::<Vec<Ran>>();
     let (all, others) = std::thread::scope(|scope| {
@@ -40,7 +43,7 @@ pub fn compare(seeds: Range<u64>) -> Result<(), String> {
     let mut used = Lane::new(&NOTHING);
     for (((seed, first), second), mirror) in seeds.clone().zip(&all).zip(&others).zip(all.iter().rev()) {
         same(seed, "on another thread", first, second)?;
-        // Backwards and twice: what a run leaves in its database must not matter.
+        // Run another seed first: what it leaves in the database must not affect the next run.
         let other = seeds.end - 1 - (seed - seeds.start);
         if used.seed(other, false).lines != mirror.lines {
             return Err(format!("seed {other} runs otherwise where nobody keeps its trace"));
@@ -68,7 +71,7 @@ pub fn compare(seeds: Range<u64>) -> Result<(), String> {
     Ok(())
 }
 
-/// The digest that a new process comes to.
+/// Computes the digest in a new process.
 fn digest_elsewhere(seeds: &Range<u64>) -> Result<String, String> {
     let count = seeds.end - seeds.start;
     let program = std::env::current_exe().map_err(|error| error.to_string())?;
@@ -97,7 +100,7 @@ fn same(seed: u64, how: &str, first: &Ran, second: &Ran) -> Result<(), String> {
     Err(format!("seed {seed} runs otherwise {how}: {at}"))
 }
 
-/// A few seeds run the same each time, and the comparison itself sees a difference.
+/// Self-test: a few seeds are deterministic, and the comparison does detect different runs.
 pub fn check_same() {
     compare(0..CHECK_SEEDS).expect("a run depends on its seed alone");
     let mut lane = Lane::new(&NOTHING);

@@ -1,6 +1,10 @@
-//! The scenes that end the runs with urgent families, when all is quiet and no round trip is slow. What is promised: an urgent
-//! mail leaves at once whatever waits, and others get through a flood of urgent ones (P5); one mail of a shared call that is refused,
-//! canceled or suppressed leaves the others sent (P6). Some runs go on with operators who race for a dead letter (I2).
+//! Scripted scenarios at the end of simulated runs that have urgent families. Random faults are off by then.
+//!
+//! Each scenario submits new mails (*facts*), and has the oracle, the invariant checker, verify one of these:
+//!
+//! - P5: An urgent mail is sent at once despite a backlog, and a flood of urgent mails does not starve others.
+//! - P6: If one mail of a shared (batched) provider call is refused, canceled or suppressed, the others are sent.
+//! - I2: Operators who race to resend a dead letter cause no second mail.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -16,36 +20,37 @@ use super::sim::Sim;
 use super::urgent::{ABOUT, STOPS, Urgency, facts};
 use super::{callers, people, recovery};
 
-/// From the request until the provider has accepted an urgent mail, in ms: four round trips of up to 60 ms, and as much again for a
-/// consumer that comes first.
+/// The time allowed until an urgent mail is accepted, in ms: four round trips of up to 60 ms, doubled in case a queue
+/// consumer claims it first.
 const AT_ONCE_MS: i64 = 500;
-/// Between two urgent mails, in ms: the slowest lane has a slot again, also by a clock that is 2 s behind.
+/// The interval between two urgent mails, in ms. It frees a slot of the strictest rate limit, even with 2 s of clock
+/// skew.
 const URGENT_APART_MS: i64 = 3_100;
-/// A flood has this many requests, one a second, each with twice the calls that the pace allows.
+/// A flood has up to this many requests, one a second, each with twice the mails that the rate limit allows.
 const FLOOD_SECONDS: u32 = 16;
 const FLOOD_MAILS_A_SECOND: u32 = 6;
-/// How long another mail may take in a flood, in ms:
+/// The time allowed for an ordinary mail during a flood, in ms:
 ///
-/// - Twice 3 s, the `PACE_WAIT_MS` of these runs: for a consumer that is free, and for that consumer's last slot.
-/// - 2 s by which two clocks differ.
-/// - 2 s for one more delivery, and the round trips.
+/// - Twice 3 s, the longest wait for the rate limit here: until a consumer is free, and until its last slot.
+/// - 2 s of clock skew.
+/// - 2 s for one more queue delivery and the round trips.
 const THROUGH_A_FLOOD_MS: i64 = 10_000;
-/// When somebody stops a mail of a shared call, in ms after its request: the first call is over, and the second has not begun.
+/// When one mail of a shared call is stopped, in ms after the request: between the first call and its retry.
 const STOPPED_AFTER_MS: i64 = 400;
 /// When operators act on a dead letter, in ms: together, a round trip apart, or after the first one's mail has left.
 const OPERATORS_AFTER_MS: [i64; 4] = [0, 0, 30, 90_000];
 
-/// The faults of the scene with a shared call.
+/// The provider faults that a scenario has arranged.
 #[derive(Default)]
 pub struct Scenes {
-    /// What the next call meets.
+    /// The fault for the next call.
     next: Cell<Option<FaultKind>>,
     /// The provider refuses every call that names this address.
     pub refused: RefCell<Option<String>>,
 }
 
 impl Scenes {
-    /// What the provider does to the call with this body.
+    /// Returns the fault for the call with this body, if any, and its name.
     pub fn fault_of(&self, body: &str) -> Option<(Fault, &'static str)> {
         let is_refused = self.refused.borrow().as_ref().is_some_and(|to| body.contains(to));
         let kind = self.next.take().or(is_refused.then_some(FaultKind::Refuse))?;
@@ -55,15 +60,15 @@ impl Scenes {
     }
 }
 
-/// Plays one scene, where the run's settings promise what it shows.
+/// Runs one random scenario among those whose invariant applies under the run's settings.
 pub fn play(sim: &Rc<Sim>) {
     let setting = &sim.setting;
     if setting.urgency == Urgency::None || recovery::is_hindered(sim) {
         return;
     }
-    // These budgets of subrequests leave none for a call after the response.
+    // These profiles allow too few subrequests to send a mail right after the response.
     let sends_at_once = ![Profile::Short, Profile::WindowZero].contains(&setting.profile);
-    // One call a second cannot be divided, and a family's own pace holds for urgent mails, too.
+    // One call a second leaves no share for urgent mails, and a family's rate limit applies to urgent mails too.
     let has_a_slot = ![Buckets::Provider, Buckets::Family, Buckets::Each].contains(&setting.rate_limit);
     // Even a pause that has run out makes all mails wait for its probe.
     let is_free = sim.store.pauses().is_empty();
@@ -71,7 +76,8 @@ pub fn play(sim: &Rc<Sim>) {
     match sim.choices.below(ABOUT, 4) {
         0 if is_free && sends_at_once && has_a_slot => behind_a_backlog(sim),
         1 if is_free && setting.rate_limit == Buckets::Tight => in_a_flood(sim),
-        // The mails of a paused provider would not share a call, and its fault could meet one that is never repeated.
+        // A paused provider's mails would not share a call, and the arranged fault could hit a call that is never
+        // retried.
         _ if !is_free && setting.fallback.is_set_in(Program::Last) => {}
         _ => in_a_shared_call(sim),
     }
@@ -91,6 +97,7 @@ fn over_a_dead_letter(sim: &Rc<Sim>) {
     let Some(row) = sim.oracle.row_of(&fact.name) else {
         return settle(sim);
     };
+    // Fake many crashes on this mail, so that it becomes a dead letter.
     let is_poison = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1 AND relay_at IS NOT NULL";
     sim.operator(is_poison, vec![row.id.clone().into()]);
     settle(sim);
@@ -109,6 +116,7 @@ fn over_a_dead_letter(sim: &Rc<Sim>) {
     settle(sim);
 }
 
+/// Submits one new mail for each number, in one request, and returns their facts.
 pub fn state(sim: &Rc<Sim>, numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
     let facts = facts(numbers, family);
     callers::state_new(sim, &facts);
@@ -124,7 +132,7 @@ fn behind_a_backlog(sim: &Rc<Sim>) {
     // Enough requests to keep every consumer busy.
     state(sim, 1_000..1_015, PLAIN_FAMILY);
     for (number, others) in [(1_100, 1_015..1_030), (1_101, 0..0)] {
-        // The first comes with a part of the backlog, so that a consumer may have them together.
+        // The first urgent mail shares its request with ordinary ones, so that one consumer may get them together.
         let mut urgent = facts(number..number + 1, sim.setting.urgency.urgent()[0]);
         urgent.extend(facts(others, PLAIN_FAMILY));
         callers::state_new(sim, &urgent);
@@ -163,7 +171,8 @@ fn in_a_shared_call(sim: &Rc<Sim>) {
     sim.note(|| "a shared call, and one of its mails is stopped".to_owned());
     let scene = &sim.scenes;
     let stop = sim.choices.chance(ABOUT, 750).then(|| sim.choices.one(ABOUT, &STOPS));
-    // Without a window, a call that may have been accepted is never repeated. A shorter one may close while a small pace holds it.
+    // A call that may have been accepted is retried only while the provider remembers its idempotency key. In the other
+    // profiles it has no keys, or may forget one while the rate limit delays the retry.
     let keeps_keys = [Profile::Usual, Profile::Short, Profile::RateLimited].contains(&sim.setting.profile);
     let first = [
         FaultKind::RateLimit,
@@ -176,7 +185,7 @@ fn in_a_shared_call(sim: &Rc<Sim>) {
     match stop {
         Some(_) => scene.next.set(Some(first)),
         None => {
-            // The refusal may come only with the repetition of a call that failed.
+            // In some cases the first call fails with 500, so that only the retry is refused.
             scene
                 .next
                 .set((first != FaultKind::RateLimit).then_some(FaultKind::InternalError));
@@ -195,7 +204,7 @@ fn in_a_shared_call(sim: &Rc<Sim>) {
         sim.oracle.ended_as(&fact.name, &["sent"]);
     }
     let (ends, event): (&[&str], _) = match (stop, waits) {
-        // The refusal of a second copy says nothing about the first.
+        // With `at_least_once`, an earlier copy may have been accepted although this one was refused.
         (None, _) if sim.oracle.has_a_first_copy(&one.name) => (&["unknown"], "shared: a second copy was refused"),
         (None, None) => (&["failed"], "shared: one mail was refused"),
         (None, Some(_)) => (&["failed"], "shared: one was refused in a repetition"),

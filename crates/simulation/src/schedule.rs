@@ -1,4 +1,7 @@
-//! What comes by itself: ticks of the schedule, deaths of instances, new versions, operators.
+//! Schedules the background activity of a simulated run's fault phase: cron ticks of the relay, crashes and restarts of
+//! Worker instances, and operators' suppressions and pauses.
+//!
+//! Each injected fault is counted for the coverage report, under its name from the lists in `faults.rs`.
 
 use std::rc::Rc;
 
@@ -13,13 +16,13 @@ use super::ports::Worker;
 use super::setting::HELD_FAMILY;
 use super::sim::Sim;
 
-/// The schedule's interval.
+/// The interval of the cron trigger.
 pub const TICK_MS: i64 = 60_000;
 
 /// Runs longer than this have a tick only every ten minutes.
 const SPARSE_FROM_MS: i64 = 40 * TICK_MS;
 
-/// Starts the schedule, which runs while faults last, and everything else that comes by itself.
+/// Spawns the tasks for all of this activity.
 pub fn start(sim: &Rc<Sim>) {
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
@@ -74,6 +77,7 @@ pub fn start(sim: &Rc<Sim>) {
     count_versions(sim);
 }
 
+/// Notes in the coverage report whether the instances differ in their version or their clock.
 fn count_versions(sim: &Rc<Sim>) {
     let instances = sim.instances.borrow();
     if instances
@@ -87,7 +91,7 @@ fn count_versions(sim: &Rc<Sim>) {
     }
 }
 
-/// One tick of the schedule, on some instance.
+/// Starts one tick of the relay on a random instance. During the fault phase, the tick may crash.
 pub fn fire(sim: &Rc<Sim>) -> TaskId {
     let (_, instance) = sim.any_instance();
     let worker = Worker::new(sim, Role::Relay, instance);
@@ -111,7 +115,7 @@ pub fn fire(sim: &Rc<Sim>) -> TaskId {
         })
 }
 
-/// An instance dies with all it does, and comes back, perhaps as another version.
+/// Crashes an instance with all its invocations, and restarts it, possibly with another version.
 fn restart(sim: &Rc<Sim>) {
     if sim.quiet.get() {
         return;

@@ -1,8 +1,8 @@
-//! What is done to chosen steps of a run, where nothing is left to chance: the n-th input or output of the program
-//! dies, fails, lies or is late.
+//! Scripted fault injection, for the simulation's systematic searches: "crash just after the second database request",
+//! instead of faults at random.
 //!
-//! Every step of the program that leaves it announces itself here and is numbered from the moment that the script was
-//! armed. One step has two awaits, so that its invocation can die before it took effect and after.
+//! A *step* is one IO operation of the Worker. The simulated ports report each step here, where steps are numbered from
+//! the moment the script is armed. A step has two awaits, so its invocation can crash before or after it takes effect.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -13,14 +13,14 @@ use super::faults::DatabaseFault;
 use super::oracle::{Role, Who};
 use super::sim::Sim;
 
-/// What a step speaks to.
+/// The kind of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Io {
     Database,
     Provider,
     Queue,
     Sleep,
-    /// The queue is told which messages may be forgotten.
+    /// A consumer acknowledges its queue messages.
     Acknowledge,
 }
 
@@ -36,26 +36,26 @@ impl Io {
     }
 }
 
-/// What is done to a step.
+/// A fault to inject at a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Injection {
-    /// Its invocation dies, and the step never takes effect.
+    /// The invocation crashes before the step takes effect.
     DieBefore,
-    /// It takes effect, and its invocation dies before it reads the response.
+    /// The step takes effect, and the invocation crashes before it reads the response.
     DieAfter,
     Database(DatabaseFault),
     /// The client gives up, and so many ms after that the server does its work.
     DatabaseLate(i64),
-    /// Nothing of this invocation reaches the database any more.
+    /// This and all later database requests of the invocation fail.
     DatabaseOutage,
     Provider(FaultKind, &'static str),
     /// The client gives up, and so many ms after that the provider accepts.
     ProviderLate(i64),
     QueueRefuses,
     QueueStoresAndRefuses,
-    /// Before it takes effect the machine stands still, for so many ms.
+    /// The whole machine is suspended for this many ms before the step takes effect.
     StandstillBefore(i64),
-    /// The same before its response is read.
+    /// The whole machine is suspended for this many ms before the response is read.
     StandstillAfter(i64),
 }
 
@@ -77,7 +77,7 @@ impl Injection {
     }
 }
 
-/// Which step.
+/// Selects a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
     /// The n-th of all, from 0.
@@ -100,14 +100,14 @@ pub struct Script {
     plan: RefCell<Vec<(Step, Injection)>>,
     taken: RefCell<Vec<Taken>>,
     done: Cell<usize>,
-    /// The invocation that the database is gone for.
+    /// The invocation that `DatabaseOutage` has cut off from the database.
     cut_off: Cell<Option<u64>>,
-    /// The way back of each response takes no step of its own: only the order of effects is of interest.
+    /// Skips the await for each response, for searches in which only the order of effects matters.
     pub coarse: Cell<bool>,
 }
 
 impl Script {
-    /// Numbers steps from here on, and does this to them.
+    /// Sets the faults to inject, and restarts the numbering of steps.
     pub fn arm(&self, plan: Vec<(Step, Injection)>) {
         self.plan.replace(plan);
         self.taken.borrow_mut().clear();
@@ -120,12 +120,12 @@ impl Script {
         self.taken.borrow().clone()
     }
 
-    /// How many steps something was done to.
+    /// The number of planned faults that have been injected.
     pub fn done(&self) -> usize {
         self.done.get()
     }
 
-    /// A step begins.
+    /// Records the start of a step, and returns the fault that is planned for it.
     pub fn next(&self, who: Who, io: Io) -> Scripted {
         let mut taken = self.taken.borrow_mut();
         let of_its_kind = taken.iter().filter(|step| step.io == io).count();
@@ -153,7 +153,7 @@ impl Script {
     }
 }
 
-/// What is done to one step.
+/// The fault that is planned for one step, if any.
 #[derive(Clone, Copy, Debug)]
 pub struct Scripted(Option<Injection>);
 
@@ -177,7 +177,7 @@ impl Scripted {
         }
     }
 
-    /// Whether the queue refuses, and whether it stores and then answers with an error.
+    /// Returns two flags: the queue refuses the messages; the queue stores them but returns an error.
     pub fn queue(self) -> Option<(bool, bool)> {
         match self.0 {
             Some(Injection::QueueRefuses) => Some((true, false)),
@@ -186,7 +186,7 @@ impl Scripted {
         }
     }
 
-    /// How long after its client has gone the other side does its work, in ms.
+    /// How long after the client's timeout the server does the work, in ms.
     pub fn late_by(self) -> Option<i64> {
         match self.0 {
             Some(Injection::DatabaseLate(ms) | Injection::ProviderLate(ms)) => Some(ms),
@@ -194,7 +194,7 @@ impl Scripted {
         }
     }
 
-    /// The step is about to take effect.
+    /// Injects a planned crash or suspension. Call it just before the step takes effect.
     pub async fn before(self, sim: &Rc<Sim>) {
         match self.0 {
             Some(Injection::DieBefore) => die(sim).await,
@@ -203,7 +203,7 @@ impl Scripted {
         }
     }
 
-    /// The step took effect, and nobody has read its response.
+    /// Injects a planned crash or suspension. Call it after the step took effect, before the response is read.
     pub async fn after(self, sim: &Rc<Sim>) {
         match self.0 {
             Some(Injection::DieAfter) => die(sim).await,

@@ -1,4 +1,8 @@
-//! Runs seeds and says what came of them: each failing seed as it is found, the totals, and one last line.
+//! The simulation's `seeds` mode: runs one seed or a range, and prints each violation, the coverage report and a
+//! summary.
+//!
+//! On request it *shrinks* a failing run, by simplifying its tapes (its recorded random decisions), and saves the
+//! result as a *find*, a regression test in `finds/`.
 
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -12,22 +16,22 @@ use super::runner::{self, EventKind, Found};
 use super::shrink::{self, Shrunk, shrink};
 use super::stop;
 
-/// Kinds whose traces `--shrink` shrinks at the end of a run: each takes up to a minute or two.
+/// The most kinds of failure that `--shrink` shrinks after a range. Each takes up to a minute or two.
 const SHRUNK_MAX: usize = 3;
-/// A shorter run is no proof that something is never exercised: rare faults come once in some hundred seeds.
+/// From this many seeds on, a case that was never exercised is an error. Rare faults occur once in several hundred
+/// seeds.
 const ZEROS_COUNT_FROM: u64 = 2_000;
-/// So few seeds from 0 on try every promise: a run that held nothing against one of them is a world that stands still,
-/// not a program that keeps its promises.
+/// This many seeds, starting at 0, are known to check every invariant. If they do not, the simulation itself is broken.
 const UNCHECKED_COUNT_FROM: u64 = 100;
 
-/// What ran, and how it is to be judged.
+/// The combined results of all seeds.
 struct Total {
     report: Report,
     found: Vec<Found>,
     interrupted: bool,
 }
 
-/// Runs what the words say.
+/// Runs the seeds that the arguments select, and returns the exit code.
 pub fn run(words: &SeedWords) -> ExitCode {
     let total = match words.seed {
         Some(seed) => one(seed, words),
@@ -42,6 +46,7 @@ pub fn run(words: &SeedWords) -> ExitCode {
     }
 }
 
+/// Prints the summary. Violations and gaps in the coverage give a failing exit code.
 fn closing(total: &Total, words: &SeedWords) -> ExitCode {
     let Total {
         report, interrupted, ..
@@ -67,7 +72,7 @@ fn closing(total: &Total, words: &SeedWords) -> ExitCode {
     }
 }
 
-/// Runs a range, says how far it is and what is found.
+/// Runs a range of seeds, and prints progress and violations as they come.
 fn range(words: &SeedWords) -> Total {
     println!(
         "to repeat this run: npm run simulate -- --seeds {} --from {}{}",
@@ -120,7 +125,7 @@ fn say(found: &Found) {
     );
 }
 
-/// The totals, and with `--shrink`, of each kind of violation the first one's shortest trace.
+/// Prints the coverage report and, with `--shrink`, the shortest trace for the first failure of each kind.
 fn conclude(total: &Total, words: &SeedWords, progress: &Progress) {
     eprintln!("  {:.1} seeds a second", progress.per_second());
     for line in total.report.lines() {
@@ -162,7 +167,7 @@ fn conclude(total: &Total, words: &SeedWords, progress: &Progress) {
     }
 }
 
-/// One seed: its trace, its shortest trace, its place among the finds.
+/// Runs a single seed, and handles `--trace`, `--shrink` and `--keep`.
 fn one(seed: u64, words: &SeedWords) -> Result<Total, String> {
     let mut lane = words.lane();
     let ran = lane.seed(seed, true);

@@ -1,5 +1,8 @@
-//! Makes a broken run small: looks for calmer tapes that still break the same promise, so that a person reads as few
-//! lines as can be. Tries are made in a fixed order, so the same run always shrinks to the same one.
+//! Shrinks a failing simulated run to the shortest trace that still fails in the same way.
+//!
+//! A run is determined by its *tapes*, the lists of its random decisions, where zero is the harmless choice. The
+//! shrinker deletes, zeroes and lowers entries, replays the run, and keeps each change that makes it smaller. Changes
+//! are tried in a fixed order, so the result is deterministic.
 
 use std::collections::BTreeSet;
 
@@ -12,29 +15,29 @@ use super::planted::{NOTHING, Planted};
 use super::progress::Progress;
 use super::report::Invariant;
 
-/// Runs that one shrinking may take; a run takes some ten milliseconds, and nobody waits longer than a minute or two.
+/// The most replays for one shrink. Each takes tens of milliseconds, so the total stays within a minute or two.
 pub const RUNS_MAX: u64 = 1_500;
-/// Steps of all those runs together, about: a long run is tried less often.
+/// The approximate budget of steps for all replays, so that a long run is replayed less often.
 const STEPS_MAX: u64 = 20_000_000;
-/// Rounds over all passes; each starts from what the one before left, and most find nothing after three.
+/// The most rounds of all passes. Few shrinks improve after the third.
 const ROUNDS_MAX: usize = 6;
 
-/// An entry that says how many is followed by this many entries for each, at the most.
+/// The most tape entries that `recount` assumes to belong to one counted item.
 const COUNTED_MAX: usize = 6;
 
-/// How hard a run is to read: lines until the break, decisions that are not harmless, how far they are from it.
+/// The size to minimise, compared in this order: trace lines until the failure, non-zero decisions, and their sum.
 type Size = (usize, usize, u64);
 
 /// The smallest run that was found.
 pub struct Shrunk {
     pub ran: Ran,
     pub kind: Kind,
-    /// Runs that it took.
+    /// The number of replays used.
     pub runs: u64,
 }
 
 impl Shrunk {
-    /// Lines until the break.
+    /// The number of trace lines until the failure.
     pub fn line(&self) -> usize {
         self.ran.first(self.kind).map_or(self.ran.lines, |broken| broken.line)
     }
@@ -43,13 +46,13 @@ impl Shrunk {
         self.ran.first(self.kind).map_or("", |broken| &broken.what)
     }
 
-    /// The trace until the break.
+    /// The trace until the failure.
     pub fn trace(&self) -> &[String] {
         &self.ran.trace[..self.line().min(self.ran.trace.len())]
     }
 }
 
-/// Decisions that are not harmless.
+/// The number of non-zero decisions.
 pub fn weight(tapes: &Tapes) -> usize {
     tapes.iter().flatten().filter(|value| **value != 0).count()
 }
@@ -65,7 +68,7 @@ struct Shrinker<'a> {
     progress: Progress,
 }
 
-/// Shrinks tapes that break a promise. `None` where they do not.
+/// Shrinks the tapes of a failing run. Returns `None` if they produce no failure of this kind.
 pub fn shrink(lane: &mut Lane, tapes: &Tapes, kind: Kind, runs_max: u64) -> Option<Shrunk> {
     let first = lane.tapes(tapes, false);
     let line = first.first(kind)?.line;
@@ -103,7 +106,7 @@ fn size(line: usize, tapes: &Tapes) -> Size {
     (line, weight(tapes), sum)
 }
 
-/// Without the zeros at the ends: they are there by themselves.
+/// Removes trailing zeros, because a replay reads zeros past the end of a tape anyway.
 fn trimmed(mut tapes: Tapes) -> Tapes {
     for tape in &mut tapes {
         let end = tape.iter().rposition(|value| *value != 0).map_or(0, |at| at + 1);
@@ -117,7 +120,7 @@ impl Shrinker<'_> {
         self.runs + 2 >= self.runs_max
     }
 
-    /// Runs a candidate; keeps it where it breaks the same promise and is easier to read.
+    /// Replays a candidate, and keeps it if it fails in the same way and is smaller. Returns whether it was kept.
     fn try_one(&mut self, candidate: Tapes) -> bool {
         let candidate = trimmed(candidate);
         if self.is_tired() || candidate == self.best || !self.tried.insert(candidate.clone()) {
@@ -130,7 +133,7 @@ impl Shrinker<'_> {
         let Some(line) = ran.first(self.kind).map(|broken| broken.line) else {
             return false;
         };
-        // What was read, not what was offered: a run that ended sooner read less.
+        // Measure the decisions that the run really drew, which may be fewer than the candidate has.
         let read = trimmed(ran.tapes);
         let size = size(line, &read);
         let better = size < self.size;
@@ -146,14 +149,14 @@ impl Shrinker<'_> {
         tapes
     }
 
-    /// Whole tapes.
+    /// Tries to clear each whole tape.
     fn empty(&mut self) {
         for subject in 0..SUBJECTS {
             self.try_one(self.with(subject, Vec::clear));
         }
     }
 
-    /// Ends of tapes.
+    /// Tries to cut off the end of each tape.
     fn truncate(&mut self) {
         for subject in 0..SUBJECTS {
             let mut cut = self.best[subject].len() / 2;
@@ -167,12 +170,12 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Pieces of halving size become zeros, at last single entries.
+    /// Tries to zero ranges of entries, halving their length down to one.
     fn zero(&mut self) {
         self.pieces(|tape, from, to| tape[from..to].fill(0));
     }
 
-    /// Pieces of halving size are taken out, and what follows moves up.
+    /// Tries to delete ranges of entries, halving their length down to one.
     fn drop(&mut self) {
         self.pieces(|tape, from, to| {
             tape.drain(from..to);
@@ -188,7 +191,7 @@ impl Shrinker<'_> {
                     let to = (from + piece).min(self.best[subject].len());
                     let harmless = self.best[subject][from..to].iter().all(|value| *value == 0);
                     let kept = !harmless && self.try_one(self.with(subject, |tape| change(tape, from, to)));
-                    // Where pieces are taken out, the next one now stands here.
+                    // After a deletion, the next range has moved to this position.
                     from = if kept { from } else { to };
                 }
                 piece /= 2;
@@ -196,7 +199,7 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Single entries become smaller.
+    /// Tries smaller values for single entries.
     fn lower(&mut self) {
         for subject in 0..SUBJECTS {
             let mut at = 0;
@@ -214,7 +217,8 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Entries that say how many become smaller, and one of what they count is taken out.
+    /// Treats each entry as a count of items: decrements it, and deletes the following entries, which describe one
+    /// item.
     fn recount(&mut self) {
         for subject in 0..SUBJECTS {
             let mut at = 0;
@@ -235,7 +239,7 @@ impl Shrinker<'_> {
     }
 }
 
-/// A program that forgets every message, whatever became of its row.
+/// A deliberate bug for the self-tests: the consumer acknowledges every message, even one that needs a retry.
 pub static FORGETS: Planted = Planted {
     name: "acknowledges everything",
     breaks: Invariant::I11,
@@ -243,7 +247,7 @@ pub static FORGETS: Planted = Planted {
     ..NOTHING
 };
 
-/// A program that panics when the provider answers.
+/// A deliberate bug for the self-tests: a panic on any response of the provider.
 pub static PANICS: Planted = Planted {
     name: "panics",
     response: |response| match response {
@@ -253,15 +257,15 @@ pub static PANICS: Planted = Planted {
     ..NOTHING
 };
 
-/// Runs that a check may take: it only has to see that much of a trace goes.
+/// The replay budget in self-tests, which only need the trace to get much shorter.
 const CHECK_RUNS_MAX: u64 = 250;
-/// Seeds in which a check looks for its bug.
+/// The most seeds that a self-test tries to trigger its bug.
 const CHECK_SEEDS_MAX: u64 = 200;
 
-/// The trace that the check of the shrinker begins with has at least so many lines up to the break.
+/// The self-test starts from a trace with at least this many lines before the failure.
 const CHECK_LINES_MIN: usize = 60;
 
-/// The first seed from a number on that breaks something of a kind.
+/// Returns the first seed, starting at `from`, that fails with this kind, and its result.
 pub fn first_broken(lane: &mut Lane, kind: Kind, from: u64) -> (u64, Ran) {
     (from..from + CHECK_SEEDS_MAX)
         .map(|seed| (seed, lane.seed(seed, false)))
@@ -269,10 +273,10 @@ pub fn first_broken(lane: &mut Lane, kind: Kind, from: u64) -> (u64, Ran) {
         .expect("the planted bug shows itself soon")
 }
 
-/// A planted bug's trace becomes much shorter, still breaks the same promise, and shrinks to the same one again.
+/// Self-test: shrinking makes a trace much shorter, preserves the violation, and is deterministic.
 pub fn check_shrinks() {
     let (kind, mut lane) = (Kind::Promise(FORGETS.breaks), Lane::new(&FORGETS));
-    // Where the break comes late, there is something to leave out.
+    // Pick a run that fails late, so that there is something to remove.
     let long = (0..CHECK_SEEDS_MAX)
         .map(|seed| lane.seed(seed, false))
         .find(|ran| ran.first(kind).is_some_and(|broken| broken.line >= CHECK_LINES_MIN))
@@ -292,7 +296,7 @@ pub fn check_shrinks() {
     assert!(Lane::new(&NOTHING).tapes(&shrunk.ran.tapes, false).broken.is_empty());
 }
 
-/// A panic is a find like any other: it is caught, the lane goes on, and the run shrinks.
+/// Self-test: a panic is caught, later runs still work, and the panicking run can be shrunk.
 pub fn check_panics() {
     let mut lane = Lane::new(&PANICS);
     let (_, long) = first_broken(&mut lane, Kind::Panic, 0);

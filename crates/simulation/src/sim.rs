@@ -1,4 +1,5 @@
-//! The world of one run: everything that its tasks share.
+//! `Sim` is the state that all tasks of one simulated run share: the virtual clock, the random decisions, the database,
+//! queues and providers, and the oracle, which checks the invariants.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -28,19 +29,21 @@ use super::store::Store;
 use super::trace::Trace;
 use super::webhooks::Webhooks;
 
-/// Invocations for apps are counted from here, so that the others keep their numbers.
+/// Invocations of the app webhook and feed are numbered from here, so that enabling them does not renumber the others.
 const FOR_APPS_FROM: u64 = 1_000_000;
 
-/// A place where the program runs. All it does dies with it.
+/// A running instance of the Worker. When it crashes, all its invocations end.
 #[derive(Clone, Copy, Debug)]
 pub struct Instance {
-    /// Names its life; a new one begins with each restart.
+    /// The kernel's task group for the instance's invocations. It changes with each restart.
     pub group: u64,
+    /// The version of the Worker.
     pub program: Program,
+    /// The offset of the instance's clock, in ms.
     pub skew: i64,
 }
 
-/// What the tasks of one run share.
+/// The shared state of one run.
 pub struct Sim {
     pub kernel: Rc<Kernel>,
     pub choices: Choices,
@@ -48,38 +51,40 @@ pub struct Sim {
     pub setting: Setting,
     pub oracle: Oracle,
     pub trace: Trace,
+    /// The bug that is inserted on purpose to test the simulation, or `NOTHING`.
     pub planted: &'static Planted,
-    /// What is done to chosen steps.
+    /// Faults that are planned for specific IO steps.
     pub script: Script,
     /// One provider for each account.
     pub providers: RefCell<BTreeMap<String, Model>>,
+    /// The counter from which provider message ids are made.
     pub mails: Cell<u64>,
-    /// What the file store has.
+    /// The contents of the file store.
     pub objects: RefCell<Objects>,
-    /// The memory for files. All instances share it here.
+    /// The memory budgets. Unlike in production, all instances share them.
     pub memory: sealpost::ports::memory::Memory,
-    /// Who shares transactions.
+    /// The state of group commit.
     pub sharing: Sharing,
-    /// What the provider says afterwards.
+    /// The delivery of provider events.
     pub webhooks: Webhooks,
-    /// What people do about it.
+    /// The activity of operators and recipients.
     pub people: People,
-    /// Who hears what became of the mails.
+    /// The apps that receive events about their mails.
     pub apps: Apps,
     pub main: Queue,
     pub dead: Queue,
     pub instances: RefCell<Vec<Instance>>,
-    /// When bulk rows were last seen waiting for the end of a pause, by row.
+    /// By mail id, the last time at which the mail had a valid reason to wait, such as a pause.
     pub paused_at: RefCell<std::collections::BTreeMap<String, i64>>,
-    /// Letters that apps have put into the letterbox, and their facts.
+    /// Maps each letterbox row's id to the name of its fact, the business event that the mail is for.
     pub letterbox_rows: RefCell<std::collections::BTreeMap<String, String>>,
-    /// Faults have stopped.
+    /// Whether the fault phase is over.
     pub quiet: Cell<bool>,
-    /// The faults of the scene that ends some runs.
+    /// The state of the scenario in `recovery.rs`.
     pub recovery: Recovery,
-    /// Those of the scenes that end runs with urgent families.
+    /// The state of the scenarios in `scenes.rs`.
     pub scenes: Scenes,
-    /// What callers have seen across deployments.
+    /// Earlier responses, for comparison when a request is repeated after a deployment.
     pub seen: Seen,
     invocations: Cell<u64>,
     invocations_for_apps: Cell<u64>,
@@ -169,20 +174,22 @@ impl Sim {
         self.kernel.now()
     }
 
+    /// Adds a line to the trace. `text` is called only if the trace is kept.
     pub fn note(&self, text: impl FnOnce() -> String) {
         self.trace.line(self.now(), text);
     }
 
-    /// The faults of this moment.
+    /// The enabled faults, or `None` after the fault phase.
     pub fn mix(&self) -> Option<&Mix> {
         (!self.quiet.get()).then_some(&self.setting.mix)
     }
 
-    /// The same for one role: calm apps meet none.
+    /// Like `mix`, but `None` for the app webhook and feed in runs that exempt them from faults.
     pub fn mix_for(&self, role: Role) -> Option<&Mix> {
         self.mix().filter(|_| !(role.is_for_apps() && self.apps.is_calm))
     }
 
+    /// Counts an injected fault for the coverage report.
     pub fn counted(&self, fault: &'static str) {
         self.oracle.report().fault(fault);
     }
@@ -206,7 +213,7 @@ impl Sim {
         mix(self.randomness.get())
     }
 
-    /// Ends the task that runs: it touched the row that kills.
+    /// Crashes the running task because it handles a poison mail.
     pub async fn die_of_it(&self, who: Who) {
         self.counted(super::faults::OTHERS[12]);
         self.note(|| format!("#{} touches the row that kills", who.invocation));
@@ -214,7 +221,7 @@ impl Sim {
         self.kernel.sleep(0).await;
     }
 
-    /// Some time, short as a rule, in ms.
+    /// Draws the one-way network latency for an invocation of this role, in ms.
     pub fn latency_for(&self, role: Role) -> i64 {
         if role.is_for_apps() {
             self.latency_from(Subject::Apps, self.apps.is_calm)
@@ -223,7 +230,7 @@ impl Sim {
         }
     }
 
-    /// The same for what moves mails.
+    /// Draws a one-way network latency for anything but the app webhook and feed, in ms.
     pub fn latency(&self) -> i64 {
         self.latency_from(Subject::Latency, self.recovery.is_timed.get())
     }
@@ -238,14 +245,14 @@ impl Sim {
         }
     }
 
-    /// A response travels back to its reader, who may die meanwhile.
+    /// Waits while a response travels back. This await lets the receiver crash before it reads the response.
     pub async fn way_back(&self, ms: i64) {
         if !self.script.coarse.get() {
             self.kernel.sleep(ms).await;
         }
     }
 
-    /// The instance that a new invocation runs on.
+    /// Picks a random instance for a new invocation, and returns it with its index.
     pub fn any_instance(&self) -> (usize, Instance) {
         let instances = self.instances.borrow();
         let at = self
@@ -258,13 +265,13 @@ impl Sim {
         &self.setting.version(program).config
     }
 
-    /// The provider behind an account.
+    /// Calls `work` with the provider model of the account `scope`.
     pub fn with_provider<T>(&self, scope: &str, work: impl FnOnce(&mut Model) -> T) -> T {
         let mut providers = self.providers.borrow_mut();
         work(providers.entry(scope.to_owned()).or_insert_with(provider::model))
     }
 
-    /// An operator, or the world, writes.
+    /// Runs a statement directly in the database, bypassing the Worker, and notifies the oracle.
     pub fn operator(&self, sql: &'static str, args: Vec<libsql::Value>) {
         use sealpost::ports::database::{Statement, Transaction};
         self.store

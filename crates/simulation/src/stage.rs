@@ -1,5 +1,8 @@
-//! A world without chance, and the hands that bring its rows into a wanted state: by the program itself, so that the
-//! oracle has seen all of it.
+//! A fixture for the simulation's systematic searches (`exhaustive/` and `interleave/`): a run without randomness.
+//!
+//! Its helpers bring mails into a starting state, such as "claimed by a crashed consumer". They do so by running the
+//! real Worker code, so that the oracle (the invariant checker) sees the whole history. `begin` and `end` then enclose
+//! the *path*, the code under test. A `number` is an index into the run's *facts*, each of which stands for one mail.
 
 use std::rc::Rc;
 
@@ -23,14 +26,13 @@ use super::store::{OutboxRow, Store};
 use super::webhooks;
 use sealpost_provider_model::fault::FaultKind;
 
-/// How long a path may take that somebody does something to, with repetitions of callers and of the queue, in ms: past
-/// every time limit of the program.
+/// The time given to a path with an injected fault, including retries, in ms. It exceeds every timeout of the Worker.
 const PATH_MS: i64 = 100_000;
-/// How long an invocation takes that nobody does anything to, in ms.
+/// The time given to an invocation without faults, in ms.
 const CALM_MS: i64 = 3_000;
-/// What is late by design comes within this, in ms.
+/// The longest delay of a request that is scripted to take effect late, in ms.
 pub const LATEST_MS: i64 = 400_000;
-/// Longest that a preparation waits for its rows, in ms.
+/// The longest that a helper may wait for its mails, in ms.
 const PREPARATION_MS_MAX: i64 = 40 * 86_400_000;
 
 /// The provider accepts, and the connection is cut.
@@ -56,7 +58,7 @@ impl Setting {
     }
 }
 
-/// One calm run.
+/// One scripted run. Its queues deliver nothing by themselves until `end`.
 pub struct Stage {
     pub sim: Rc<Sim>,
 }
@@ -80,7 +82,7 @@ impl Stage {
         self.sim.setting.facts[number].clone()
     }
 
-    /// One request with these facts.
+    /// Submits these facts in one request.
     pub fn state(&self, numbers: &[usize]) {
         callers::state(&self.sim, numbers.iter().map(|number| self.fact(*number)).collect());
     }
@@ -106,17 +108,17 @@ impl Stage {
             .collect()
     }
 
-    /// A consumer gets these rows' messages, and others.
+    /// Starts a consumer with the queue messages of these mails, plus the raw message bodies `others`.
     pub fn consumer(&self, numbers: &[usize], others: &[&str]) -> TaskId {
         self.sim.main.hand_over(&self.sim, self.messages(numbers, others))
     }
 
-    /// A consumer of the dead-letter queue gets them.
+    /// Like `consumer`, for the dead-letter queue.
     pub fn dead_letter_consumer(&self, numbers: &[usize], others: &[&str]) -> TaskId {
         self.sim.dead.hand_over(&self.sim, self.messages(numbers, others))
     }
 
-    /// The provider tells something of the mail of a fact, which it accepted.
+    /// Sends a provider event about an accepted mail. `tagged` includes the tags that name the mail's id.
     pub fn tell(&self, number: usize, provider_events: &'static str, tagged: bool) {
         let to = self.fact(number).to;
         let id = self.sim.with_provider("main", |model| {
@@ -128,7 +130,7 @@ impl Stage {
         webhooks::tell(&self.sim, "main", &id, &to, provider_events, tagged);
     }
 
-    /// An operator judges the row of a fact, which is unknown.
+    /// Resolves an `unknown` mail with this JSON request body.
     pub fn judge(&self, number: usize, order: &'static str) {
         people::order(&self.sim, format!("/v1/unknown/{}/resolve", self.row(number).id), order);
     }
@@ -138,13 +140,13 @@ impl Stage {
         people::order(&self.sim, "/v1/queues/outbox/retry-dead".to_owned(), r#"{"limit":100}"#);
     }
 
-    /// The recipient of a fact wants no more of its family.
+    /// Unsubscribes the mail's recipient.
     pub fn click(&self, number: usize) {
         let (sim, row) = (Rc::clone(&self.sim), self.row(number));
         self.sim.kernel.spawn(0, async move { people::click(&sim, &row).await });
     }
 
-    /// The provider accepted, nobody learned of it, and it keeps no keys.
+    /// Makes the mails `unknown` by losing the provider's response. Needs a provider without idempotency keys.
     pub fn unknown(&self, numbers: &[usize]) {
         self.enqueued(numbers);
         self.doing(Step::NthOf(Io::Provider, 0), LOST_RESPONSE);
@@ -152,7 +154,7 @@ impl Stage {
         self.are(numbers, "unknown");
     }
 
-    /// The first fact, which cannot be rendered, is a dead letter.
+    /// Makes the first mail a dead letter. Its fact must be one that cannot be rendered.
     pub fn dead_letter(&self) {
         self.enqueued(&[0]);
         self.consumed(&[0]);
@@ -163,7 +165,7 @@ impl Stage {
         schedule::fire(&self.sim)
     }
 
-    /// A consumer has had these rows' messages; those that were to come again are nowhere.
+    /// Runs a consumer on these mails, and discards the messages that it leaves in the queue.
     pub fn consumed(&self, numbers: &[usize]) {
         self.consumer(numbers, &[]);
         self.wait(CALM_MS);
@@ -174,14 +176,14 @@ impl Stage {
         self.sim.script.arm(vec![(step, injection)]);
     }
 
-    /// Recorded and published; the messages are nowhere, and whoever wants one makes it.
+    /// Makes the mails `enqueued`, and discards their queue messages so that the test controls delivery.
     pub fn enqueued(&self, numbers: &[usize]) {
         self.sim.script.arm(Vec::new());
         self.state(numbers);
         self.wait(CALM_MS);
         let is_bulk = |number: &usize| self.sim.setting.facts[*number].family == BATCH_FAMILY;
         if numbers.iter().any(is_bulk) {
-            // Bulk mails are handed over by the relay alone.
+            // Only the relay publishes bulk mails.
             self.tick();
             self.wait(CALM_MS);
         }
@@ -189,7 +191,7 @@ impl Stage {
         self.are(numbers, "enqueued");
     }
 
-    /// Recorded, and its worker died before it published.
+    /// Records the mails, and crashes the intake before it publishes them.
     pub fn pending(&self, numbers: &[usize]) {
         self.doing(Step::NthOf(Io::Queue, 0), Injection::DieBefore);
         self.state(numbers);
@@ -197,20 +199,20 @@ impl Stage {
         self.sim.main.take();
     }
 
-    /// Called once with this outcome, and due again.
+    /// Submits the mails, makes one provider call with this outcome, and waits until the retry is due.
     pub fn called(&self, numbers: &[usize], outcome: Injection) {
         self.enqueued(numbers);
         self.called_again(numbers, outcome);
     }
 
-    /// The same for rows that are due.
+    /// Like `called`, for mails that are already recorded and due.
     pub fn called_again(&self, numbers: &[usize], outcome: Injection) {
         self.doing(Step::NthOf(Io::Provider, 0), outcome);
         self.consumed(numbers);
         self.until_due(numbers);
     }
 
-    /// Claimed by a consumer that died when its attempt was open; the claim is alive.
+    /// Leaves the mails claimed by a consumer that crashed after recording the attempt, before its call arrived.
     pub fn claimed(&self, numbers: &[usize]) {
         self.enqueued(numbers);
         self.doing(Step::NthOf(Io::Provider, 0), Injection::DieBefore);
@@ -218,14 +220,14 @@ impl Stage {
         self.are(numbers, "processing");
     }
 
-    /// Claimed by a consumer whose call was accepted, and that died before it read the response; the claim is alive.
+    /// Leaves recorded mails claimed by a consumer that crashed after the provider accepted them.
     pub fn claimed_after_acceptance(&self, numbers: &[usize]) {
         self.doing(Step::NthOf(Io::Provider, 0), Injection::DieAfter);
         self.consumed(numbers);
         self.are(numbers, "processing");
     }
 
-    /// Claimed by a consumer that died right after its claim; the claim is alive.
+    /// Leaves the mails claimed by a consumer that crashed right after claiming.
     pub fn only_claimed(&self, numbers: &[usize]) {
         self.enqueued(numbers);
         self.doing(Step::NthOf(Io::Database, 0), Injection::DieAfter);
@@ -233,7 +235,7 @@ impl Stage {
         self.are(numbers, "processing");
     }
 
-    /// Every claim of these rows has ended.
+    /// Waits until the claims on these mails have expired.
     pub fn until_claims_end(&self, numbers: &[usize]) {
         let end = numbers.iter().filter_map(|number| self.row(*number).expires_at).max();
         self.until(end.expect("a claim") + 2_000);
@@ -267,13 +269,14 @@ impl Stage {
         }
     }
 
-    /// The path begins: from here on steps are numbered, and queues deliver by themselves.
+    /// Ends the preparation. IO steps are numbered from here, and `plan` gives the faults to inject at them.
     pub fn begin(&self, plan: Vec<(Step, Injection)>) {
         self.sim.note(|| "the path begins".to_owned());
         self.sim.script.arm(plan);
     }
 
-    /// Queues deliver, callers repeat, the schedule ticks, until all is quiet; then the oracle closes.
+    /// Resumes the queues and runs until all mails are finished. Returns the result, the IO steps, and the number of
+    /// faults injected.
     pub fn end(self) -> (Outcome, Vec<Taken>, usize) {
         let sim = self.sim;
         sim.kernel.schedule_by(None);
@@ -282,7 +285,7 @@ impl Stage {
         sim.dead.hold(&sim, false);
         run_until(&sim, sim.now() + PATH_MS);
         settle(&sim);
-        // Somebody is late, and finds everything settled.
+        // Let a delayed request take effect after everything else has finished.
         if sim.kernel.next_at().is_some() {
             run_until(&sim, sim.now() + LATEST_MS + PATH_MS);
             settle(&sim);
@@ -292,7 +295,7 @@ impl Stage {
     }
 }
 
-/// Everything that the database's wire can do.
+/// Every fault that can be injected into a database request.
 pub fn of_the_database() -> Vec<Injection> {
     let mut all: Vec<Injection> = super::faults::DATABASE
         .into_iter()
@@ -304,7 +307,7 @@ pub fn of_the_database() -> Vec<Injection> {
     all
 }
 
-/// Everything that the provider can do.
+/// Every fault that can be injected into a provider call.
 pub fn of_the_provider() -> Vec<Injection> {
     let mut all: Vec<Injection> = super::faults::PROVIDER
         .into_iter()

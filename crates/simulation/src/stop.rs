@@ -1,11 +1,12 @@
-//! Ctrl-C ends a run in order: what was begun is ended, counted and written down. A second one ends it at once.
+//! Handles Ctrl-C and SIGTERM for the simulation. After the first signal, running seeds finish and are reported. A
+//! second Ctrl-C exits at once.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// How a program ends that was interrupted.
+/// The conventional exit code after SIGINT.
 pub const INTERRUPTED: u8 = 130;
 
-/// Whether somebody asked this process to stop. Listens from the first call on.
+/// Returns the flag that a signal sets. The first call installs the handlers.
 #[cfg(unix)]
 pub fn asked() -> &'static AtomicBool {
     use tokio::signal::unix::{SignalKind, signal};
@@ -19,7 +20,7 @@ pub fn asked() -> &'static AtomicBool {
                 let mut interrupt = signal(SignalKind::interrupt()).expect("a handler for Ctrl-C");
                 let mut terminate = signal(SignalKind::terminate()).expect("a handler for SIGTERM");
                 let mut interrupts = 0;
-                // A terminal sends one signal and the script that started us may send the other: that is one request.
+                // One Ctrl-C can arrive twice, as SIGINT and as the parent script's SIGTERM, so only SIGINT is counted.
                 loop {
                     tokio::select! {
                         _ = interrupt.recv() => interrupts += 1,
@@ -36,7 +37,7 @@ pub fn asked() -> &'static AtomicBool {
     &ASKED
 }
 
-/// Elsewhere the platform ends the process by itself.
+/// On other platforms no handler is installed, so Ctrl-C ends the process at once.
 #[cfg(not(unix))]
 pub fn asked() -> &'static AtomicBool {
     static NEVER: AtomicBool = AtomicBool::new(false);

@@ -1,5 +1,8 @@
-//! Facts with a time of their own: windows around a business instant, delays, zones and quiet hours, in runs that begin
-//! near the days on which clocks change. What a fact's times mean is computed here once more, by a library's calendar.
+//! Generates simulated mails with time constraints: send windows relative to `businessAt`, delays and quiet hours. Many
+//! runs begin near a daylight saving change.
+//!
+//! Each mail is described by a *fact*, which holds its intent and the times at which it may be sent. Those times are
+//! computed here with the `jiff` library, independently of the Worker, so that the Worker can be checked against them.
 
 use jiff::Timestamp;
 use jiff::tz::TimeZoneDatabase;
@@ -13,21 +16,22 @@ use super::setting::{Fact, MARKER, START_MS, fact_of};
 const MINUTE: i64 = 60_000;
 const HOUR: i64 = 60 * MINUTE;
 
-/// The family that keeps quiet at night, as its file says.
+/// A sample family that has quiet hours at night.
 const NIGHT_FAMILY: &str = "campaign";
 /// From nine in the evening to seven in the morning.
 pub const NIGHT: (u16, u16) = (21 * 60, 7 * 60);
-/// The family that the simulation keeps quiet for half an hour, which a clock may show twice.
+/// A family that gets half an hour of quiet time here. That half hour occurs twice when clocks go back.
 const SHORT_FAMILY: &str = "application_decision";
 /// From a quarter past one to a quarter to two at night.
 const HALF_HOUR: (u16, u16) = (75, 105);
-/// The zone of its recipients of whom none is known.
+/// That family's time zone for intents that name none.
 const SHORT_ZONE: &str = "America/New_York";
-/// The family with a window, and its hours from the business instant.
+/// A family with a send window, and that window's offsets from `businessAt` in ms.
 const WINDOW_FAMILY: &str = "renewal_notice";
 const WINDOW: (i64, i64) = (-72 * HOUR, -24 * HOUR);
 
-/// When runs begin, whose clock makes the time worth while, and for which family. The first is every run's that has no other.
+/// Start times of runs, each with the zone and family whose quiet hours are about to begin or end. The first is the
+/// default.
 const STARTS: [(&str, &str, &str); 9] = [
     ("2026-01-01T00:00:00Z", "UTC", NIGHT_FAMILY),
     // Nine in the evening before the clock goes forward, and seven in the morning after it did.
@@ -36,27 +40,27 @@ const STARTS: [(&str, &str, &str); 9] = [
     // The same when it goes back.
     ("2026-11-01T00:55:00Z", "America/New_York", NIGHT_FAMILY),
     ("2026-10-25T05:55:00Z", "Europe/Berlin", NIGHT_FAMILY),
-    // A quarter past one, the first time and the second time, and shortly before two o'clock is three.
+    // Just before 01:15: both occurrences on the night when clocks go back, and on the night when they go forward.
     ("2026-11-01T05:10:00Z", "America/New_York", SHORT_FAMILY),
     ("2026-11-01T06:10:00Z", "America/New_York", SHORT_FAMILY),
     ("2026-03-08T06:10:00Z", "America/New_York", SHORT_FAMILY),
-    // A zone of quarter hours.
+    // A zone whose offset is 5 hours and 45 minutes.
     ("2026-06-01T15:10:00Z", "Asia/Kathmandu", NIGHT_FAMILY),
 ];
 
-/// Zones of facts that do not live by the run's.
+/// Further zones, for mails that do not use the run's zone.
 const ZONES: [&str; 4] = ["Australia/Lord_Howe", "Asia/Calcutta", "Europe/Kiev", "US/Pacific"];
 
-/// What a fact's times mean, by the world's own reckoning.
+/// The times at which a mail may be sent. `opens` and `closes` bound its window, in Unix ms.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Times {
     pub opens: Option<i64>,
     pub closes: Option<i64>,
-    /// Minutes since midnight and the zone whose clock they are read on.
+    /// Quiet hours: their start and end in minutes since midnight, and their time zone.
     pub quiet: Option<(u16, u16, &'static str)>,
 }
 
-/// Where a run begins.
+/// A run's start time, with the zone and family that it was chosen for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Start {
     pub at: i64,
@@ -76,7 +80,7 @@ impl Start {
         Self { at, zone, family }
     }
 
-    /// The facts with times of their own, numbered from a hundred on.
+    /// Draws up to three facts with time constraints, numbered from 100.
     pub fn facts(self, choices: &Choices) -> Vec<Fact> {
         let count = if choices.chance(Subject::Times, 500) {
             1 + choices.below(Subject::Times, 3)
@@ -101,6 +105,7 @@ impl Start {
         }
     }
 
+    /// A fact with quiet hours. `otherwise` is the family's zone, which applies if the intent names none.
     fn quiet(
         self,
         choices: &Choices,
@@ -128,7 +133,7 @@ impl Start {
         fact
     }
 
-    /// Around a charge, three days to one day before which the family tells of it.
+    /// A renewal notice, which must be sent between three days and one day before the charge.
     fn around_a_charge(self, choices: &Choices, number: u32) -> Fact {
         let about = Subject::Times;
         let charge = self.at
@@ -161,8 +166,7 @@ impl Start {
 }
 
 impl Fact {
-    /// The same member in both meanings.
-    /// Takes a field out of both meanings.
+    /// Removes a field from the fact's intent and from its conflicting variant.
     fn without(&mut self, field: &str) {
         for intent in [&mut self.intent, &mut self.other] {
             if let Some(members) = intent.as_object_mut() {
@@ -171,20 +175,21 @@ impl Fact {
         }
     }
 
+    /// Sets a field in the fact's intent and in its conflicting variant.
     fn both(&mut self, name: &str, value: &Json) {
         self.intent[name] = value.clone();
         self.other[name] = value.clone();
     }
 }
 
-/// The families as the simulation has them.
+/// Gives `SHORT_FAMILY` its quiet hours, and leaves other families unchanged.
 pub fn change(family: &mut Family) {
     if family.name == SHORT_FAMILY {
         (family.quiet_hours, family.time_zone) = (Some(HALF_HOUR), SHORT_ZONE);
     }
 }
 
-/// What a fact of one of these families says, beside its times.
+/// The key and template data for an intent of `SHORT_FAMILY` or `WINDOW_FAMILY`; `None` for other families.
 pub fn content(family: &str, name: &str) -> Option<Json> {
     let intent = match family {
         SHORT_FAMILY => json!({ "key": { "applicationId": name, "decision": "accepted" },

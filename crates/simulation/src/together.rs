@@ -1,4 +1,5 @@
-//! Runs in which everything goes out together: a campaign that is stated at once, so that batches are made.
+//! Turns some simulated runs into a campaign, to exercise batched provider calls. All of the run's *facts* (the
+//! business events for which apps request mails) get a batching family, and are submitted together.
 
 use std::rc::Rc;
 
@@ -10,7 +11,7 @@ use super::sim::Sim;
 const CAMPAIGNS_PERMILLE: u32 = 200;
 
 impl Setting {
-    /// Perhaps every fact is a mail of a campaign. Drawn after everything else.
+    /// Randomly replaces the run's facts with as many campaign mails.
     pub fn perhaps_together(mut self, choices: &Choices) -> Self {
         if choices.chance(Subject::Setting, CAMPAIGNS_PERMILLE) {
             let count = u32::try_from(self.facts.len()).expect("few");
@@ -22,7 +23,7 @@ impl Setting {
     }
 }
 
-/// A campaign is stated whole as well, in one request.
+/// In a campaign run, submits all facts in one request, in addition to the callers' individual requests.
 pub fn start(sim: &Rc<Sim>) {
     let facts = &sim.setting.facts;
     if facts.len() > 1 && facts.iter().all(|fact| fact.family == BATCH_FAMILY) {

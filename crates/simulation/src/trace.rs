@@ -1,4 +1,4 @@
-//! What happened, line by line: the same for the same seed, byte for byte.
+//! The trace of a simulated run: a log with virtual timestamps. The same seed gives the same trace, byte for byte.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -6,11 +6,11 @@ use std::rc::Rc;
 use super::report::Invariant;
 
 thread_local! {
-    /// The trace of this thread's newest run: a run that panics leaves nothing else behind.
+    /// The trace of this thread's latest run. It is kept here so that it can still be read after the run panics.
     static NEWEST: RefCell<Trace> = RefCell::new(Trace::new(false, 0));
 }
 
-/// The trace of one run. Lines are always counted, and kept where somebody wants to read them.
+/// The trace of one run. Lines are always counted, but formatted and stored only on request.
 #[derive(Clone, Default)]
 pub struct Trace(Rc<Lines>);
 
@@ -20,7 +20,7 @@ struct Lines {
     count: Cell<usize>,
     started_at: i64,
     now: Cell<i64>,
-    /// After how many lines each promise was first seen broken.
+    /// The line number of each invariant's first violation.
     broken: RefCell<Vec<(Invariant, usize)>>,
 }
 
@@ -55,7 +55,7 @@ impl Trace {
         }
     }
 
-    /// Marks the line at which a promise was broken.
+    /// Adds a `BROKEN` line for a violated invariant.
     pub fn broken(&self, invariant: Invariant, what: &str) {
         self.last_words(&format!("BROKEN {invariant:?}: {what}"));
         let mut broken = self.0.broken.borrow_mut();
@@ -64,12 +64,12 @@ impl Trace {
         }
     }
 
-    /// Adds a line at the time of the one before.
+    /// Adds a line with the timestamp of the previous line.
     pub fn last_words(&self, text: &str) {
         self.line(self.0.now.get(), || text.to_owned());
     }
 
-    /// After how many lines a promise was first broken.
+    /// The line number of this invariant's first violation.
     pub fn broken_at(&self, invariant: Invariant) -> Option<usize> {
         let broken = self.0.broken.borrow();
         broken

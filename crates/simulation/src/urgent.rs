@@ -1,4 +1,7 @@
-//! Runs with urgent families and with families whose mails share calls, and the work that an intake does after its response.
+//! Gives some simulated runs urgent families, and families whose mails share a batched provider call.
+//!
+//! It also simulates the work after an intake's response, which is when urgent mails are sent. A *fact* is a business
+//! event that must lead to at most one mail; the oracle is the simulation's invariant checker.
 
 use std::rc::Rc;
 
@@ -24,7 +27,8 @@ const SHARED_FACTS: std::ops::Range<u32> = 610..614;
 const AFTER_THE_RESPONSE_MS: i64 = 30_000;
 /// About how long claim, open, call and settle take together, in ms.
 const SENDING_MS: u32 = 200;
-/// Urgent wherever any family is, so that a version which knows no invitations divides the pace as the others do.
+/// Urgent whenever any family is. A version that lacks `invitation` then still reserves part of the rate limit for
+/// urgent mails.
 const ALWAYS_URGENT: &str = "pledge_receipt";
 
 /// Which families are urgent, and which have `batch` without `bulk`.
@@ -56,7 +60,7 @@ impl Urgency {
         }
     }
 
-    /// The first is not urgent.
+    /// The families that get `batch`. The first of them is never urgent.
     pub const fn shared(self) -> &'static [&'static str] {
         match self {
             Self::None => &[],
@@ -66,7 +70,7 @@ impl Urgency {
         }
     }
 
-    /// The families as `families.toml` would give them with these words.
+    /// Applies `urgent` and `batch` to the families, as `families.toml` would.
     pub fn kinds(self, mut kinds: Vec<FamilyVersion>) -> Vec<FamilyVersion> {
         for FamilyVersion { family, .. } in &mut kinds {
             family.batch |= self.shared().contains(&family.name);
@@ -85,7 +89,7 @@ pub fn facts(numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
 }
 
 impl Setting {
-    /// Perhaps some families are urgent and others share calls, mostly with a pace that has two lanes. Drawn from a tape of its own.
+    /// Randomly adds urgent and batching families, usually with a rate limit that reserves a share for urgent mails.
     pub fn perhaps_urgent(mut self, choices: &Choices) -> Self {
         if !choices.chance(ABOUT, RUNS_PERMILLE) || self.crowd > 0 {
             return self;
@@ -98,7 +102,7 @@ impl Setting {
     }
 }
 
-/// Each group is stated in one request, and soon after somebody wants to stop one mail of the shared call.
+/// Submits the batching mails and the urgent mails in one request each, and then tries to stop one mail of the batch.
 pub fn start(sim: &Rc<Sim>) {
     let urgency = sim.setting.urgency;
     if urgency == Urgency::None {
@@ -140,12 +144,13 @@ impl Stop {
     }
 }
 
-/// What a handler does once it has answered. Where that includes sending, the platform's limit applies, and it may die on the way.
-/// Returns whether all mails were left to the queue.
+/// Publishes and sends mails after the response. Returns whether all were left to the queue.
+///
+/// An invocation that sends may crash, and is killed at Cloudflare's time limit.
 pub async fn after_the_response(worker: &Worker, config: &Config, mails: &[Reservation]) -> bool {
     let sim = &worker.sim;
     let sends = mails.iter().any(|mail| mail.inline_send != InlineSend::None);
-    // Dropped with this task.
+    // Dropped when this function ends, so that the timer below can detect that.
     let alive = Rc::new(());
     if sends {
         let dies = sim

@@ -1,5 +1,8 @@
-//! The provider's webhooks: what becomes of a mail after it was accepted, and how the events of it reach the program: in
-//! any order, twice, at once, hours or days late, or never.
+//! Simulates provider events, such as deliveries and bounces, for the mails that a provider has accepted.
+//!
+//! Events reach the Worker in any order, twice, immediately, days late or never. The oracle, the simulation's invariant
+//! checker, records each event when it is created and when the Worker accepts it. A valid event that is refused
+//! violates I1 (nothing is lost).
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -17,16 +20,16 @@ use super::report::Invariant;
 use super::setting::{Program, hash_of};
 use super::sim::Sim;
 
-/// The secret in the settings of the tests.
+/// The webhook signing secret in the test settings.
 const SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
-/// When the provider sends an event again that was not taken, each time after the try before, in ms.
+/// The provider's wait before each delivery attempt of an event, in ms.
 const REPEATS_MS: [i64; 8] = [
     0, 5_000, 300_000, 1_800_000, 7_200_000, 18_000_000, 36_000_000, 36_000_000,
 ];
-/// How old a signature may be, less what two clocks differ, in ms.
+/// The maximum age of a signature, minus a margin for clock skew, in ms.
 const TOLERANCE_MS: i64 = 295_000;
 const HOUR_MS: i64 = 3_600_000;
-/// What stands in every event that comes through a queue.
+/// Identifies Cloudflare's events, which arrive through a queue and not by HTTP.
 const BINDINGS_EVENT: &str = "cf.email.sending.message.";
 
 /// How the provider's events behave in one run.
@@ -36,7 +39,7 @@ pub struct Webhooks {
     ids: Cell<u64>,
 }
 
-/// One kind of news, with what belongs to it.
+/// An event to send: its type, additional payload fields, and whether it should suppress the recipient.
 #[derive(Clone)]
 struct Item {
     event_type: &'static str,
@@ -54,7 +57,7 @@ impl Webhooks {
         }
     }
 
-    /// From now on the provider reports on new mails only what a scene makes it report.
+    /// Stops random events for new mails, so that a scripted scenario controls all their events.
     pub fn fall_silent(&self) {
         self.active.set(false);
     }
@@ -65,7 +68,7 @@ impl Webhooks {
     }
 }
 
-/// Whether this event meets a fault of the run.
+/// Draws whether to inject a fault, if the run has it enabled. `fault` is an index into `WEBHOOKS`.
 fn meets(sim: &Sim, fault: usize, permille: u32) -> bool {
     let met = !sim.quiet.get() && sim.webhooks.faults[fault] && sim.choices.chance(Subject::EventKind, permille);
     if met {
@@ -97,12 +100,12 @@ fn full_mailbox() -> Item {
     item
 }
 
-/// What becomes of a mail.
+/// Draws the sequence of events for one mail.
 fn story(sim: &Sim) -> Vec<Item> {
     match sim.choices.below(Subject::EventKind, 11) {
         0 => vec![item("sent"), item("delivered")],
         1 => vec![item("delivered"), full_mailbox()],
-        // An absence note comes back.
+        // An out-of-office reply is reported as a transient bounce.
         2 => vec![item("delivered"), bounce("Transient"), item("opened"), item("clicked")],
         3 => vec![item("sent"), item("delivery_delayed"), item("delivered")],
         4 => vec![item("sent"), bounce("Permanent")],
@@ -115,17 +118,17 @@ fn story(sim: &Sim) -> Vec<Item> {
     }
 }
 
-/// The provider has accepted a mail: from now on it talks about it.
+/// Schedules random events for a mail that the provider account `scope` has just accepted.
 pub fn follow(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[String]) {
     if !sim.webhooks.active.get() {
         return;
     }
-    // The story is about one of its recipients.
+    // All the events concern one of the recipients.
     let to = &to[sim.choices.below(Subject::Whole, u32::try_from(to.len()).expect("few")) as usize];
     let mut after = 0;
     for item in story(sim) {
         after += match sim.choices.below(Subject::EventKind, 4) {
-            // Two things happen in the same moment.
+            // Two events with the same timestamp.
             0 => 0,
             1 => i64::from(sim.choices.below(Subject::EventKind, 1_000)),
             _ => i64::from(sim.choices.below(Subject::EventKind, 120_000)),
@@ -138,7 +141,7 @@ pub fn follow(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[String]) {
     }
 }
 
-/// Something happens to a mail now, and the provider says so at once.
+/// Sends one event immediately. `tagged` includes the tags and headers that name the mail's id.
 pub fn tell(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, event_type: &'static str, tagged: bool) {
     let item = if event_type == "bounced" {
         bounce("Permanent")
@@ -154,7 +157,7 @@ pub fn tell(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, event_type: 
     });
 }
 
-/// The event of something that happens now; nothing where the provider has forgotten the mail.
+/// Builds an event's body and the oracle's record of it. Returns `None` if the provider has no such mail or event.
 fn event(sim: &Sim, scope: &str, message_id: &str, item: &Item, to: &str, tagged: bool) -> Option<(String, Told)> {
     let mut extra: Map<String, Json> = item.extra.as_object().cloned().unwrap_or_default();
     if !tagged {
@@ -166,7 +169,8 @@ fn event(sim: &Sim, scope: &str, message_id: &str, item: &Item, to: &str, tagged
     let (body, is_binding, is_named) = sim.with_provider(scope, |model| {
         let sent = model.ledger().find(message_id);
         let is_binding = sent.is_some_and(|sent| sent.is_binding);
-        // Resend's event about a copy lists `to`, and so looks like one about the only address there.
+        // Resend's event about a cc or bcc recipient lists `to` instead. If `to` has a single address, the Worker
+        // therefore cannot be sure which recipient is meant.
         let is_named = sent.map(|sent| &sent.mail).is_some_and(|mail| {
             mail.recipients().count() == 1 || (mail.to.len() > 1 && mail.to.iter().any(|one| one.contains(to)))
         });
@@ -201,7 +205,7 @@ fn event(sim: &Sim, scope: &str, message_id: &str, item: &Item, to: &str, tagged
     Some((body, told))
 }
 
-/// Something happens to a mail, and the provider says so.
+/// Creates an event and delivers it with random faults: without tags (5), never (1) or twice (0).
 async fn happens(sim: &Rc<Sim>, scope: &str, message_id: &str, item: Item, to: &str) {
     let tagged = !meets(sim, 5, 200);
     let Some((body, told)) = event(sim, scope, message_id, &item, to, tagged) else {
@@ -220,7 +224,7 @@ async fn happens(sim: &Rc<Sim>, scope: &str, message_id: &str, item: Item, to: &
     let event_id = sim.webhooks.fresh_id();
     let wait = wait_ms(sim);
     if meets(sim, 0, 250) {
-        // Where two endpoints lead here, the same news comes under two ids.
+        // If two webhooks point at the Worker, the same event arrives under two ids.
         let second = if sim.choices.chance(Subject::EventKind, 300) {
             sim.webhooks.fresh_id()
         } else {
@@ -237,7 +241,7 @@ async fn happens(sim: &Rc<Sim>, scope: &str, message_id: &str, item: Item, to: &
     send(sim, &event_id, &body, Some(told)).await;
 }
 
-/// How long an event is on its way.
+/// Draws an event's delivery delay.
 fn wait_ms(sim: &Sim) -> i64 {
     if meets(sim, 4, 400) {
         0
@@ -250,7 +254,7 @@ fn wait_ms(sim: &Sim) -> i64 {
     }
 }
 
-/// Events that are none of ours, or that nobody understands: each must be taken, and change no row.
+/// Sometimes sends foreign or malformed events. The Worker must accept them without changing any mail.
 fn strangers(sim: &Rc<Sim>) {
     let time = Millis::new(sim.now()).to_string();
     let mut bodies = Vec::new();
@@ -277,7 +281,7 @@ fn strangers(sim: &Rc<Sim>) {
     }
 }
 
-/// Sends an event until it is taken, or until the provider gives up.
+/// Sends an event until the Worker accepts it or the retries are used up.
 async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, told: Option<Told>) {
     for wait in REPEATS_MS {
         sim.kernel.sleep(wait).await;
@@ -290,7 +294,7 @@ async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, told: Option<Told>) {
                 }
                 return;
             }
-            // It was on its way for so long that its signature is too old; the next one is fresh.
+            // The signature expired on the way. The retry is signed again.
             Some(401) if sim.now() - signed_at > TOLERANCE_MS => {}
             Some(425) => {}
             Some(status @ 400..=499) => {
@@ -298,7 +302,7 @@ async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, told: Option<Told>) {
                 sim.oracle.violation(Invariant::I1, what);
                 return;
             }
-            // Written before the quiet, and answered in it: what went wrong then may be told now.
+            // The request began during the fault phase, so a 5xx is legitimate.
             Some(_) if !quiet => {}
             Some(status) => {
                 let what = format!("an event was answered {status} although nothing is wrong");
@@ -310,7 +314,7 @@ async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, told: Option<Told>) {
     sim.oracle.report().event("news: the provider gave up");
 }
 
-/// One request to the endpoint; `None` where no response came.
+/// Makes one delivery attempt. Returns the status, or `None` if no response came.
 async fn post(sim: &Rc<Sim>, event_id: &str, body: &str) -> Option<u16> {
     if body.contains(BINDINGS_EVENT) {
         let what = Ask {

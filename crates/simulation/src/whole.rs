@@ -1,6 +1,9 @@
-//! Runs with whole messages: several recipients, large files, Resend's API, an allow list, and people who want to be forgotten.
+//! Gives some simulated runs full-featured ("whole") messages: several recipients, large attachments, the
+//! Resend-compatible API, an allow list, and requests to erase a person's data.
 //!
-//! Its mails go to the same few people. Each fact spells their addresses with another capital letter, so that a mail tells its fact.
+//! A *fact* is a business event that must lead to at most one mail. All mails here go to the same few people, so each
+//! fact capitalises their addresses differently. That lets the oracle, the invariant checker, match a sent mail to its
+//! fact. The invariants checked here are I1 (nothing is lost) and I8 (no stray personal data).
 
 use std::rc::Rc;
 
@@ -18,7 +21,7 @@ use super::schedule::{self, TICK_MS};
 use super::setting::{Fact, MARKER, Program, Setting, fact_of, hash_of};
 use super::sim::Sim;
 
-/// The family of mails that people ask for.
+/// The family with the option `requested`, whose mails are sent despite a complaint about another family.
 pub const REQUESTED_FAMILY: &str = "notice";
 /// `ALLOWED_RECIPIENTS`, where it is set.
 pub const ALLOWED: &str = "@example.org";
@@ -30,23 +33,23 @@ const ABOUT: Subject = Subject::Whole;
 const RUNS_PERMILLE: u32 = 200;
 /// The number of the first of their facts.
 const FACTS_FROM: u32 = 500;
-/// How long a requested mail may wait, so that a complaint about another comes first, in ms.
+/// The delay of some `requested` mails, in ms, so that a complaint about another mail can arrive first.
 const LATER_MS: i64 = 300_000;
-/// How often an app repeats a request that was not answered well.
+/// The most attempts that an app makes for one request.
 const TRIES_MAX: u32 = 5;
-/// The hour for which the relay leaves an object alone, and a minute, in ms.
+/// The hour after which the relay deletes an unused file, plus a minute, in ms.
 const GRACE_MS: i64 = 3_660_000;
 
-/// What a run has beside its intents.
+/// One run's options for these features.
 #[derive(Clone, Debug, Default)]
 pub struct Whole {
     pub is_on: bool,
     pub has_store: bool,
-    /// How many of a thousand requests to the store meet a fault.
+    /// How many requests in 1,000 to the file store fail.
     pub store_permille: u32,
     /// The mails of one request to Resend's API.
     pub emails: Vec<Fact>,
-    /// `ALLOWED_RECIPIENTS` is set in the first version, and in the others.
+    /// Whether `ALLOWED_RECIPIENTS` is set in the first Worker version, and whether in the others.
     pub is_restricted: [bool; 2],
 }
 
@@ -57,7 +60,7 @@ impl Whole {
 }
 
 impl Setting {
-    /// Perhaps whole messages take the place of all facts but the first. Drawn from a tape of its own.
+    /// Randomly enables these features, and replaces all facts but the first with ones that use them.
     pub fn perhaps_whole(mut self, choices: &Choices) -> Self {
         if !choices.chance(ABOUT, RUNS_PERMILLE) || self.crowd > 0 {
             return self;
@@ -152,7 +155,7 @@ pub fn start(sim: &Rc<Sim>) {
             if !forgets {
                 world.suppress(&to);
             } else if world.letterbox_rows.borrow().is_empty() {
-                // It would also discard what tells of a refused letter.
+                // Skipped in runs with a letterbox: forgetting would delete quarantine entries that are checked later.
                 forget(&world, &to).await;
             }
         });
@@ -163,7 +166,7 @@ fn somebody(sim: &Sim) -> String {
     address(sim.choices.below(ABOUT, PEOPLE.len() as u32) as usize, 0)
 }
 
-/// One mail or a batch, always with the same key.
+/// Posts one mail or a batch to the Resend-compatible API, always with the same idempotency key.
 async fn send_emails(sim: &Rc<Sim>) {
     let facts = &sim.setting.whole.emails;
     let (path, body, event) = match &facts[..] {
@@ -205,6 +208,7 @@ async fn send_emails(sim: &Rc<Sim>) {
     }
 }
 
+/// Erases a person's data, and checks that the content of sent mails does not contain the address afterwards.
 async fn forget(sim: &Rc<Sim>, to: &str) {
     const CONTENT: &str = "SELECT lower(body) FROM letters WHERE outbox_id = ?1";
     let rows = sim.oracle.rows();
@@ -225,7 +229,8 @@ async fn forget(sim: &Rc<Sim>, to: &str) {
     }
 }
 
-/// When all is quiet, somebody may be forgotten. An hour later the store has only files of mails that still have their letters.
+/// At the end of a run, may erase a person's data. Then checks that an hour later only files of mails with content are
+/// left.
 pub fn end(sim: &Rc<Sim>) {
     const NEEDED: &str = "SELECT count(*) FROM attachments JOIN letters USING (outbox_id) WHERE object = ?1";
     if sim.setting.whole.is_on && sim.choices.chance(ABOUT, 500) {
@@ -237,7 +242,7 @@ pub fn end(sim: &Rc<Sim>) {
         return;
     }
     run_until(sim, sim.now() + GRACE_MS);
-    // A caller who waited for a mail's last moment may have brought a file meanwhile.
+    // A late request may have stored another file meanwhile, so wait for that file's hour too.
     let newest = sim.objects.borrow().values().map(|(_, at)| at.get()).max();
     run_until(sim, newest.unwrap_or_default() + GRACE_MS);
     schedule::fire(sim);
@@ -252,7 +257,7 @@ pub fn end(sim: &Rc<Sim>) {
 }
 
 impl Fact {
-    /// What the oracle knows of it.
+    /// The expected recipients, times and files of the fact's mail, with which the oracle compares provider calls.
     pub fn truth(&self, config: &Config) -> Truth {
         let list = |name: &str| self.intent[name].as_array().into_iter().flatten();
         let text = |value: &Json| value.as_str().expect("a text").to_owned();

@@ -1,4 +1,8 @@
-//! Apps that follow the feed with a cursor. They may start late, lose answers, and stay away from the quiet time until its end.
+//! Simulated apps that read the event feed (`GET /v1/events`) with a cursor.
+//!
+//! They may start late and lose responses, and they stop reading between the fault phase and the end of the run. With
+//! the oracle, the simulation's invariant checker, they verify E3: the feed returns each event exactly once, or reports
+//! that the cursor has expired.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
@@ -15,15 +19,16 @@ use crate::run::run_until;
 use crate::schedule::TICK_MS;
 use crate::sim::Sim;
 
-/// How often a reader comes while faults last, at most.
+/// The most times that a reader polls during the fault phase.
 const VISITS_MAX: u32 = 8;
-/// Pages of one visit: more than any run has events.
+/// The most pages of one poll. No run has this many events.
 const PAGES_MAX: u32 = 2_000;
-/// Ticks that the last visit may take, with a request before it that is frozen.
+/// The ticks allowed for the final poll, which may have to wait for an earlier, suspended request.
 const END_TICKS_MAX: u32 = 60;
 
 #[derive(Default)]
 pub struct Reader {
+    /// Whether the reader uses the token of the second app, the shop.
     is_shop: bool,
     limit: u32,
     cursor: RefCell<String>,
@@ -31,7 +36,7 @@ pub struct Reader {
     seen: RefCell<BTreeSet<String>>,
     /// It must get every event that is recorded from this time on.
     since: Cell<i64>,
-    /// When it last asked and was told that there is no more.
+    /// The start time of the last request that returned `hasMore: false`.
     caught_up_at: Cell<i64>,
     is_reading: Cell<bool>,
 }
@@ -88,7 +93,7 @@ fn visit(sim: &Rc<Sim>, reader: &Rc<Reader>, after_ms: i64) {
     });
 }
 
-/// Reads one page; whether the next should follow at once.
+/// Reads and checks one page. Returns whether to request another at once.
 async fn page(sim: &Rc<Sim>, reader: &Reader) -> bool {
     let worker = Worker::new(sim, Role::Feed, any_instance(sim));
     let (asked_at, has_faults) = (sim.now(), sim.mix_for(Role::Feed).is_some());

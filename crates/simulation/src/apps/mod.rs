@@ -1,7 +1,10 @@
-//! Runs with apps that hear what became of their mails: by endpoints, by the feed, or both. Beside the usual app there is a shop,
-//! which may have an endpoint of its own and may be kept apart.
+//! Simulated apps that receive events about their mails, by webhook, from the feed, or both.
 //!
-//! All of it is drawn from a tape of its own, so the mails of a run fare the same with and without it.
+//! Besides the default app there is a second one, the shop, which may have its own endpoint and may be isolated
+//! (`mails=own`). The oracle, the invariant checker, verifies that events arrive, and that they are posted in time
+//! (E4).
+//!
+//! All random decisions here use a separate sequence, so enabling apps does not change what happens to a run's mails.
 
 mod feed;
 
@@ -42,18 +45,21 @@ pub const ENDPOINTS: [(&str, &[&str]); 2] = [
 
 /// How many of a thousand runs have such apps.
 const RUNS_PERMILLE: u32 = 200;
-/// In how many of a thousand of those one endpoint hangs beside a healthy one, and nothing else is wrong.
+/// How many of those runs in 1,000 have one hanging and one healthy endpoint, without other webhook faults.
 const HANGING_PERMILLE: u32 = 200;
-/// The subrequests of the webhook there: so few that the healthy endpoint needs several runs.
+/// The webhook's subrequest budget in those runs. It is so low that the healthy endpoint needs several invocations.
 const HANGING_SUBREQUESTS: u32 = 10;
-/// How long a run needs there to see that an endpoint hangs, in ms.
+/// How long the webhook needs to detect a hanging endpoint, in ms.
 const NOTICED_MS: i64 = 1_000;
-/// So many events are posted within [`SOON_MS`]. With the smallest budget, a run posts three in up to 180 ms, and after
-/// 17 runs the rest waits for the next tick.
+/// This many events must be posted within [`SOON_MS`].
+///
+/// With the smallest budget, an invocation posts three in up to 180 ms. After 17 invocations, the rest waits for the
+/// next tick.
 const SOON_EVENTS: usize = 30;
-/// Awaits of such a run at which it may die.
+/// An injected crash happens within this many awaits of a webhook invocation.
 const AWAITS: u32 = 10;
-/// The quiet time leaves out ticks that would find no mail. While an event waits, their runs of the webhook come this often, in ms.
+/// After the fault phase, idle ticks are skipped. While an event is pending, the webhook is started at this interval
+/// instead.
 const SPARSE_TICK_MS: i64 = 10 * TICK_MS;
 
 /// The apps of one run.
@@ -61,15 +67,15 @@ const SPARSE_TICK_MS: i64 = 10 * TICK_MS;
 pub struct Apps {
     pub is_on: bool,
     pub routes: Routes,
-    /// The webhook and the feed meet no fault, so they are held to their times.
+    /// Whether the webhook and the feed are exempt from random faults, so that their deadlines can be checked.
     pub is_calm: bool,
-    /// The endpoint that hangs during its outage, although the run is calm.
+    /// The index of an endpoint that hangs during its outage, despite `is_calm`.
     pub hanging: Option<usize>,
     /// How many of a thousand posts meet a fault.
     pub fault_permille: u32,
-    /// One endpoint is down for a while.
+    /// The index of an endpoint that is down for a while, and the period.
     pub outage: Option<(usize, Outage)>,
-    /// The endpoints refuse the n-th event that they see, until somebody mends them.
+    /// The endpoints keep refusing the n-th distinct event until this is cleared.
     pub refuses: Cell<Option<usize>>,
     readers: RefCell<Vec<Rc<feed::Reader>>>,
 }
@@ -122,7 +128,7 @@ impl Apps {
         }
     }
 
-    /// Adds their settings to a version's.
+    /// Adds the apps' tokens, rules and endpoints to a configuration.
     pub fn configure(&self, config: &mut Config) {
         static ALL: LazyLock<Config> = LazyLock::new(|| {
             let hash = |token: &str| hex::encode(Sha256::digest(token));
@@ -154,8 +160,10 @@ impl Apps {
     }
 }
 
-/// The configuration for a caller's request, which may be the shop's. Callers share their facts, so it records with the common keys,
-/// as it did before it was kept apart.
+/// Returns the configuration for an intake request, which is randomly attributed to the shop.
+///
+/// All callers submit the same mails. So the shop's isolation is removed here, and its keys stay shared with the other
+/// app.
 pub fn config_of_caller(worker: &Worker) -> Config {
     let (sim, mut config) = (&worker.sim, worker.config());
     if !sim.apps.is_on || !sim.choices.chance(ABOUT, 400) {
@@ -175,7 +183,7 @@ pub fn start(sim: &Rc<Sim>) {
     if !sim.apps.has_webhook() {
         return;
     }
-    // Otherwise the webhook is new, and its first run comes after its first events.
+    // In the other half of the runs, the webhook first runs when events already exist.
     if sim.choices.chance(ABOUT, 500) {
         wake(sim);
     }
@@ -196,7 +204,7 @@ pub fn wake(sim: &Rc<Sim>) {
         return;
     }
     run(sim, RunState::default());
-    // The events of a crowd take several runs.
+    // Check the deadline, except with a large backlog of mails (`crowd`), whose events take longer.
     if sim.apps.is_calm && sim.setting.crowd == 0 {
         let (world, started) = (Rc::clone(sim), sim.now());
         sim.kernel.spawn(0, async move {
@@ -248,7 +256,7 @@ fn run(sim: &Rc<Sim>, before: RunState) {
     });
 }
 
-/// When all is quiet, time runs on until every event has arrived or had its day. Then the readers catch up.
+/// At the end of a run, waits until every event has arrived or was retried for a day. Then the feed readers catch up.
 pub fn end(sim: &Rc<Sim>) {
     let began = sim.now();
     for _ in 0..2 * DAY_MS / SPARSE_TICK_MS {
@@ -263,7 +271,7 @@ pub fn end(sim: &Rc<Sim>) {
     sim.oracle.rows_for_apps(&sim.store);
 }
 
-/// The endpoint is mended, and an operator sends again what it has refused for a day.
+/// Repairs the endpoint, and has an operator resend the event that it refused for a day.
 fn send_again(sim: &Rc<Sim>) {
     let Some(id) = sim.oracle.long_refused(sim.now()) else {
         return;
@@ -274,7 +282,7 @@ fn send_again(sim: &Rc<Sim>) {
         let path = "/v1/webhook/retry".to_owned();
         give(&world, "app: an operator sent an event again", path, &order, &[]).await;
     });
-    // A clock that is behind finds it due only after the next tick.
+    // Wait a tick, because the event is not yet due on an instance whose clock is behind.
     run_until(sim, sim.now() + TICK_MS);
     wake(sim);
     run_until(sim, sim.now() + TICK_MS);

@@ -1,4 +1,7 @@
-//! The app of these runs: it asks for mails, and lets time pass.
+//! The simulated app of the bystander runs, which check that problematic mail does not harm legitimate mail.
+//!
+//! The app submits sign-in codes and other mails, and advances the clock. Each mail is registered as a *fact* with the
+//! oracle, the invariant checker, which records its provider calls. `report.rs` explains invariant ids such as `B1`.
 
 use std::rc::Rc;
 
@@ -14,12 +17,13 @@ use crate::schedule::{self, TICK_MS};
 use crate::setting::{Fact, MARKER, PLAIN_FAMILY, Program, fact_of};
 use crate::sim::Sim;
 
-/// From the request until a provider has a good code, in ms. That leaves time for one refusal and the move to the other provider.
+/// The time allowed until a provider accepts a legitimate code, in ms. It covers one refusal and a switch to the
+/// fallback.
 const SOON_MS: i64 = 6_000;
-/// By how much a request's clock may differ from the time of its row, in ms.
+/// The tolerance between a request's clock and the mail's `created_at`, in ms.
 const SLACK_MS: i64 = 3_000;
 
-/// Whom a mail is for.
+/// The kind of recipient. Providers refuse junk addresses.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum To {
     Good,
@@ -32,13 +36,14 @@ pub(super) enum To {
 
 pub(super) struct App<'a> {
     pub(super) sim: &'a Rc<Sim>,
+    /// Whether the run has no random faults. B1 and B2 are checked only then.
     pub(super) is_calm: bool,
-    /// All that it has asked for.
+    /// All mails submitted so far.
     pub(super) facts: Vec<Fact>,
 }
 
 impl To {
-    /// Each fact spells an address with other capitals, so that a mail tells its fact.
+    /// A shared address is capitalised differently for each fact, so that the oracle can match a sent mail to its fact.
     fn address(self, fact: u32) -> String {
         let word = flood::spelt(fact);
         match self {
@@ -52,7 +57,8 @@ impl To {
 }
 
 impl App<'_> {
-    /// Asks for so many mails in one request. Each has these recipients, the first of them in `to`.
+    /// Submits `count` mails in one request. `recipients` pairs a field, such as `cc`, with a recipient; the first must
+    /// be `to`.
     pub(super) fn asks(&mut self, count: usize, family: &'static str, recipients: &[(&str, To)]) -> Vec<Fact> {
         let (sim, from) = (self.sim, self.facts.len());
         for number in from as u32..(from + count) as u32 {
@@ -98,7 +104,8 @@ impl App<'_> {
         run_until(sim, end);
     }
 
-    /// Somebody waits for a code with these recipients.
+    /// Submits a code, and checks that it is sent within seconds. `when` describes the situation in a violation's
+    /// message.
     pub(super) fn needs_a_code(&mut self, recipients: &[(&str, To)], when: &str) {
         let code = self.asks(1, CODES, recipients).remove(0);
         self.waits(SOON_MS);
@@ -107,6 +114,7 @@ impl App<'_> {
         }
     }
 
+    /// Checks that every mail to a valid address was sent, except codes, which may expire.
     pub(super) fn has_lost_nothing(&self) {
         let is_owed = |fact: &&Fact| self.is_calm && fact.family != CODES && !fact.to.ends_with(JUNK_DOMAIN);
         for fact in self.facts.iter().filter(is_owed) {
@@ -114,7 +122,7 @@ impl App<'_> {
         }
     }
 
-    /// No code was offered after its `expires_after`, and none has expired before.
+    /// Checks that no code was sent after its `expires_after`, and that none expired earlier.
     pub(super) fn has_kept_its_deadlines(&self) {
         let oracle = &self.sim.oracle;
         for code in self.facts.iter().filter(|fact| fact.family == CODES) {

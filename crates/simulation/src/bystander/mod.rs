@@ -1,10 +1,13 @@
-//! Runs about the two sides of a guard: the mail that it must stop, and the wanted mail beside it. One app sends sign-in codes,
-//! ordinary mail and mailings. A tick comes every minute, and no operator helps.
+//! Plans simulated runs which check that protective limits and pauses do not harm *bystanders*: legitimate mails that
+//! are sent at the same time as problematic ones.
 //!
-//! - B1: A good code goes out within seconds while a provider would take it.
-//! - B2: A guard loses no good mail. An account at its limit raises an alarm, and is not hammered.
+//! One app sends sign-in codes, ordinary mail and bulk mailings. The relay ticks every minute, and no operator helps.
+//! The invariants are:
 //!
-//! Some of these runs have all the usual faults as well. They are held to every promise but these two.
+//! - B1: A code for a valid address goes out within seconds while a provider would accept it.
+//! - B2: No legitimate mail is lost. An exhausted provider quota raises an alarm and gets few calls.
+//!
+//! Some of these runs also have the usual random faults. They check every invariant except these two.
 
 mod app;
 pub mod refusals;
@@ -24,7 +27,7 @@ use super::setting::{Profile, Program, START_MS, Setting};
 use super::urgent::Urgency;
 
 const ABOUT: Subject = Subject::Bystander;
-/// Any number picks one run in ten. With this one, the seeds of other bugs in `planted/seen.txt` are not among them.
+/// Any salt selects one run in ten. This one leaves alone the seeds that catch other bugs in `planted/seen.txt`.
 const SALT: u64 = 3_366;
 /// The family of the codes, which is urgent here, and that of the mailings.
 const CODES: &str = "notice";
@@ -32,23 +35,27 @@ const MAILINGS: &str = "announcement";
 /// The codes' `expires_after`, and their `max_per_recipient` in an hour.
 const EXPIRES_AFTER_S: u32 = 600;
 const CODES_PER_PERSON: u32 = 10;
-/// The app's `per_day`, where it has one. A tenth of it is one code.
+/// The app's `per_day`, if it has one. The tenth that is reserved for urgent mail is exactly one code.
 const PER_DAY: u32 = 10;
 /// A run begins so many ticks before midnight.
 const EVENING_TICKS: i64 = 5;
 
-/// What goes on beside the good codes.
+/// The problem that occurs alongside the legitimate codes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Trouble {
+    /// Mails go to addresses that the provider refuses.
     Junk,
     /// A mail server refuses one of a mail's recipients.
     PartlyJunk,
+    /// The app sends codes to one person over and over.
     Loop,
+    /// A large mailing uses up `per_day`.
     Mailing,
+    /// The provider account's hourly quota is exhausted.
     HourlyLimit,
 }
 
-/// What such a run is about.
+/// The plan of a bystander run.
 #[derive(Clone, Debug)]
 pub struct Bystander {
     trouble: Trouble,
@@ -56,7 +63,7 @@ pub struct Bystander {
     pub refusals: Refusals,
 }
 
-/// The setting of such a run, if this is one. That is drawn from a tape of its own.
+/// Randomly decides whether this is a bystander run, and returns its parameters if so.
 pub fn setting(choices: &Choices) -> Option<Setting> {
     if mix(u64::from(choices.below(ABOUT, 1_000_000)) * SALT) % 10 < 9 {
         return None;
@@ -74,7 +81,7 @@ pub fn setting(choices: &Choices) -> Option<Setting> {
     };
     let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != profile.provider()));
     let fallback = choices.chance(ABOUT, 400).then(|| choices.one(ABOUT, &others));
-    // An API refuses a mail for all its recipients or for none.
+    // Not for `PartlyJunk`: an HTTP provider cannot refuse only some of a mail's recipients.
     let refuses_too = fallback.filter(|_| trouble == Trouble::Junk && choices.chance(ABOUT, 700));
     let per_day = (trouble == Trouble::Mailing && choices.chance(ABOUT, 800)).then_some(PER_DAY);
     let mut stage = Stage::new(0, Some((CODES_PER_PERSON, 3_600)), per_day);

@@ -1,4 +1,6 @@
-//! How each provider refuses a junk address, and how it says in unknown words that the account is at its hourly limit.
+//! The errors with which simulated providers refuse an undeliverable ("junk") address, or report an exhausted hourly
+//! quota in wording that the Worker does not recognise. The bystander runs use them to check that such refusals do not
+//! delay legitimate mail.
 
 use std::cell::Cell;
 
@@ -13,10 +15,11 @@ use crate::setting::MARKER;
 pub(super) const JUNK_DOMAIN: &str = "@junk.example.org";
 /// The only reply for which an address may be suppressed.
 pub const USER_UNKNOWN: &str = "550 5.1.1 User unknown";
-/// Resend says this of bytes that it never takes.
+/// Resend's message for a request that it will never accept.
 pub const MALFORMED: &str = "Invalid `to` field.";
 
-/// A provider, a status, the name of the error, and its words, in which `TO` stands for the address. A mail server replies to RCPT.
+/// A provider, a status, an error name, and a message in which `TO` stands for the address. For SMTP it is the reply to
+/// RCPT.
 type Way = (&'static str, u16, &'static str, &'static str);
 
 #[rustfmt::skip]
@@ -50,7 +53,7 @@ const OF_THE_LIMIT: [Way; 4] = [
 /// What the providers of one run refuse.
 #[derive(Clone, Debug, Default)]
 pub struct Refusals {
-    /// The way in which the families' provider refuses junk, and that of the fallback, which may also take it.
+    /// How the primary provider and the fallback refuse junk. With `None`, that provider accepts it.
     pub(super) of_junk: Cell<[Option<Way>; 2]>,
     /// The provider whose account is at its limit.
     pub(super) full: Cell<Option<&'static str>>,
@@ -59,7 +62,7 @@ pub struct Refusals {
 /// One refusal.
 pub struct Refusal {
     way: Way,
-    /// The address that it is about, unless it is about the account.
+    /// The refused address, or `None` if the account's quota is exhausted.
     pub junk: Option<String>,
 }
 
@@ -72,13 +75,14 @@ impl Refusals {
         }
     }
 
-    /// What a provider says to a request or a command with this text.
+    /// Returns the provider's refusal, if any, of this request body or SMTP recipient.
     pub fn of(&self, provider: &str, text: &str) -> Option<Refusal> {
         if self.full.get() == Some(provider) {
             let way = OF_THE_LIMIT.into_iter().find(|way| way.0 == provider)?;
             return Some(Refusal { way, junk: None });
         }
         let way = self.of_junk.get().into_iter().flatten().find(|way| way.0 == provider)?;
+        // Extract the junk address. Every simulated address begins with `MARKER`.
         let before = &text[..text.find(JUNK_DOMAIN)?];
         let junk = Some(format!("{}{JUNK_DOMAIN}", &before[before.rfind(MARKER)?..]));
         Some(Refusal { way, junk })
@@ -90,7 +94,7 @@ impl Refusal {
         self.way.3
     }
 
-    /// As an API gives it.
+    /// Formats the refusal as the response of the provider's API.
     pub fn respond(&self) -> CallResult {
         let (provider, status, name, words) = self.way;
         let message = words.replace("TO", self.junk.as_deref().unwrap_or_default());

@@ -1,4 +1,8 @@
-//! What goes on beside the good codes.
+//! The scenarios of the simulation's bystander runs.
+//!
+//! Each causes one problem, such as undeliverable ("junk") addresses or an exhausted quota. It then checks that a
+//! legitimate sign-in code still goes out within seconds (invariant B1), and that no legitimate mail is lost (B2). A
+//! *fact* stands for one submitted mail, and the oracle is the invariant checker, which records all provider calls.
 
 use std::rc::Rc;
 
@@ -13,13 +17,14 @@ use crate::setting::{Fact, MARKER, PLAIN_FAMILY, Program};
 use crate::sim::Sim;
 
 const GOOD: &[(&str, To)] = &[("to", To::Good)];
-/// When a code follows the trouble, in ms: at once, within a pause, as that runs out, and after some probes.
+/// Delays between the problem and the next code, in ms: at once, during a pause, around its end, and after some probes.
 const AFTER_MS: [i64; 5] = [300, 5_000, 58_000, 61_000, 200_000];
-/// The mails of one mailing to an account at its limit.
+/// The size of a mailing in the `hourly_limit` scenario.
 const MAILING: usize = 12;
-/// The calls that such an account gets of all mailings in a minute, once it has refused the first.
+/// The most calls a minute that mailings may make once the provider has reported its quota exhausted.
 const PROBES_PER_TICK: i64 = 1;
-/// From the end of that limit until all mails have left, in ticks: the longest wait of five minutes, a pause, and two ticks.
+/// The ticks allowed for sending all mails once the quota is back: the longest wait of five minutes, a pause, and two
+/// ticks.
 const RECOVERED_TICKS: i64 = 8;
 
 pub fn play(sim: &Rc<Sim>, run: &Bystander) {
@@ -37,7 +42,7 @@ pub fn play(sim: &Rc<Sim>, run: &Bystander) {
         Trouble::Mailing => mailing(app),
         Trouble::HourlyLimit => hourly_limit(app, &run.refusals),
     }
-    // Codes expire. Other junk may be tried for ever, so a provider takes it in the end.
+    // Codes expire, but other junk mail may be retried for ever. Let the provider accept it, so that the run can end.
     let lasts = |fact: &Fact| fact.family != CODES && fact.to.ends_with(JUNK_DOMAIN);
     if app.facts.iter().any(lasts) || sim.choices.chance(ABOUT, 500) {
         run.refusals.of_junk.take();
@@ -52,7 +57,7 @@ fn a_code_follows(app: &mut App, when: &str) {
     app.needs_a_code(GOOD, when);
 }
 
-/// Junk comes from a sign-up form, in ordinary mail or in a mailing, and some more of it after the first good code.
+/// Sends two bursts of mail to junk addresses, each followed by a legitimate code.
 fn junk(app: &mut App) {
     let choices = &app.sim.choices;
     let family = choices.one(ABOUT, &[CODES, CODES, CODES, PLAIN_FAMILY, MAILINGS]);
@@ -68,7 +73,8 @@ fn junk(app: &mut App) {
     app.asks(1, choices.one(ABOUT, &[PLAIN_FAMILY, MAILINGS]), GOOD);
 }
 
-/// A mail goes on at once without a recipient who is clearly refused for good. For any other it may wait a while.
+/// Sends mails with a valid and a junk recipient. After a clearly permanent refusal, the valid one must get the mail at
+/// once.
 fn partly_junk(app: &mut App, refusals: &Refusals) {
     let refusal = refusals.of("smtp", &format!("{MARKER}{JUNK_DOMAIN}"));
     let says = |words| refusal.as_ref().is_some_and(|refusal| refusal.words().contains(words));
@@ -84,7 +90,9 @@ fn partly_junk(app: &mut App, refusals: &Refusals) {
     a_code_follows(app, "after partly refused mails");
 }
 
-/// L1 and L2 see to it that the loop ends after ten, and that the archive gets every mail that goes out.
+/// Sends one person more codes than `max_per_recipient` allows, each with a copy to an archive address.
+///
+/// Invariants L1 and L2 check that only ten go out, and that the archive gets each of those.
 fn in_a_loop(app: &mut App, refusals: &Refusals) {
     let archive = (app.sim.choices.one(ABOUT, &["bcc", "cc"]), To::Archive);
     for _ in 0..CODES_PER_PERSON + 3 {
@@ -92,14 +100,14 @@ fn in_a_loop(app: &mut App, refusals: &Refusals) {
         app.waits(app.sim.choices.one(ABOUT, &[300, 5]));
     }
     app.needs_a_code(&[GOOD[0], archive], "beside a loop");
-    // That person stays left out of a mail for two, also when a refusal gives it a new request.
+    // That person must be omitted from a mail for two, even when its provider request is rebuilt after a refusal.
     refusals.full.set(Some(app.sim.setting.profile.provider()));
     app.asks(1, CODES, &[GOOD[0], ("to", To::SameGood)]);
     app.waits(1_000);
     refusals.full.take();
 }
 
-/// A mailing, a backlog or both take more than two days under `per_day`. A code comes in the evening, and one the next morning.
+/// Submits more than two days' worth of `per_day`. A code must still go out that evening, and another after midnight.
 fn mailing(app: &mut App) {
     let (sim, mails) = (app.sim, 2 * PER_DAY as usize + 2);
     let all = [MAILINGS, PLAIN_FAMILY, MAILINGS];
@@ -107,16 +115,17 @@ fn mailing(app: &mut App) {
     for family in families {
         app.asks(mails / families.len(), family, GOOD);
     }
-    // The code may meet the claims of the first tick.
+    // The short delays make the code race the mails that the first tick queues.
     let after = || sim.choices.one(ABOUT, &[5_000, 0, 60, 120, TICK_MS + 60, 2 * TICK_MS]);
     app.waits(TICK_MS - sim.now() % TICK_MS + after());
     app.needs_a_code(GOOD, "behind a mailing");
-    // By then the day has begun on every clock.
+    // Wait until it is past midnight on every instance's clock.
     app.waits(DAY_MS - sim.now() % DAY_MS + after().max(2 * sim.setting.skews[1].abs()));
     app.needs_a_code(GOOD, "behind yesterday's mailing");
 }
 
-/// The provider refuses everything for a while. One mailing meets that first, and another comes when it is known.
+/// The provider refuses all mail for a while. A first mailing runs into that, and a second arrives once the Worker has
+/// noticed.
 fn hourly_limit(app: &mut App, refusals: &Refusals) {
     const ALARMS: &str = "SELECT count(*) FROM alarms WHERE code IN ('sending_paused', ?1)";
     let (sim, oracle) = (app.sim, &app.sim.oracle);

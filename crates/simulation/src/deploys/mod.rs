@@ -1,6 +1,8 @@
-//! Runs in which other settings are deployed while callers repeat their requests, by every way in. All other faults go on.
+//! Simulated runs that deploy changed settings while apps repeat their requests, through every endpoint that accepts
+//! mail. The run's other faults apply as well.
 //!
-//! Each mail is a fact of the oracle, which sees a second mail (I2), an id in the wrong place (I2) and a new secret (I5).
+//! Each mail is registered as a *fact* with the oracle, the invariant checker. It detects a second mail or a wrong id
+//! in a response (invariant I2), and a changed secret link (I5).
 
 mod requests;
 mod responses;
@@ -19,19 +21,19 @@ use super::urgent::Urgency;
 use requests::Request;
 
 const ABOUT: Subject = Subject::Deploys;
-/// How many of twenty runs deploy, of those that have no other theme.
+/// How many runs in 20 have deployments, among those that test no other special feature.
 const RUNS_OF_TWENTY: u32 = 8;
-/// How many of a thousand requests are made under one deployment.
+/// The probability in 1,000 that a given request is sent under a given deployment.
 const ASKED_PERMILLE: u32 = 700;
 /// All deployments come within this time, in ms.
 const WITHIN_MS: i64 = 480_000;
-/// What may be deployed: another provider, or another sender with the other key secret first.
+/// The Worker versions to deploy: the original, one with another provider, and one with another sender and key secret.
 const PROGRAMS: [Program; 3] = [Program::First, Program::OtherProvider, Program::Changed];
 
-/// The deployments of a run and the requests that meet them; none in most runs.
+/// A run's deployments, and the requests that are repeated across them. Empty in most runs.
 #[derive(Clone, Debug, Default)]
 pub struct Deploys {
-    /// The first is there when the run begins, and the last stays.
+    /// The first is active when the run begins, and the last stays active to its end.
     deployments: Vec<Deployment>,
     /// The time between two of them, in ms.
     every_ms: i64,
@@ -39,7 +41,7 @@ pub struct Deploys {
 }
 
 impl Setting {
-    /// Perhaps these requests take the place of all facts but one. Drawn from a tape of its own.
+    /// Randomly adds deployments. Their requests and one plain mail then replace the run's facts.
     pub fn perhaps_deploying(mut self, choices: &Choices, has_apps: bool) -> Self {
         let has_theme = has_apps || self.whole.is_on || self.urgency != Urgency::None || self.crowd > 0;
         if choices.below(ABOUT, 20) < 20 - RUNS_OF_TWENTY || has_theme {
@@ -56,7 +58,7 @@ impl Setting {
         self
     }
 
-    /// What an invocation that begins now runs with, to its end.
+    /// The deployment that is active at `now`. An invocation keeps the one that it started with.
     pub fn deployed_at(&self, now: i64) -> Option<&Deployment> {
         let all = &self.deploys.deployments;
         let last = all.last()?;
@@ -71,7 +73,7 @@ impl Deploys {
     }
 }
 
-/// Starts the deployments, and under each the callers.
+/// Schedules the deployments, and the requests under each of them.
 pub fn start(sim: &Rc<Sim>) {
     let deploys = &sim.setting.deploys;
     for mail in deploys.requests.iter().flat_map(|request| &request.mails) {

@@ -1,7 +1,8 @@
-//! The requests that callers repeat, for each way in.
+//! Builds the requests that simulated apps repeat across deployments, for each way of submitting mail.
 //!
-//! The blog may send the shop's very request, with the same keys to the same people. It spells their addresses with another capital
-//! letter, as each revision does, so that a mail tells its fact.
+//! There are two apps, the shop and the blog. The blog is isolated, and may send the same keys to the same people as
+//! the shop. Each expected mail is a *fact*. Each app and revision capitalises the address differently, so that the
+//! oracle (the invariant checker) can match a sent mail to its fact.
 
 use sealpost::mail::message::attachment::{Bytes, SMALL_FILE_BYTES_MAX};
 use sealpost::mail::time::Millis;
@@ -13,36 +14,37 @@ use crate::choices::Choices;
 use crate::ledger::{LINK, SECRET_FAMILY};
 use crate::setting::{Fact, HELD_FAMILY, MARKER, PLAIN_FAMILY, SHADOW_FAMILY, fact_of};
 
-/// How many of a thousand runs use one way, and how many of those the blog uses too.
+/// The probability in 1,000 that a run uses a given way, and that the blog then uses it too.
 const WAY_PERMILLE: u32 = 300;
 const BLOG_PERMILLE: u32 = 300;
 /// The number of the first fact.
 const FACTS_FROM: u32 = 700;
 /// The window of a renewal notice opens this long before the charge, in ms.
 const NOTICE_MS: i64 = 72 * 3_600_000;
-/// The id of the application.
+/// The id of the application form in the `Decision` flow.
 pub const APPLICATION: &str = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
 
+/// A way of submitting mail: an endpoint, a ready-made flow, or the letterbox table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
-    /// Now and then as a replay.
+    /// `/v1/intents`, or sometimes `/v1/replays`.
     Intents,
-    /// The same for revisions of one fact with a secret.
+    /// Like `Intents`, with revisions of one mail that has a secret link.
     Revisions,
     Email,
     StrictBatch,
     PermissiveBatch,
-    /// By the shop or by a page.
+    /// The pledge form, posted by the shop or by a web page.
     Pledge,
     Demo,
     Invitations,
-    /// The application comes first.
+    /// A decision on an application, which is submitted first.
     Decision,
     Renewals,
     Letterbox,
 }
 
-/// Each way, and what is counted when a recorded request comes that way again.
+/// Each way, with the name under which the coverage report counts its repeated requests.
 pub const WAYS: [(Way, &str); 11] = [
     (Way::Intents, "repeated: intents"),
     (Way::Revisions, "repeated: a revision"),
@@ -60,21 +62,22 @@ pub const WAYS: [(Way, &str); 11] = [
 #[derive(Clone, Debug)]
 pub struct Request {
     pub way: Way,
+    /// Whether the blog sends the request, and not the shop.
     pub is_blogs: bool,
     pub body: Json,
-    /// In the order of the response.
+    /// The expected mails, in the order of the response.
     pub mails: Vec<Fact>,
-    /// The facts whose mails it takes the place of.
+    /// The names of the facts whose mails this request corrects.
     pub replaces: Vec<String>,
 }
 
-/// What a request is made of, besides its way. The blog's has the shop's.
+/// The random parameters from which requests are built. The blog reuses the shop's.
 #[derive(Clone, Copy)]
 struct Maker {
     way: Way,
     is_blogs: bool,
-    /// For each mail: its sender, whether its recipient is on the allow list, and whether it has something that not every
-    /// deployment takes.
+    /// For each mail: its sender, whether its recipient is on the allow list, and whether it has a large file or two
+    /// reply addresses, which not every deployment supports.
     mails: [(&'static str, bool, bool); 3],
     charge_at: Millis,
 }
@@ -96,7 +99,7 @@ pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
             charge_at: Millis::new(start + NOTICE_MS + choices.one(ABOUT, &[0, 600_000])),
         };
         requests.extend(maker.requests());
-        // Forms and letters are nobody's own.
+        // Forms and letterbox rows belong to no app, so the blog has no separate version of them.
         let is_common = [Way::Pledge, Way::Demo, Way::Decision, Way::Letterbox].contains(&way);
         if !is_common && choices.chance(ABOUT, BLOG_PERMILLE) {
             let is_blogs = true;
@@ -130,7 +133,8 @@ impl Maker {
                 vec![self.request(form, vec![mail])]
             }
             Way::Demo => {
-                // The team's letter names the visitor, too, and the oracle takes the first fact that a letter names.
+                // The team's mail also contains the visitor's address. The oracle uses the first fact that matches, so
+                // the team's gets index 0.
                 let (visitor, mut to_team) = (self.mail(1, 0, SHADOW_FAMILY), self.mail(0, 0, HELD_FAMILY));
                 to_team.to = team();
                 let form = json!({ "id": "1b4e28ba-2fa1-41d2-883f-0016d3cca427", "name": "Ada", "email": visitor.to });
@@ -229,8 +233,7 @@ fn intents(mails: &[Fact]) -> Json {
     mails.iter().map(|mail| mail.intent.clone()).collect()
 }
 
-/// Resend carries two reply addresses, and Cloudflare does not.
-/// Whether a request has the reply addresses with which the binding cannot carry its mail.
+/// Whether a body has both reply addresses. Resend can send such a mail, and Cloudflare cannot.
 pub fn has_two_reply_addresses(body: &str) -> bool {
     let both = two_addresses();
     [0, 1]

@@ -1,4 +1,8 @@
-//! Callers make their requests, and what they are told is held against what they were told before and what the provider saw.
+//! Sends the requests that simulated apps repeat across deployments, and checks the responses.
+//!
+//! A recorded request must get its first response again (invariant D1), and a corrected renewal notice must not be sent
+//! (D2). `report.rs` explains the other ids. Each expected mail is a *fact*, whose row and provider calls are tracked
+//! by the oracle, the invariant checker. The two apps are called the shop and the blog.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,44 +20,45 @@ use crate::report::Invariant::{D1, D2, I1, I5};
 use crate::setting::{Fact, SHADOW_FAMILY, SWITCHED_FAMILY};
 use crate::sim::Sim;
 
-/// How often a caller repeats a request that was not answered well.
+/// The most attempts that a caller makes for one request.
 const TRIES_MAX: u32 = 4;
 
-/// What the callers of a run have seen.
+/// Observations from earlier requests, kept for later checks.
 #[derive(Default)]
 pub struct Seen {
     /// The id in the link of each invitation, by its fact.
     invitations: RefCell<BTreeMap<String, Json>>,
-    /// When a caller was first told of the correction of a notice that nobody was sending, by the notice's fact.
+    /// By fact, when a notice's correction was first confirmed while no consumer had claimed the notice.
     corrected: RefCell<BTreeMap<String, i64>>,
-    /// The letters whose fact was not recorded when they were written.
+    /// The ids of the letterbox rows whose mail was not yet recorded when they were written.
     new_contents: RefCell<BTreeSet<String>>,
 }
 
 impl Seen {
-    /// Whether a deployment may refuse this letter.
+    /// Whether this letterbox row was for a new mail, which changed settings may rightly refuse.
     pub fn is_new_content(&self, id: &str) -> bool {
         self.new_contents.borrow().contains(id)
     }
 }
 
-/// One try of a request.
+/// One attempt at a request.
 struct Try<'a> {
     sim: &'a Sim,
     request: &'a Request,
     deployment: &'a Deployment,
     asked_at: i64,
-    /// For each mail, whether it was recorded by then.
+    /// For each mail, whether it was already recorded when the attempt began.
     recorded: Vec<bool>,
 }
 
-/// Makes a request until it is answered.
+/// Sends a request, retries it after a 5xx or a lost response, and checks the response.
 pub async fn call(sim: &Rc<Sim>, request: &Request) {
     let is_recorded = |mail: &Fact| sim.oracle.row_of(&mail.name).is_some();
     if request.mails.iter().all(is_recorded) {
         sim.oracle.report().event(WAYS[request.way as usize].1);
     }
-    // Each way has another that leads to the same mail: a replay, a page, or a request for what a letter has brought.
+    // Sometimes use an alternative route to the same mail: a replay, a web page's form, or HTTP instead of the
+    // letterbox.
     let is_other_way = sim.choices.chance(ABOUT, 300);
     let first = &request.mails[0];
     if request.way == Way::Letterbox && !(is_other_way && is_recorded(first)) {
@@ -117,6 +122,7 @@ fn what(sim: &Sim, request: &Request, is_other_way: bool) -> Ask {
     }
 }
 
+/// Builds a POST with the app's current token or, if `by_page`, with a web page's origin and no token.
 fn asked(sim: &Sim, request: &Request, by_page: bool, path: &str, body: &Json) -> Ask {
     let of_shop = sim.setting.deployed_at(sim.now()).map(Deployment::authorization);
     let token = if request.is_blogs { Some("Bearer blog") } else { of_shop };
@@ -131,6 +137,7 @@ fn asked(sim: &Sim, request: &Request, by_page: bool, path: &str, body: &Json) -
 }
 
 impl Try<'_> {
+    /// Checks a successful response. The field that holds the mails' ids depends on the endpoint.
     fn accepted(&self, response: &Json) {
         let (sim, request) = (self.sim, self.request);
         let is_form = [Way::Pledge, Way::Demo].contains(&request.way);
@@ -145,7 +152,7 @@ impl Try<'_> {
                 continue;
             }
             let item = items.next().unwrap_or(&Json::Null);
-            // A page is not told the ids.
+            // The response to a web page has no ids, so use the id from the database.
             let own = sim.oracle.row_of(&mail.name).filter(|_| is_form && list.is_none());
             let id = own.as_ref().map_or(item["id"].as_str(), |row| Some(&row.id));
             sim.oracle
@@ -159,7 +166,7 @@ impl Try<'_> {
         }
         for fact in &request.replaces {
             let status = sim.oracle.row_of(fact).map(|row| row.status).unwrap_or_default();
-            // A later repetition could still cancel it, and so hide this from the provider.
+            // Check now: a later repetition could still cancel the notice and hide the bug.
             if status == "pending" {
                 sim.oracle
                     .violation(D2, format!("{fact} still waits after its correction"));
@@ -173,13 +180,13 @@ impl Try<'_> {
     /// A refusal of these mails is right only if one of them is new, and the settings give a reason.
     fn refused(&self, status: u16, code: &Json, mails: std::ops::Range<usize>) {
         let (oracle, request) = (&self.sim.oracle, self.request);
-        // Such an app may not even learn that there is an application.
+        // An app with restricting rules may not even learn that the application exists.
         if request.way == Way::Decision && status == 403 && self.deployment.hides_applications() {
             return;
         }
         oracle.report().checked(D1);
         let name = &request.mails[mails.start].name;
-        // What a permissive batch refused at first, it refuses again.
+        // A repeated permissive batch returns its original errors, whatever the settings are by then.
         let is_first_response = status == 200 && request.mails.iter().any(|mail| oracle.row_of(&mail.name).is_some());
         let has_reason = is_first_response
             || self.deployment.may_refuse(!request.is_blogs)
@@ -194,7 +201,8 @@ impl Try<'_> {
     }
 }
 
-/// When all is quiet: what was corrected has not gone out since, and nothing else was kept from the provider without a reason.
+/// The final checks: no notice was sent after its correction, no mail was dropped without a reason, and none has the
+/// other app's link.
 pub fn end(sim: &Sim) {
     let (oracle, requests) = (&sim.oracle, &sim.setting.deploys.requests);
     let by_people = ["producer: cancels", "operator: purges"].map(|order| oracle.report().events.contains_key(order));
@@ -211,7 +219,7 @@ pub fn end(sim: &Sim) {
         }
         let corrects =
             |other: &Request| other.replaces.contains(&mail.name) && oracle.row_of(&other.mails[0].name).is_some();
-        // The other states ask for a person, or have promises of their own.
+        // The other states wait for an operator, or are covered by other invariants.
         let is_lost = match row.status.as_str() {
             "canceled" => {
                 let is_replaced = row.cause == "replaced_by_copy"

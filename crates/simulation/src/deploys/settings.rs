@@ -1,4 +1,7 @@
-//! What a deployment changes. The shop's token and rules change; the blog is always kept apart.
+//! The settings that change from one simulated deployment to the next: tokens, app rules, families, the allow list and
+//! the file store. A repeated request must be recognised despite all of them.
+//!
+//! There are two apps. The shop's token and rules change, while the blog is always isolated (`mails=own`).
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -30,7 +33,7 @@ pub const CHANGED_FAMILIES: [&str; 8] = [
     "report",
 ];
 
-/// The names of the faults, in the order of [`Deployment::changes_from`].
+/// The names of the changes in the coverage report, in the order of [`Deployment::changes_from`].
 pub const CHANGES: [&str; 14] = [
     "deployed: mails=own given",
     "deployed: mails=own taken away",
@@ -48,15 +51,15 @@ pub const CHANGES: [&str; 14] = [
     "deployed: other templates",
 ];
 
-/// A stage in the life of the shop's token.
+/// How the shop's token is listed in `PRODUCER_TOKENS`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Token {
     Unnamed,
     Named,
     Renamed,
-    /// A new one has the same name, and the shop uses it.
+    /// During a rotation: the old and the new token are listed under one name, and the shop uses the new one.
     Both,
-    /// The old one is removed.
+    /// After a rotation: only the new token is listed.
     New,
 }
 
@@ -65,7 +68,7 @@ enum Families {
     Usual,
     Removed,
     OtherOptions,
-    /// They need data that no request has.
+    /// The families get templates that need data which no request has.
     OtherTemplates,
 }
 
@@ -79,14 +82,15 @@ pub struct Deployment {
     /// Whether `ALLOWED_RECIPIENTS` is set.
     pub is_restricted: bool,
     pub has_store: bool,
-    /// What the program reads of these settings.
+    /// These settings, parsed by the Worker's own code.
     read: Rc<Config>,
 }
 
 impl Deployment {
-    /// The last one refuses nothing and has every family, so that all mails can come to their end.
+    /// Draws three to five deployments. The last refuses nothing and has every family, so that all mails can finish.
     pub(super) fn draw_all(choices: &Choices) -> Vec<Self> {
-        // Nothing tells Sealpost whose a removed token was, so one that was used without a name stays.
+        // A token that was used without a name is never removed, because Sealpost could not link its keys to the app
+        // then.
         let lives: [&[Token]; 4] = [
             &[Token::Named, Token::Both, Token::New],
             &[Token::Unnamed, Token::Named, Token::Both],
@@ -121,7 +125,7 @@ impl Deployment {
         (0..=last).map(draw).collect()
     }
 
-    /// What the shop sends with a request.
+    /// The shop's `Authorization` header.
     pub(super) fn authorization(&self) -> &'static str {
         if self.is_rotated() { "Bearer new" } else { "Bearer old" }
     }
@@ -130,7 +134,7 @@ impl Deployment {
         [Token::Both, Token::New].contains(&self.token)
     }
 
-    /// Whether a new mail may be refused. Rules are the shop's alone.
+    /// Whether these settings may refuse a new mail. Only the shop has rules for families and senders.
     pub(super) fn may_refuse(&self, is_shop: bool) -> bool {
         self.families != Families::Usual || (is_shop && self.rules[1..] != ["", ""])
     }
@@ -139,7 +143,7 @@ impl Deployment {
         self.families == Families::Removed
     }
 
-    /// Whether the shop's rules keep it from applications.
+    /// Whether the shop's rules deny it access to the applications flow.
     pub(super) fn hides_applications(&self) -> bool {
         self.rules[..2] != ["", ""]
     }
@@ -167,20 +171,20 @@ impl Deployment {
         CHANGES.into_iter().zip(changed).filter(|one| one.1).map(|one| one.0)
     }
 
-    /// Adds its settings to a version's.
+    /// Applies this deployment's settings to a base configuration.
     pub fn configure(&self, config: &mut Config) {
         config.producers.clone_from(&self.read.producers);
         config.apps.clone_from(&self.read.apps);
         config.allowed.clone_from(&self.read.allowed);
         config.forms.clone_from(&self.read.forms);
-        // A secret that has made fingerprints stays while requests are repeated.
+        // Keep both key secrets in every version, because repeated requests may have been hashed with either.
         if config.keys.accepted().count() == 1 {
             config.keys.clone_from(&self.read.keys);
         }
         config.policy = self.policy(config.policy);
     }
 
-    /// A version's families as it has them; made once.
+    /// Returns `usual` with this deployment's changes to the families. The result is leaked, and therefore cached.
     pub fn policy(&self, usual: &'static Policy) -> &'static Policy {
         static MADE: Mutex<BTreeMap<(usize, Families), &Policy>> = Mutex::new(BTreeMap::new());
         let make = || {
@@ -231,7 +235,7 @@ impl Families {
     }
 }
 
-/// Whom a demo request is told to.
+/// The address that is notified of demo requests.
 pub fn team() -> String {
     format!("{MARKER}.team@example.org")
 }

@@ -1,4 +1,8 @@
-//! A scene for `pause_on_bounces` (L5), with a few mails and events more or fewer than a pause takes.
+//! A simulated scenario for the family option `pause_on_bounces` (invariant L5).
+//!
+//! It first stays one mail or one event below the threshold, where the family must not be paused. Then it reaches the
+//! threshold, where it must be. After the pause is lifted, further events about the same mails must not pause it again.
+//! A *fact* stands for one submitted mail; the oracle collects violations.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -14,9 +18,9 @@ use crate::{callers, pausing, recovery, rush, scenes, urgent};
 
 /// The family with that setting. Only this scene has mails of it.
 pub(super) const FAMILY: &str = "announcement";
-/// How many of a thousand runs with limits have the scene, where their pace and provider allow it.
+/// How many runs with limits in 1,000 have the scenario, if their rate limit and provider allow it.
 const RUNS_PERMILLE: u32 = 400;
-/// What a pause takes, as docs/families.md says. Among so few mails, these events are above both rates.
+/// The least mails and events for a pause (docs/families.md). With so few mails, these events also exceed both rates.
 const MAILS_MIN: u32 = 50;
 const EVENTS_MIN: [(&str, usize); 2] = [("bounced", 5), ("complained", 3)];
 
@@ -36,7 +40,7 @@ pub fn play(sim: &Rc<Sim>) {
         urgent::facts(5_100..5_102, PLAIN_FAMILY),
     );
     callers::state_new(sim, &others);
-    // First a mail is missing, or an event. Another family's make up for neither, and a second event about a mail does not.
+    // Stay one mail or one event short. Another family's mails, and a duplicate event, must not count.
     let lacks_a_mail = choices.chance(ABOUT, 500);
     if !lacks_a_mail {
         state(sim, 5_000..5_001);
@@ -51,7 +55,7 @@ pub fn play(sim: &Rc<Sim>) {
     settle(sim);
     report(sim, &rest[..1], event_type, true);
     sim.oracle.report().event("bounces: a family was paused");
-    // P3 sees to it that these wait, and I1 that they leave in the end.
+    // Other invariants check that these mails wait during the pause (P3) and are sent eventually (I1).
     state(sim, 5_200..5_202);
     report(sim, &[], event_type, true);
     let world = Rc::clone(sim);
@@ -70,7 +74,7 @@ fn state(sim: &Rc<Sim>, numbers: Range<u32>) -> Vec<Fact> {
     facts
 }
 
-/// The provider reports on these mails while a tick runs. After the next one, the family must be paused, or must not.
+/// Sends a provider event for each mail, runs two ticks, and checks that the family is paused exactly if `must_pause`.
 fn report(sim: &Rc<Sim>, facts: &[Fact], event_type: &'static str, must_pause: bool) {
     for fact in facts {
         rush::tell_of(sim, fact, || [event_type]);

@@ -1,4 +1,9 @@
-//! The requests that meet the limits. Each fact spells the people's addresses with other capitals, so that a mail tells its fact.
+//! Bursts of simulated requests that exceed `max_per_recipient` and `per_day`. Only the app `metered` has a daily
+//! limit.
+//!
+//! Each mail is a *fact*. All go to the same three people, so each fact capitalises their addresses differently. That
+//! lets the oracle, the invariant checker, match a sent mail to its fact. `report.rs` explains invariant ids such as
+//! `L2`.
 
 use std::rc::Rc;
 
@@ -15,16 +20,16 @@ use crate::sim::Sim;
 /// The number of the first fact.
 const FACTS_FROM: u32 = 4_000;
 const PEOPLE: u32 = 3;
-/// The requests under one version, the most mails in each, and the keys of all requests.
+/// The number of requests for each deployment, the most mails in one request, and an idempotency key for each request.
 const REQUESTS: u32 = 6;
 const MAILS_MAX: u32 = 3;
 const KEYS: [&str; 18] = [
     "a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n", "o", "p", "q", "r",
 ];
-/// How often an app repeats a request that was not answered well.
+/// The most attempts that an app makes for one request.
 const TRIES_MAX: u32 = 5;
 
-/// Starts the requests under one version. They come at once or nearly so, and some come twice.
+/// Schedules the requests for the deployment number `stage`. They arrive almost together, and some are sent twice.
 pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
     let choices = &sim.choices;
     let from = stage * STAGE_MS + choices.below(ABOUT, STAGE_MS);
@@ -72,7 +77,7 @@ fn request(sim: &Sim, number: u32) -> (Ask, Vec<Fact>) {
     (what, facts)
 }
 
-/// One word, in the capitals of this fact.
+/// Returns "flooded" with a capitalisation that encodes the fact's number in binary.
 pub fn spelt(fact: u32) -> String {
     let spelt = |(at, letter): (usize, char)| match ((fact + 1) >> at) & 1 {
         0 => letter,
@@ -108,7 +113,8 @@ fn fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
     fact
 }
 
-/// Makes a request, and repeats it until it is answered well.
+/// Sends a request with retries, and checks that the response reports correctly whether the recipient's limit stopped a
+/// mail.
 pub async fn call(sim: &Rc<Sim>, what: &Ask, facts: &[Fact]) {
     for attempt in 0..TRIES_MAX {
         let asked_at = sim.now();

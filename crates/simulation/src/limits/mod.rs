@@ -1,5 +1,7 @@
-//! Runs with `max_per_recipient` and `per_day`, which deployments add, change and remove while two apps write to the same few
-//! people. All other faults go on.
+//! Simulated runs with the limits `max_per_recipient` and `per_day`.
+//!
+//! Such a run has three *stages*: successive deployments that add, change or remove the limits, while two apps send
+//! mail to the same few people. The run's other faults apply as well.
 
 pub mod bounces;
 pub mod flood;
@@ -20,15 +22,15 @@ use super::setting::Setting;
 use super::sim::Sim;
 
 const ABOUT: Subject = Subject::Limits;
-/// Any number picks one run in five. With this one, the seeds of other bugs in `planted/seen.txt` are not among them.
+/// Any salt selects one run in five. This one leaves alone the seeds that catch other bugs in `planted/seen.txt`.
 const SALT: u64 = 2_315_015;
 /// The families that get `max_per_recipient`.
 const FAMILIES: [&str; 2] = ["notice", "emails"];
-/// The versions of a run, and the time between two of them, in ms.
+/// The number of stages, and the time between two of them in ms.
 const STAGES: u32 = 3;
 const STAGE_MS: u32 = 40_000;
 
-/// The names of a limit's changes, in the order of [`change`].
+/// The names of each limit's changes in the coverage report, indexed by the result of `change`.
 pub const CHANGES: [[&str; 4]; 2] = [
     [
         "max_per_recipient: added",
@@ -44,22 +46,22 @@ pub const CHANGES: [[&str; 4]; 2] = [
     ],
 ];
 
-/// The limits of one version.
+/// The limits of one deployment.
 #[derive(Clone, Debug)]
 pub struct Stage {
     pub number: u32,
-    /// So many mails in so many seconds.
+    /// `max_per_recipient`, as a number of mails and a period in seconds.
     pub per_recipient: Option<(u32, u32)>,
-    /// That of the app `metered`.
+    /// The daily limit of the app `metered`.
     pub per_day: Option<u32>,
     /// The `expires_after` of the families that may have `max_per_recipient`.
     pub expires_after_s: Option<u32>,
-    /// What the program reads of the tokens and rules.
+    /// The tokens and app rules, parsed by the Worker's own code.
     read: Rc<Config>,
 }
 
 impl Setting {
-    /// Perhaps there are limits. Drawn from a tape of its own.
+    /// Randomly adds limits, unless the run already tests a conflicting feature.
     pub fn perhaps_limited(mut self, choices: &Choices) -> Self {
         let has_theme = self.whole.is_on || self.crowd > 0 || self.deploys.any(|_| true);
         if mix(u64::from(choices.below(ABOUT, 1_000_000)) * SALT) % 5 < 4 || has_theme {
@@ -67,13 +69,14 @@ impl Setting {
         }
         self.stages = (0..STAGES).map(|number| Stage::draw(choices, number)).collect();
         if self.start_ms % DAY_MS == 0 {
-            // The day ends amid the faults.
+            // Start just before midnight, so that the daily count resets during the fault phase.
             self.start_ms -= i64::from(choices.below(ABOUT, STAGES * STAGE_MS));
         }
         self
     }
 
-    /// What an invocation that begins now runs with, to its end. The last version stays.
+    /// The stage that is active at `now`. An invocation keeps the one that it started with, and the last stage never
+    /// ends.
     pub fn stage_at(&self, now: i64) -> Option<&Stage> {
         let number = (now - self.start_ms) / i64::from(STAGE_MS);
         self.stages.get(number as usize).or(self.stages.last())
@@ -82,7 +85,7 @@ impl Setting {
 
 impl Stage {
     fn draw(choices: &Choices, number: u32) -> Self {
-        // Under the last limit, all mails leave within a few days.
+        // The last limit must be high enough for all mails to be sent within a few days.
         let lowest = if number + 1 == STAGES { 5 } else { 0 };
         let per_day = choices.chance(ABOUT, 750).then(|| lowest + choices.below(ABOUT, 5));
         let per_recipient = choices
@@ -106,7 +109,7 @@ impl Stage {
         }
     }
 
-    /// Adds its settings to a version's.
+    /// Applies this stage's limits to a base configuration.
     pub fn configure(&self, config: &mut Config) {
         type Key = (usize, Option<(u32, u32)>, Option<u32>);
         static MADE: Mutex<BTreeMap<Key, &Policy>> = Mutex::new(BTreeMap::new());
@@ -138,11 +141,13 @@ impl Stage {
     }
 }
 
+/// Returns 0 if a limit was added, 1 if removed, 2 if raised, 3 if lowered, and `None` if it is unchanged.
 fn change(old: Option<u32>, new: Option<u32>) -> Option<usize> {
     let ways = [old.is_none(), new.is_none(), old < new, old > new];
     ways.iter().position(|is_so| *is_so && old != new)
 }
 
+/// Records the stages in the trace and the coverage report, and schedules each stage's requests.
 pub fn start(sim: &Rc<Sim>) {
     let mails = |stage: &Stage| [stage.per_recipient.map(|limit| limit.0), stage.per_day];
     for (at, stage) in sim.setting.stages.iter().enumerate() {

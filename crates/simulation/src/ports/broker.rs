@@ -1,4 +1,7 @@
-//! The way into the queue.
+//! The sending side of the simulated queue.
+//!
+//! A send can be refused, or can store its messages and still return an error. Faults are random or come from a test's
+//! script. Each stored message is shown to the oracle, the simulation's invariant checker.
 
 use std::rc::Rc;
 
@@ -10,14 +13,14 @@ use crate::oracle::Who;
 use crate::script::Io;
 use crate::sim::Sim;
 
-/// The way into the queue.
+/// One invocation's handle for sending to the queue.
 pub struct SimBroker {
     pub(super) sim: Rc<Sim>,
     pub(super) who: Who,
 }
 
 impl SimBroker {
-    /// The time of the one who sends, in ms.
+    /// The time on the sending instance's clock, in ms.
     pub fn now(&self) -> i64 {
         self.sim.now() + self.who.skew
     }

@@ -1,5 +1,7 @@
-//! The simulated connection to the database: its faults, and what a Worker's death before or after a request leaves
-//! behind.
+//! The simulated connection to the database.
+//!
+//! It runs transactions in a real in-memory engine, and injects latency, faults and crashes around them. After each
+//! committed write, the oracle (the simulation's invariant checker) inspects the database.
 
 use std::rc::Rc;
 
@@ -14,7 +16,7 @@ use crate::script::Io;
 use crate::setting::{Poison, Program};
 use crate::sim::Sim;
 
-/// The wire to the database, and the engine behind it.
+/// One invocation's connection.
 pub struct SimDatabase {
     pub(super) sim: Rc<Sim>,
     pub(super) who: Who,
@@ -22,7 +24,7 @@ pub struct SimDatabase {
 }
 
 impl SimDatabase {
-    /// The tape that its faults are drawn from.
+    /// The sequence of random decisions from which this connection's faults are drawn.
     const fn about(&self) -> Subject {
         if self.who.role.is_for_apps() {
             Subject::Apps
@@ -48,8 +50,9 @@ impl SimDatabase {
         Some(fault)
     }
 
-    /// For how long the worker is not run, before its request or after the response. A call to the provider is never
-    /// stretched so: its time limit is the client's, and the claim is measured by it.
+    /// Randomly suspends the Worker. Returns the time in ms, and true for before the request or false for after it.
+    ///
+    /// Provider calls are never stretched like this, because the length of a claim relies on their timeout.
     fn frozen(&self) -> Option<(i64, bool)> {
         let mix = self.sim.mix_for(self.who.role)?;
         let choices = &self.sim.choices;
@@ -57,7 +60,8 @@ impl SimDatabase {
             return None;
         }
         self.sim.counted(OTHERS[11]);
-        // For a while, or until its claim has ended and another may just have taken the row.
+        // Each length is a minimum and a random extra. The last two outlast the claim, so another consumer may take
+        // over.
         let lease = self.sim.setting.version(Program::First).config.timing.claim_time;
         let lease = ms(lease);
         let lengths = [(0, 20_000), (0, 120_000), (lease, 10_000), (lease, 70_000)];
@@ -120,7 +124,7 @@ fn outcome(result: &Result<Vec<Rows>, WireError>) -> String {
     }
 }
 
-/// Whether a transaction freezes the request of the poison message.
+/// Whether a transaction stores the provider request of the poison mail, which crashes every Worker that handles it.
 fn freezes(transaction: &Transaction, poison: &Poison) -> bool {
     !poison.by_call
         && transaction.statements.iter().any(|statement| {
@@ -139,12 +143,14 @@ fn marks_as_published(transaction: &Transaction) -> bool {
     statements.any(|statement| statement.sql.contains("cause = 'published'"))
 }
 
+/// Whether a transaction releases mails that `per_day` has held.
 fn releases(transaction: &Transaction) -> bool {
     let mut statements = transaction.statements.iter();
     statements
         .any(|statement| statement.sql.starts_with("WITH owners AS") && statement.sql.contains("cause = 'released'"))
 }
 
+/// Whether this is the transaction just before the final dot of an SMTP message.
 fn hands_over(transaction: &Transaction) -> bool {
     let mut statements = transaction.statements.iter();
     statements.any(|statement| statement.sql.starts_with("UPDATE attempts SET ruled_out_at = NULL"))
@@ -152,7 +158,8 @@ fn hands_over(transaction: &Transaction) -> bool {
 
 impl Exchange for SimDatabase {
     async fn once(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
-        // An intake publishes while it sends, and a dialogue hands its mail over. Neither asks for a slot.
+        // The oracle tracks round trips that may reserve a rate limit slot. These two run alongside a send and reserve
+        // none.
         if (self.who.role == Role::Intake && marks_as_published(transaction)) || hands_over(transaction) {
             return self.exchange(transaction).await;
         }
@@ -164,8 +171,8 @@ impl Exchange for SimDatabase {
 }
 
 impl SimDatabase {
-    /// There are two awaits. A Worker that dies at the first never reaches the server; one that dies at the second
-    /// never reads the response.
+    /// One round trip, with two awaits. A crash at the first means that the request never arrives; a crash at the
+    /// second, that the response is never read.
     async fn exchange(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
         const AMBIGUOUS: WireError = WireError::Database(DatabaseError::Ambiguous);
         let sim = &self.sim;

@@ -1,4 +1,7 @@
-//! The store for large files as a worker reaches it.
+//! The simulated store for large attachments (R2 in production).
+//!
+//! A request can be refused, or can take effect and lose its response. A missing file that a mail still needs is
+//! reported to the oracle, the invariant checker, as a violation of I1 (nothing accepted is lost).
 
 use std::rc::Rc;
 
@@ -13,10 +16,11 @@ use crate::oracle::Who;
 use crate::report::Invariant;
 use crate::sim::Sim;
 
-/// How often strangers take the memory for files, in ms, and how many times.
+/// The interval in ms, and the number of rounds, of `take_memory`.
 const STRANGERS: (i64, u32) = (7_000, 12);
 
-/// Where the store has faults, strangers ask for all the memory for files. The platform ends them, so they give nothing back.
+/// In runs with store faults, imitates other invocations that reserve all memory for files and are killed before
+/// releasing it.
 pub fn take_memory(sim: &Rc<Sim>) {
     if sim.setting.whole.store_permille == 0 {
         return;
@@ -41,8 +45,8 @@ pub struct SimFileStore {
 }
 
 impl Bucket for SimFileStore {
-    /// There are two awaits. A Worker that dies at the first never reaches the store; one that dies at the second never reads
-    /// the response.
+    /// One round trip, with two awaits. A crash at the first means that the request never arrives; a crash at the
+    /// second, that the response is never read.
     async fn request<T>(
         &self,
         what: Operation<'_>,
@@ -79,7 +83,7 @@ impl Bucket for SimFileStore {
 }
 
 impl SimFileStore {
-    /// An object is not there, or about to go: no row may name it.
+    /// Checks that no attachment refers to an object that is missing or being deleted.
     fn is_gone(&self, key: &str) {
         const NAMED: &str = "SELECT count(*) FROM attachments WHERE instr(body, ?1) > 0";
         self.sim.oracle.report().checked(Invariant::I1);

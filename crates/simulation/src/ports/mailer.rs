@@ -1,4 +1,8 @@
-//! The provider as a worker reaches it.
+//! The simulated `Mailer`, through which the Worker calls all four providers.
+//!
+//! It picks each call's fault, from a script, a scenario or at random. Resend and Cloudflare are then served by the
+//! shared provider model, and the others by `ses.rs` and `smtp.rs`. Every call and acceptance is reported to the
+//! oracle, the invariant checker, which thus has the truth about what was sent.
 
 use std::rc::Rc;
 
@@ -23,14 +27,15 @@ use crate::script::{Io, Scripted};
 use crate::setting::Profile;
 use crate::sim::Sim;
 
-/// The provider, through one account.
+/// One invocation's access to the providers.
 pub struct SimMailer {
     pub(super) sim: Rc<Sim>,
     pub(super) who: Who,
+    /// The provider account (`PROVIDER_SCOPE`).
     pub(super) scope: String,
-    /// The provider of its families and the fallback, if this version has one.
+    /// The primary provider and the fallback, if this version has a fallback.
     pub(super) ways: Option<[&'static str; 2]>,
-    /// What this version knows of the families.
+    /// This version's families.
     pub(super) policy: &'static Policy,
     /// Whether this version has `ALLOWED_RECIPIENTS`.
     pub(super) is_restricted: bool,
@@ -39,7 +44,8 @@ pub struct SimMailer {
     pub(super) sender: &'static str,
 }
 
-/// A send that the provider works on. It ends its work even when nobody waits for the response any more.
+/// A send that the provider is processing. Dropping it completes the send, as a provider does after its client has
+/// crashed.
 struct Working {
     sim: Rc<Sim>,
     scope: String,
@@ -77,7 +83,7 @@ impl Working {
             crate::webhooks::follow(sim, &self.scope, &id, &to);
         }
         if outcome.wire == Wire::AfterRelease {
-            // The provider's own business, whether or not anybody waits for it.
+            // The provider keeps the idempotency key locked until after the client's timeout.
             let wait = self.timeout + i64::from(sim.choices.below(Subject::Provider, 60_000));
             let (later, scope) = (Rc::clone(sim), self.scope.clone());
             sim.kernel.spawn(0, async move {
@@ -120,23 +126,24 @@ impl SimMailer {
         Some((fault, name))
     }
 
-    /// Whether a mail has a sender of its own, which is always `app`, in another domain than `MAIL_FROM`.
+    /// Whether the mail has its own sender (always `app@…` here) in a different domain from `MAIL_FROM`.
     fn is_foreign(&self, body: &str) -> bool {
         let domain = self.sender.trim_end_matches('>').rsplit('@').next().unwrap_or_default();
         body.split("app@").skip(1).any(|rest| !rest.starts_with(domain))
     }
 
+    /// Records an injected fault in the coverage report and the trace.
     pub(super) fn meets(&self, fault: &'static str) {
         self.sim.counted(fault);
         self.sim.note(|| format!("#{} {fault}", self.who.invocation));
     }
 
-    /// What a provider says to this text in a run about guards.
+    /// In a run of `bystander/`, returns the provider's refusal of this body or address, if any.
     pub(super) fn refusal(&self, provider: &str, text: &str) -> Option<Refusal> {
         self.sim.setting.bystander.as_ref()?.refusals.of(provider, text)
     }
 
-    /// Tells the oracle what may follow from that.
+    /// Reports such a refusal to the oracle, which then allows the mail to fail or the address to be suppressed.
     pub(super) fn refuses(&self, call: CallId, refusal: &Refusal) {
         let sim = &self.sim;
         let whom = refusal.junk.as_deref().unwrap_or("everybody");
@@ -149,7 +156,8 @@ impl SimMailer {
         }
     }
 
-    /// A request without a recipient. It meets the faults that a mail would, unless the provider refuses it before they show.
+    /// Handles a health check, a request without a recipient. It gets the same faults as a mail, unless validation
+    /// hides them.
     async fn check_health(&self, request: &MailRequest<'_>) -> CallResult {
         let (sim, body) = (&self.sim, request.body.whole());
         sim.note(|| format!("#{} checks the health of {}", self.who.invocation, request.provider));
@@ -212,7 +220,8 @@ impl SimMailer {
             .or_else(|| sim.setting.fallback.fault_of(sim, request.provider))
             .or_else(|| self.fault(request.provider));
         let kind = fault.as_ref().map(|(fault, _)| fault.kind);
-        // These two name the domain, so that a refusal of the mail's own sender cannot be about the account.
+        // These two providers name the unverified domain, so the Worker can see that only this mail's sender is at
+        // fault.
         let judges_domains = ["resend", "cloudflare"].contains(&request.provider);
         let has_a_bad_sender = kind == Some(FaultKind::UnverifiedDomain) && judges_domains && self.is_foreign(body);
         if kind == Some(FaultKind::Refuse) || has_a_bad_sender {
@@ -237,13 +246,14 @@ impl SimMailer {
         response
     }
 
+    /// Passes a request to the provider model, with `fault` applied to this request only.
     fn arrives(&self, fault: Option<Fault>, key: &str, body: &str, request: &MailRequest<'_>) -> Next {
         let sim = &self.sim;
         sim.with_provider(&self.scope, |model| {
             if let Some(fault) = fault {
                 model.faults().add(vec![fault]).expect("a rule fits");
             }
-            // A provider without a window keeps no keys: it takes whatever comes for a new mail.
+            // This profile simulates a provider without idempotency keys, which treats every request as a new mail.
             let key = (sim.setting.profile != Profile::WindowZero).then_some(key);
             let arrival = provider::arrive(model, Millis::new(sim.now()), request, key, body);
             model.faults().clear();
@@ -251,7 +261,7 @@ impl SimMailer {
         })
     }
 
-    /// A call to Resend or the binding.
+    /// A call to Resend or Cloudflare.
     async fn exchange(
         &self,
         call: CallId,
@@ -265,10 +275,10 @@ impl SimMailer {
 
         let slow = fault.as_ref().is_some_and(|(fault, _)| fault.kind == FaultKind::Slow);
         let (there, back) = (sim.latency(), sim.latency());
-        // The request is on its way; who dies here never reaches the provider.
+        // After a crash at this await, the request never reaches the provider.
         sim.kernel.sleep(there).await;
         scripted.before(sim).await;
-        // Bytes that the provider has called malformed never get through, whenever they come.
+        // A request that the provider once refused as malformed must never succeed later.
         let would_pass = fault.as_ref().is_none_or(|(fault, _)| fault.lets_through());
         let fault = if would_pass && sim.oracle.is_malformed(call) {
             Some((Fault::once(FaultKind::Refuse), provider_name(FaultKind::Refuse)))
@@ -295,7 +305,7 @@ impl SimMailer {
                     timeout: self.timeout,
                 };
                 if slow {
-                    // It works on when its client has gone.
+                    // The provider finishes the send after the client has timed out.
                     let drawn = || i64::from(sim.choices.below(Subject::Provider, 30_000));
                     let wait = self.timeout + scripted.late_by().unwrap_or_else(drawn);
                     let later = Rc::clone(sim);
@@ -318,12 +328,13 @@ impl SimMailer {
         if stalls {
             sim.kernel.sleep_until(began + self.timeout).await;
         } else {
-            // The response is on its way; who dies here never reads it.
+            // After a crash at this await, the response is never read.
             sim.way_back(back).await;
         }
         response
     }
 
+    /// Makes a call, after applying any planned crash and any bug that is planted to test the simulation.
     async fn offer(&self, request: MailRequest<'_>, handover: Option<&impl Handover>) -> CallResult {
         let sim = &self.sim;
         let (key, body) = (sim.planted.request)(request.idempotency_key, &request.body.whole(), self.who.invocation);
@@ -358,13 +369,13 @@ impl Mailer for SimMailer {
         let sim = &self.sim;
         let began = sim.now();
         let (there, back) = (sim.latency(), sim.latency());
-        // The request is on its way; who dies here never reaches the provider.
+        // After a crash at this await, the request never reaches the provider.
         sim.kernel.sleep(there).await;
         sim.note(|| format!("#{} looks up {query:?}", self.who.invocation));
         sim.oracle.looks_up(self.who, began, provider);
         let now = Millis::new(sim.now());
         let reply = sim.with_provider(&self.scope, |model| provider::look_up(model, now, query));
-        // The response is on its way; who dies here never reads it.
+        // After a crash at this await, the response is never read.
         sim.way_back(back).await;
         provider::response(&reply, Some(reply.body.clone()))
     }

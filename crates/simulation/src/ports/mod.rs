@@ -1,5 +1,8 @@
-//! What an invocation of the program gets from this world: database, provider, queue, file store, clock, randomness and
-//! log, all of which can fail, stall and lie, and any of whose awaits can be the last.
+//! The simulated implementations of the Worker's IO traits: database, provider, queue, file store, clock, randomness
+//! and log.
+//!
+//! They inject faults, and each of their awaits is a point at which the invocation can crash. They report what happens
+//! to the oracle, the invariant checker. The `planted` hooks insert a bug on purpose, to test that it is detected.
 
 mod broker;
 mod database;
@@ -39,14 +42,15 @@ use super::setting::Program;
 use super::sim::{Instance, Sim};
 use super::whole::ALLOWED;
 
-/// One run of one handler.
+/// The environment of one invocation of a handler.
 pub struct Worker {
     pub sim: Rc<Sim>,
     pub who: Who,
     pub program: Program,
-    /// The life of its instance.
+    /// Identifies the isolate. Only invocations of the same isolate can share a transaction.
     life: u64,
     deployed: Option<Deployment>,
+    /// The values of `max_per_recipient` and `per_day` when the invocation began.
     stage: Option<Stage>,
     database: super::planted::Database<Repeating<SimDatabase, SimClock>>,
     mailer: SimMailer,
@@ -139,7 +143,7 @@ impl Worker {
     }
 }
 
-/// The configuration as the program has it, with what a planted bug does to it.
+/// Builds an invocation's configuration from its version's settings, the run's features and the planted bug.
 fn told(sim: &Sim, program: Program, deployed: Option<&Deployment>, stage: Option<&Stage>) -> Config {
     static RESTRICTED: LazyLock<Config> = LazyLock::new(|| config_with(&[("ALLOWED_RECIPIENTS", ALLOWED)]));
     let mut config = sim.config(program).clone();
@@ -205,7 +209,7 @@ impl World for Worker {
     }
 }
 
-/// An instance's clock: right up to its skew.
+/// An instance's clock: the virtual time plus the instance's skew.
 #[derive(Clone)]
 pub struct SimClock {
     sim: Rc<Sim>,
@@ -226,7 +230,7 @@ impl Clock for SimClock {
     }
 }
 
-/// The zones of the library, with what a planted bug does to them.
+/// The bundled time zone database, whose offsets a planted bug may falsify.
 pub struct SimZones(Rc<Sim>, Who);
 
 impl Zones for SimZones {
@@ -236,7 +240,7 @@ impl Zones for SimZones {
     }
 }
 
-/// Notes go into the trace, and are searched for personal data.
+/// Writes log lines into the trace, and has the oracle search them for personal data.
 pub struct SimLog(Rc<Sim>, Who);
 
 impl Log for SimLog {

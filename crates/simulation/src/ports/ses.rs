@@ -1,4 +1,5 @@
-//! Amazon SES: it keeps no keys, and has errors of its own. It sends no events here.
+//! The simulation's model of Amazon SES, which has no idempotency keys. Its events are not simulated. Each accepted
+//! mail is reported to the oracle, the invariant checker.
 
 use sealpost::ports::CallResult;
 use sealpost_provider_model::fault::FaultKind as Kind;
@@ -9,7 +10,7 @@ use crate::oracle::CallId;
 use crate::script::Scripted;
 use Act::{Cut, Error, Hang};
 
-/// What it does in the place of its usual answer.
+/// A way in which SES fails. For a cut or hanging connection, the flag says whether SES accepted the mail first.
 #[derive(Clone, Copy)]
 pub enum Act {
     /// A status, a name, and a message in which `FROM` and `TO` stand for the addresses.
@@ -22,7 +23,7 @@ pub enum Act {
     },
 }
 
-/// What each fault of a run is at SES.
+/// Maps the simulation's generic fault kinds to a name for the report and a behaviour of SES.
 #[rustfmt::skip]
 pub const FAULTS: [(&[Kind], &str, Act); 14] = [
     (&[Kind::InvalidKey], "ses: wrong key", Error(403, "UnrecognizedClientException", "The security token is invalid.")),
@@ -45,7 +46,7 @@ pub const FAULTS: [(&[Kind], &str, Act); 14] = [
 
 const NO_RECIPIENT: Act = Error(400, "BadRequestException", "Missing required header 'To'.");
 
-/// One call with this frozen body. A health check has no `call`.
+/// Handles one request. `call` is the oracle's id for it, or `None` for a health check.
 pub(super) async fn exchange(
     mailer: &SimMailer,
     (call, body): (Option<CallId>, &str),

@@ -1,5 +1,7 @@
-//! A mail server, to which the program's own SMTP client talks. Each call has a connection of its own, and every second one
-//! offers PIPELINING.
+//! A simulated SMTP server, to which the Worker's real SMTP client talks through an in-memory socket.
+//!
+//! Each call has its own connection, and every second one offers PIPELINING. The server reports to the oracle (the
+//! invariant checker) when the final dot arrives, because only from then on can the mail have been accepted.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -20,7 +22,7 @@ use crate::script::Scripted;
 use crate::setting::SMTP_URL;
 use Act::{Cut, Hang, Late, Say};
 
-/// What the server replies to.
+/// A point in the SMTP dialogue at which the server replies.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Step {
     Greeting,
@@ -31,24 +33,25 @@ pub enum Step {
     /// A recipient who gets this reply.
     Refused(&'static str),
     Data,
-    /// The final dot, of a mail that it does not take.
+    /// The final dot of a mail that the server does not accept.
     Dot,
-    /// The final dot, of a mail that it has taken.
+    /// The final dot of a mail that the server has accepted.
     Taken,
     Other,
 }
 
-/// What it does in the place of its usual reply.
+/// The server's faulty behaviour in place of its usual reply.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Act {
     Say(&'static str),
     Cut,
     Hang,
-    /// It replies a fifth later than a call's time limit.
+    /// The reply comes after 1.2 times the provider timeout.
     Late,
 }
 
-/// What each fault of a run is at a mail server. Those that only HTTP has stand for those that only SMTP has.
+/// Maps each generic fault kind to a report name, a step and a behaviour. HTTP-only kinds are reused for SMTP-only
+/// faults.
 #[rustfmt::skip]
 pub const FAULTS: [(Kind, &str, Step, Act); 25] = [
     (Kind::RefuseConnection, "smtp: connection refused", Step::Greeting, Cut),
@@ -78,25 +81,25 @@ pub const FAULTS: [(Kind, &str, Step, Act); 25] = [
     (Kind::Slow, "smtp: accepted, late reply", Step::Taken, Late),
 ];
 
-/// One call, as the server has it.
+/// The server's state for one connection.
 struct Dialogue<'a> {
     mailer: &'a SimMailer,
     /// None for a health check.
     call: Option<CallId>,
     fault: Option<Kind>,
     scripted: Scripted,
-    /// What it has yet to reply to.
+    /// The commands that still need a reply.
     steps: RefCell<VecDeque<Step>>,
     is_in_the_message: Cell<bool>,
     recipients: RefCell<Vec<String>>,
     has_refused: Cell<bool>,
-    /// Its name for the mail.
+    /// The server's id for the mail.
     queue_id: String,
-    /// The program's name for it.
+    /// The message id that the Worker is expected to store.
     message_id: String,
 }
 
-/// Has the client offer this request.
+/// Runs the SMTP client for this request against a new simulated connection.
 pub(super) async fn converse(
     mailer: &SimMailer,
     (call, request): (Option<CallId>, &MailRequest<'_>),
@@ -140,7 +143,7 @@ pub(super) async fn converse(
 }
 
 impl Dialogue<'_> {
-    /// What the worker can know by now.
+    /// Reports to the oracle what the Worker can conclude so far. `None` means that the outcome is open.
     fn shows(&self, learned: Option<Learned>) {
         if let Some(call) = self.call {
             self.mailer.sim.oracle.call_shows(call, learned);
@@ -273,7 +276,7 @@ impl Socket for &Dialogue<'_> {
     fn close_after(self, _bytes: &[u8]) {}
 }
 
-/// The client's time limits are no steps of a script.
+/// A separate clock for the client's timeouts, so that they do not count as steps for scripted fault injection.
 impl Clock for Dialogue<'_> {
     fn now(&self) -> Millis {
         Millis::new(self.mailer.sim.now() + self.mailer.who.skew)
@@ -284,7 +287,7 @@ impl Clock for Dialogue<'_> {
     }
 }
 
-/// Tells the oracle that the client asks for the handover.
+/// Wraps the handover, the database write just before the final dot, to notify the oracle when it begins.
 struct Watched<'a, H>(&'a Dialogue<'a>, &'a H);
 
 impl<H: Handover> Handover for Watched<'_, H> {
@@ -298,7 +301,7 @@ impl<H: Handover> Handover for Watched<'_, H> {
     }
 }
 
-/// A call that is no dialogue has none.
+/// An uninhabited type, for passing `None` as the handover.
 pub(super) enum NoHandover {}
 
 impl Handover for NoHandover {

@@ -1,4 +1,5 @@
-//! The apps' endpoints: they check the signature, and accept, refuse, hang, lose their response or are down.
+//! The simulated webhook endpoints of apps. They verify each event's signature (invariant E2), and then accept it,
+//! refuse it, hang, lose their response or are down. Each post is reported to the oracle, the invariant checker.
 
 use sealpost::mail::id::is_uuid;
 use sealpost::ports::webhook::{Post, PostError, WebhookSender};
@@ -59,7 +60,9 @@ impl WebhookSender for Worker {
     }
 }
 
-/// What the post of the n-th event meets, by its place in [`APP_ENDPOINT`].
+/// Picks the fault for a post of the event `number`, as an index into [`APP_ENDPOINT`].
+///
+/// 0 is a refusal, 1 a hang, 2 a lost response, 3 an outage, and 4 the permanent refusal of one event.
 fn fault(sim: &Sim, endpoint: usize, number: usize) -> Option<usize> {
     let (apps, since_start) = (&sim.apps, sim.now() - sim.setting.start_ms);
     if apps
@@ -79,7 +82,7 @@ fn header<'a>(post: &'a Post<'_>, name: &str) -> &'a str {
     found.map_or("", |(_, value)| value.as_str())
 }
 
-/// Whether each of the endpoint's secrets has signed it just now, and no other.
+/// Whether the post has a fresh signature from each of the endpoint's secrets, and no other signature.
 fn is_signed(post: &Post<'_>, secrets: &[&str], id: &str, now: i64) -> bool {
     let header = |name: &str| header(post, name);
     let at: i64 = header("svix-timestamp").parse().unwrap_or_default();

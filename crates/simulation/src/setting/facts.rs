@@ -1,4 +1,7 @@
-//! The facts that callers state in a run.
+//! Generates the *facts* of a simulated run.
+//!
+//! A fact is a business event, such as an invitation, for which apps request a mail. However often it is submitted, at
+//! most one mail may be sent. All personal data contains `MARKER`, so that leaks can be found.
 
 use sealpost::config::Config;
 use sealpost::mail::message::address;
@@ -11,23 +14,25 @@ use crate::choices::{Choices, Subject};
 use crate::store::SOON_GONE;
 use crate::times::{self, Times};
 
-/// A zone in which most runs begin by day.
+/// A zone in which most runs begin outside quiet hours.
 const MORNING_ZONE: &str = "Asia/Tokyo";
 
-/// One fact, in the two meanings that a producer could give it.
+/// A business event, with the intent that requests its mail.
 #[derive(Clone, Debug)]
 pub struct Fact {
     pub name: String,
     pub to: String,
     pub family: &'static str,
     pub intent: Json,
+    /// A conflicting intent: the same key with different data.
     pub other: Json,
-    /// What its times mean.
+    /// The times at which the mail may be sent.
     pub times: Times,
-    /// When it is too late for it, or quiet hours begin: callers like to come just before.
+    /// When the send window closes or quiet hours begin. Callers often submit just before, to provoke races.
     pub last_moment: Option<i64>,
 }
 
+/// Draws a fact with a random family and send window, for a run that begins at `start`.
 pub fn fact(choices: &Choices, number: u32, start: i64) -> Fact {
     let about = Subject::Setting;
     let family = choices.one(
@@ -56,8 +61,8 @@ pub fn fact(choices: &Choices, number: u32, start: i64) -> Fact {
     fact_of(number, family, (not_before, not_after), complete)
 }
 
-/// A fact. Its window is "not before" and "not after"; without what its template needs (`complete`), an invitation
-/// cannot be sealed.
+/// Builds a fact with the given send window. If `complete` is false, an invitation loses template data and cannot be
+/// rendered.
 pub fn fact_of(
     number: u32,
     family: &'static str,
@@ -92,7 +97,7 @@ pub fn fact_of(
             ]);
         }
         BATCH_FAMILY => {
-            // Most runs begin at midnight by UTC, and last for minutes; there it is morning.
+            // This family has quiet hours at night. Most runs begin at midnight UTC, which is morning in this zone.
             intent["timeZone"] = json!(MORNING_ZONE);
             intent["key"] = json!({ "campaignId": "spring", "contactId": name });
             intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "Good news." });
@@ -134,7 +139,7 @@ pub fn fact_of(
     }
 }
 
-/// The facts of a crowd: all of a family on hold.
+/// Builds a backlog of facts whose family is on hold.
 pub fn crowd(count: u32) -> Vec<Fact> {
     (0..count)
         .map(|number| {

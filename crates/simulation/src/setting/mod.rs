@@ -1,4 +1,5 @@
-//! What one run is about: the facts, the versions of the program, and how the world treats them.
+//! `Setting` is the plan of one simulated run, drawn from its seed: the Worker's versions and instances, the enabled
+//! faults, and the *facts*, the business events for which apps request one mail each.
 
 mod facts;
 mod versions;
@@ -21,56 +22,58 @@ use super::times::Start;
 use super::urgent::Urgency;
 use super::whole::Whole;
 
-/// Stands in everything personal, so that it can be searched for.
+/// Part of all simulated personal data, so that a leak can be found by searching for this text.
 pub const MARKER: &str = "zq7pd";
 /// The family on hold until the last version runs.
 pub const HELD_FAMILY: &str = "demo_request_team";
-/// A family that one version sends and another one only runs in shadow.
+/// A family that is in shadow mode in `Program::Changed`, and live in the other versions.
 pub const SWITCHED_FAMILY: &str = "report";
-/// The family that only runs in shadow.
+/// A family that is always in shadow mode: its mails are recorded but not sent.
 pub const SHADOW_FAMILY: &str = "demo_request_visitor";
 
-/// A family whose mails go out together.
+/// A bulk family whose mails are sent in batched calls.
 pub const BATCH_FAMILY: &str = "campaign";
 /// A family that is never urgent, and whose mails share no call.
 pub const PLAIN_FAMILY: &str = "report_test";
 
-/// Any number gives one run in five a mail server or SES. With this one, the rare seeds of `planted/seen.txt` are not among them.
+/// Any value gives one run in five SMTP or SES. This one leaves alone the rare seeds in `planted/seen.txt`.
 const LOTS: u32 = 655;
 
-/// More than a page of the relay.
+/// The size of a backlog of held mails: more than the relay reads in one page.
 const CROWD: u32 = 120;
 
 const MINUTE: i64 = 60_000;
 const HOUR: i64 = 60 * MINUTE;
 
-/// What one run is about.
+/// The plan of one run.
 #[derive(Clone, Debug)]
 pub struct Setting {
     /// When the run begins.
     pub start_ms: i64,
     pub profile: Profile,
     pub facts: Vec<Fact>,
+    /// The Worker versions that run during the fault phase.
     pub programs: Vec<Program>,
     pub instances: usize,
+    /// Each instance's clock offset, in ms.
     pub skews: Vec<i64>,
+    /// The enabled faults.
     pub mix: Mix,
     pub max_retries: u32,
     /// How long faults last, in ms.
     pub active_ms: i64,
-    /// How long after the end the dead are remembered: a week and more, or not at all.
+    /// Whether the run ends by skipping past retention and repeating all requests.
     pub after_life: bool,
     pub suppressions: u32,
     pub pauses: u32,
-    /// Rows of a family on hold, more than a page of the relay has.
+    /// The number of extra mails of a family on hold, which must not delay other mails. Usually 0.
     pub crowd: u32,
-    /// The versions that ran when faults stopped run on for a while.
+    /// Whether the old versions keep running for a while after the faults stop, before the last version is deployed.
     pub quiet_before_the_last: bool,
-    /// A row that kills whoever touches it.
     pub poison: Option<Poison>,
-    /// Names of sends, replays, backfills, revisions.
+    /// App-chosen ids, replays, backfills and revisions.
     pub ledger: Ledger,
-    /// The pace that is set beside the profile's.
+    /// Rate limits on top of the profile's.
     pub rate_limit: Buckets,
     /// The file store, Resend's API and the allow list.
     pub whole: Whole,
@@ -80,18 +83,18 @@ pub struct Setting {
     pub deploys: Deploys,
     /// The versions that have a fallback, and the outages of single providers.
     pub fallback: Fallback,
-    /// The limits of its versions, one after the other; none in most runs.
+    /// Successive values of `max_per_recipient` and `per_day`. Empty in most runs.
     pub stages: Vec<Stage>,
-    /// Set in the runs about guards, which have no other theme.
+    /// Set in the runs of `bystander/`, which check that problematic mail does not delay legitimate mail.
     pub bystander: Option<Bystander>,
 }
 
-/// A row that kills whoever touches it, for as long as there is one.
+/// A poison mail: it crashes every invocation that tries to send it.
 #[derive(Clone, Debug)]
 pub struct Poison {
-    /// Its address.
+    /// The recipient, by which the mail is recognised.
     pub to: String,
-    /// It kills with the call, and not already when it is sealed.
+    /// Whether the crash happens at the provider call. Otherwise it happens earlier, when the request is frozen.
     pub by_call: bool,
 }
 

@@ -1,4 +1,7 @@
-//! The versions of the program that a run may have, and their settings.
+//! The Worker configurations that a simulated run can deploy.
+//!
+//! A `Profile` gives the provider and timing for the whole run. A `Program` gives the differences between the versions
+//! that run side by side or one after another. All versions run the same code.
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -15,7 +18,7 @@ use crate::times;
 use crate::urgent::Urgency;
 use crate::whole::REQUESTED_FAMILY;
 
-/// No socket is opened for it.
+/// The address of the simulated mail server. No real socket is opened.
 pub const SMTP_URL: &str = "smtps://user:password@mail.invalid";
 
 /// A version of the program with its settings.
@@ -26,27 +29,27 @@ pub struct Version {
 /// Settings that the versions of a run share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Profile {
-    /// Production's own, without a pace.
+    /// Production settings, without a rate limit.
     Usual,
-    /// Short leases and waits, one call at a time.
+    /// Short leases, timeouts and waits, and few calls at a time.
     Short,
-    /// A provider that keeps no keys.
+    /// A provider without idempotency keys.
     WindowZero,
-    /// The provider's pace, and the free plan's budget.
+    /// A provider rate limit, and a subrequest budget that fits Cloudflare's free plan.
     RateLimited,
-    /// A window of ten minutes, half of it usable, so that it closes within an outage.
+    /// Idempotency keys last ten minutes, half of which is usable, so that they can expire during an outage.
     ShortWindow,
-    /// Cloudflare Email Service: no keys, and events that name nothing but its own id.
+    /// Cloudflare Email Service: no idempotency keys, and events that carry only the provider's message id.
     Binding,
-    /// Amazon SES: no keys.
+    /// Amazon SES: no idempotency keys.
     Ses,
-    /// A mail server: no keys, and a dialogue.
+    /// An SMTP server: no idempotency keys.
     Smtp,
-    /// The same with Resend as its fallback and `at_least_once`, for runs in which nothing is drawn.
+    /// SMTP with Resend as the fallback and `at_least_once`. Used only in scripted runs.
     SecondCopy,
 }
 
-/// Those of Resend and the binding.
+/// The profiles for Resend and Cloudflare. SES and SMTP are drawn separately.
 pub const PROFILES: [Profile; 6] = [
     Profile::Usual,
     Profile::Short,
@@ -113,20 +116,20 @@ fn access(provider: &str) -> &'static [(&'static str, &'static str)] {
     }
 }
 
-/// Which program a version is.
+/// A version of the Worker within a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Program {
-    /// The first.
+    /// The baseline version.
     First,
-    /// Another layout and sender, and a second key secret; one family runs in shadow that others send.
+    /// A changed template and sender, a second key secret, and `SWITCHED_FAMILY` in shadow mode.
     Changed,
-    /// Rolled back: it does not know invitations.
+    /// An older version that lacks the family `invitation`.
     RolledBack,
     /// The first, with another account at the provider.
     OtherAccount,
     /// The first, with another provider.
     OtherProvider,
-    /// The last: every family but the shadowed one is live.
+    /// Deployed after the fault phase. No family is on hold, so all mails can finish.
     Last,
     /// The last, with the other account.
     LastOtherAccount,
@@ -178,9 +181,9 @@ impl Program {
 
     fn settings(self) -> &'static [(&'static str, &'static str)] {
         const BOTH: (&str, &str) = ("KEY_SECRETS", "k2:bmV3LXNlY3JldC1vZi0xNg==,k1:MDEyMzQ1Njc4OWFiY2RlZg==");
-        /// Mails may be left that were frozen for the other provider.
+        /// Lets the last version send mails whose requests were frozen for Cloudflare.
         const BINDING: (&str, &str) = ("EMAIL", "a binding");
-        /// The relay looks up what nobody knows.
+        /// Lets the relay look up `unknown` mails at Resend.
         const READS: (&str, &str) = ("RESEND_READ_KEY", "re_reads");
         const UUIDS: (&str, &str) = ("RESEND_IDS", "uuid");
         match self {
@@ -197,7 +200,7 @@ impl Program {
     }
 }
 
-/// A version's configuration; made once.
+/// Builds a version's configuration. The result is leaked, and therefore cached.
 pub fn version(
     profile: Profile,
     rate_limit: Buckets,
@@ -229,11 +232,11 @@ pub fn version(
         ]
         .concat();
         settings.extend(has_fallback.then_some(("FALLBACK_PROVIDER", fallback)));
-        // Mails may be left that were frozen for the fallback.
+        // The last version needs the fallback's credentials too, for mails whose requests were frozen for it.
         if has_fallback || matches!(program, Program::Last | Program::LastOtherAccount) {
             settings.extend(access(routes.other));
         }
-        // The first of a name counts.
+        // The first value of a setting wins, so the rate limit overrides the profile.
         settings.extend(rate_limit.settings());
         settings.extend(profile.settings());
         let mut config = config_with(&settings);

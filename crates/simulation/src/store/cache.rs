@@ -1,4 +1,5 @@
-//! Tables as the oracle last read them. It looks at them after every transaction, and most transactions write none of them.
+//! Caches the tables that the oracle, the simulation's invariant checker, reads after every transaction. Most
+//! transactions leave them unchanged, so a table is read again only after a write to it.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,12 +11,12 @@ use rusqlite::hooks::{AuthAction, AuthContext, Authorization};
 
 use super::{AttemptRow, OutboxRow, PauseRow};
 
-/// One table; nothing where it has to be read again.
+/// One cached table, or `None` if it must be read again.
 #[derive(Default)]
 pub struct Cached<T>(RefCell<Option<Rc<T>>>);
 
 impl<T> Cached<T> {
-    /// The very same value as long as the table was not written.
+    /// Returns the cached table, or reads it. The same `Rc` is returned until the table is written.
     pub fn or_read(&self, read: impl FnOnce() -> T) -> Rc<T> {
         Rc::clone(self.0.borrow_mut().get_or_insert_with(|| Rc::new(read())))
     }
@@ -39,7 +40,8 @@ impl Cache {
     }
 }
 
-/// The tables that a statement may write, by its triggers too: the engine names them while it compiles the statement.
+/// Collects the tables that a statement or its triggers may write. The engine's authorizer reports them during
+/// compilation.
 #[derive(Default)]
 pub struct Targets(Arc<Mutex<BTreeSet<String>>>);
 
@@ -59,7 +61,7 @@ impl Targets {
         targets
     }
 
-    /// Those that were named since the last call.
+    /// Returns and clears the tables collected since the last call.
     pub fn take(&self) -> BTreeSet<String> {
         std::mem::take(&mut self.0.lock().expect("one thread"))
     }

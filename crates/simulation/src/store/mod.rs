@@ -1,4 +1,7 @@
-//! The database of a run: the embedded engine in memory, with the real schema and the real statements.
+//! The database of a simulated run: an in-memory engine with the real schema and the real statements.
+//!
+//! The row types here are read by the oracle, the simulation's invariant checker. The store can also apply a *planted
+//! bug*: a text replacement that removes a safeguard from the SQL, to prove that the oracle detects the result.
 
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -16,10 +19,10 @@ use sealpost_testkit::engine;
 mod cache;
 mod reads;
 
-/// Replaces pieces of SQL: how a planted bug takes a guard out of a statement or of the schema.
+/// A planted bug's replacements in SQL, as pairs of old and new text.
 pub type Rewrites = &'static [(&'static str, &'static str)];
 
-/// What the oracle looks at in a row of the outbox.
+/// The columns of a mail's `outbox` row that the oracle checks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OutboxRow {
     pub id: String,
@@ -34,11 +37,11 @@ pub struct OutboxRow {
     pub not_before: Option<i64>,
     pub not_after: Option<i64>,
     pub sha256: Option<String>,
-    /// The account that it is frozen for.
+    /// The provider account of the mail's frozen (stored) request.
     pub scope: Option<String>,
-    /// The provider that it is frozen for.
+    /// The provider of that request.
     pub provider: Option<String>,
-    /// The request that it is frozen in with others.
+    /// The id of that request, if it is a batch.
     pub batch: Option<String>,
     /// Its place in that request.
     pub position: Option<i64>,
@@ -53,13 +56,13 @@ pub struct OutboxRow {
     pub publish_count: i64,
     pub doubts: i64,
     pub revision: i64,
-    /// Whether the relay admits it.
+    /// Whether this is bulk mail, which only the relay publishes.
     pub bulk: bool,
     pub priority: u8,
     pub created_at: i64,
 }
 
-/// A pause as it stands.
+/// A row of `pauses`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PauseRow {
     pub reason: String,
@@ -68,7 +71,7 @@ pub struct PauseRow {
     pub strikes: i64,
     pub mail_probes_at: Option<i64>,
     pub created_at: i64,
-    /// When a mail last met its fault.
+    /// When a mail last failed for the pause's reason.
     pub mail_failed_at: i64,
 }
 
@@ -79,20 +82,21 @@ impl PauseRow {
     }
 }
 
-/// What the oracle looks at in an attempt.
+/// The columns of an `attempts` row that the oracle checks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AttemptRow {
     pub outbox_id: String,
     pub token: String,
     pub outcome: Option<String>,
-    /// Whether a verdict or a later refusal has shown that it was not accepted, or its dialogue has had no handover.
+    /// Whether acceptance is ruled out: by an operator, by a later refusal, or because SMTP has not reached the final
+    /// dot.
     pub is_ruled_out: bool,
     /// The key of its request.
     pub request: String,
 }
 
 impl AttemptRow {
-    /// Whether it has no clear refusal.
+    /// Whether the outcome is anything but a clear refusal, so that the mail may have been accepted.
     pub fn is_unclear(&self) -> bool {
         !matches!(self.outcome.as_deref(), Some("throttled" | "not_sent" | "refused"))
     }
@@ -136,10 +140,11 @@ pub struct Store {
     targets: Targets,
 }
 
-/// A letter with this `programme` loses that member on its way into the database, as if its template had come to need
-/// more data since it was recorded.
+/// A mail with this `programme` loses that field when its content is stored. That imitates a template which has come to
+/// need more data since the mail was recorded.
 pub const SOON_GONE: &str = "soon gone";
 
+/// Removes the `SOON_GONE` field from any content that the transaction inserts.
 fn outdated(transaction: &Transaction) -> Cow<'_, Transaction> {
     let member = format!(r#",\"programme\":\"{SOON_GONE}\""#);
     let is_contents = |statement: &Statement| statement.sql.starts_with("INSERT INTO letters ");
@@ -170,20 +175,20 @@ impl Store {
     /// A fresh database with all migrations, some of their text replaced.
     pub fn open(schema: Rewrites, rewrites: Rewrites) -> Self {
         let connection = engine::open();
-        // Each page that a statement writes is copied twice, for a rollback: small ones cost less.
+        // Each written page is copied twice to allow a rollback, so small pages are faster.
         connection
             .execute_batch("PRAGMA page_size = 1024; PRAGMA foreign_keys = OFF; PRAGMA temp_store = MEMORY")
             .expect("a setting of the engine");
         Self::with(connection, false, schema, rewrites)
     }
 
-    /// The same with every transaction written and read as the protocol has it, and with foreign keys checked.
+    /// A fresh database that sends every transaction through the wire protocol, and checks foreign keys.
     pub fn open_with_protocol() -> Self {
         Self::with(engine::open(), true, &[], &[])
     }
 
     fn with(connection: Connection, protocol: bool, schema: Rewrites, rewrites: Rewrites) -> Self {
-        // The ledger of migrations is the migrator's own; the guard reads it.
+        // The migrator normally creates this table. The Worker's schema version check reads it.
         connection
             .execute_batch(
                 "CREATE TABLE schema_migrations (version INTEGER NOT NULL PRIMARY KEY, serves_from INTEGER NOT NULL)",
@@ -204,7 +209,7 @@ impl Store {
                 .execute("INSERT INTO schema_migrations VALUES (?1, ?2)", applied)
                 .expect("the ledger of migrations");
         }
-        // A table that refers to another is younger, and emptied first.
+        // Empty the newest tables first, because they may refer to older ones.
         let tables = "SELECT group_concat('DELETE FROM ' || name, ';' ORDER BY rowid DESC) FROM sqlite_schema
             WHERE type = 'table' AND name <> 'schema_migrations'";
         let deletes: String = connection
@@ -222,7 +227,7 @@ impl Store {
         }
     }
 
-    /// Empties every table, so that one schema serves many runs. One that panicked may have left a transaction open.
+    /// Empties every table for the next run. A run that panicked may have left a transaction open.
     pub fn clear(&self) {
         if !self.connection.is_autocommit() {
             self.run("ROLLBACK");

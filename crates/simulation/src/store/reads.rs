@@ -1,4 +1,5 @@
-//! What the oracle and the world read of the database, with questions of their own.
+//! Direct access to a simulated run's database, for the oracle (the invariant checker) and the simulated apps. These
+//! queries are independent of the Worker's SQL, and no fault is injected into them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -9,7 +10,7 @@ use super::{AttemptRow, EventRow, OutboxRow, PauseRow, Store};
 use crate::whole::REQUESTED_FAMILY;
 
 impl Store {
-    /// The rows of the outbox, by id; the very same map as long as none of them was written.
+    /// The rows of the outbox, by id. The same `Rc` is returned until the table is written.
     pub fn outbox(&self) -> Rc<BTreeMap<String, OutboxRow>> {
         self.cache.outbox.or_read(|| self.read_outbox())
     }
@@ -66,8 +67,10 @@ impl Store {
             .collect()
     }
 
-    /// Who must not be written to now, by hash and family. A suppression of everything is also listed for the requested family,
-    /// unless it spares it.
+    /// The active permanent suppressions, as pairs of recipient hash and family.
+    ///
+    /// A family with the option `requested` is exempt from some `*` suppressions. So a `*` suppression that does apply
+    /// to `REQUESTED_FAMILY` is also listed under that name.
     pub fn suppressed(&self) -> Rc<BTreeSet<(String, String)>> {
         self.cache.suppressions.or_read(|| self.read_suppressed())
     }
@@ -147,7 +150,8 @@ impl Store {
         self.read_events(sql, [after])
     }
 
-    /// The events that a mail's own row tells of. They come before its others, and their `seq` is negative.
+    /// A mail's first events, which a view derives from its `outbox` row. They precede its other events, and have a
+    /// negative `seq`.
     pub fn first_events(&self, id: &str) -> Vec<EventRow> {
         self.read_events(
             "SELECT * FROM outbox_first_events WHERE outbox_id = ?1 ORDER BY seq",
@@ -175,8 +179,10 @@ impl Store {
         rows.map(|row| row.expect("an event")).collect()
     }
 
-    /// The provider's events that have found their mail, and the unsubscriptions: a name, the mail, the word, when it happened and
-    /// when it was recorded.
+    /// The provider events that were matched to a mail, and the unsubscriptions.
+    ///
+    /// Each tuple has a unique name, the mail's id, the event type, the time of the event, and the time when it was
+    /// recorded.
     pub fn provider_events(&self) -> Vec<(String, String, String, i64, i64)> {
         const EVENT: &str = "SELECT event_id || ' ' || received_at, outbox_id, news, at, processed_at FROM receipts
             WHERE processed_at IS NOT NULL
@@ -190,19 +196,19 @@ impl Store {
         rows.map(|row| row.expect("a piece of news")).collect()
     }
 
-    /// One text, or none.
+    /// Runs a query with one argument, and returns the text in its first row, if any.
     pub fn one_text(&self, sql: &str, arg: &str) -> Option<String> {
         let mut statement = self.connection.prepare_cached(sql).expect("the oracle's own question");
         statement.query_row([arg], |row| row.get(0)).ok()
     }
 
-    /// One number.
+    /// Runs a query with one argument, and returns the number in its first row.
     pub fn one_number(&self, sql: &str, arg: &str) -> i64 {
         let mut statement = self.connection.prepare_cached(sql).expect("the oracle's own question");
         statement.query_row([arg], |row| row.get(0)).expect("a number")
     }
 
-    /// An app's own transaction: nothing fails in it, or nothing of it happened.
+    /// Inserts an intent into the letterbox table, as an app does in its own transaction.
     pub fn put_in_letterbox(&self, id: &str, intent: &str, now: i64) {
         const PUT: &str =
             "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, ?3) ON CONFLICT (id) DO NOTHING";
@@ -210,7 +216,7 @@ impl Store {
         put.execute((id, intent, now)).expect("a letter fits");
     }
 
-    /// The row that a letter became, or the code it was refused with.
+    /// Returns a letterbox row's mail id and refusal code. Both are `None` while the row is waiting.
     pub fn letterbox_row(&self, id: &str) -> (Option<String>, Option<String>) {
         const LETTERBOX_ROW: &str = "SELECT outbox_id, refused FROM letterbox WHERE id = ?1";
         let mut letterbox_row = self.connection.prepare_cached(LETTERBOX_ROW).expect("the letterbox");
@@ -218,7 +224,8 @@ impl Store {
         found.expect("the letter is there")
     }
 
-    /// Every text that must not hold personal data. Three columns may, for as long as their mail has its letter.
+    /// Every stored text that must be free of personal data, with its table. Three columns are exempt while the mail's
+    /// content exists.
     pub fn public_texts(&self) -> Vec<(String, String)> {
         const PERSONAL: [&str; 11] = [
             "attachments",
