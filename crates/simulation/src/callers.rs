@@ -169,6 +169,7 @@ async fn call(sim: &Rc<Sim>, request: Request) {
                 return;
             }
             Some(CallerResponse::Failed | CallerResponse::Cut) => {}
+            // The caller gave up waiting. Count that for the coverage report, and retry.
             None => sim.counted(OTHERS[6]),
         }
         sim.kernel.sleep(1_000 << attempt).await;

@@ -16,6 +16,7 @@ impl Setting {
         if choices.chance(Subject::Setting, CAMPAIGNS_PERMILLE) {
             let count = u32::try_from(self.facts.len()).expect("few");
             self.facts = (0..count)
+                // Each mail has no send window, and complete data.
                 .map(|number| fact_of(number, BATCH_FAMILY, (None, None), true))
                 .collect();
         }

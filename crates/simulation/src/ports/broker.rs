@@ -48,6 +48,7 @@ impl SimBroker {
             sim.counted(OTHERS[10]);
         }
         let scripted = sim.script.next(self.who, Io::Queue);
+        // In `faults::QUEUE`, 0 is a refusal, and 1 is an error after the messages were stored.
         let drawn = || (away || chance(0), chance(1));
         let (refused, lied) = scripted.queue().unwrap_or_else(drawn);
         sim.kernel.sleep(sim.latency()).await;

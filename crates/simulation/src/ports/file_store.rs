@@ -68,6 +68,7 @@ impl Bucket for SimFileStore {
         sim.note(|| format!("#{} {name}, {}", self.who.invocation, fault.unwrap_or("answered")));
         sim.oracle.report().event(name);
         fault.inspect(|fault| sim.counted(fault));
+        // The first fault is a refusal. With the second, the request takes effect and only its response is lost.
         let done = (fault != Some(FILE_STORE[0])).then(|| {
             let mut objects = sim.objects.borrow_mut();
             match what {
