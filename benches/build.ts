@@ -1,4 +1,5 @@
-// The build of Sealpost that is measured. It is a whole checkout, because schema, settings and statements belong to it.
+// Loads the build of Sealpost that the benchmarks measure. It comes from a whole checkout, which may be of another
+// version, because the schema, settings and SQL statements must match the Worker.
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -9,17 +10,18 @@ import type { Consumer } from './queue.ts';
 const WORKER_FILES = ['index.js', 'worker.js', 'index_bg.wasm'];
 
 export interface Build {
-  /** The Worker's first module, beside the bench's families. */
+  /** The entry module of the Worker, built with benches/families.toml. */
   main: string;
   config: string;
   consumer: Consumer;
+  /** Whether this version supports the Durable Object as its database. */
   hasObject: boolean;
-  /** Whether it knows `max_per_recipient`. */
+  /** Whether this version supports `max_per_recipient`. */
   hasLimits: boolean;
-  /** Builds the Worker for the project in a folder, and returns its first module. */
+  /** Builds the Worker for the project in a folder, and returns its entry module. */
   forProject(folder: string): string;
   migrate(databaseUrl: string): Promise<unknown>;
-  /** The file that has a statement, or else its first words. */
+  /** Returns the name of the file that defines a statement, or else the statement's first words. */
   nameOf(sql: string): string;
 }
 
@@ -32,7 +34,7 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
     throw new Failure(
       `${checkout} has no ${missing}: --build takes a checkout of Sealpost in which \`npm run build\` has run.`,
     );
-  // Only the last step of a release build removes the names of functions.
+  // A release build has no function names, so finding this common one reveals another kind of build.
   if (!isProfiled && readFileSync(join(checkout, 'build', 'index_bg.wasm')).includes('drop_in_place<')) {
     throw new Failure(`${checkout} has no release build of the Worker: run \`npm run build\` there.`);
   }
@@ -47,6 +49,7 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
     return compileProject(folder);
   };
   const lines = readFileSync(join(import.meta.dirname, 'families.toml'), 'utf8').split('\n');
+  // An older version may refuse the settings that are marked as optional. It is then measured without them.
   const isOptional = (line: string): boolean => line.endsWith('# optional');
   const isTaken = (line: string): boolean => {
     try {

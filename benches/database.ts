@@ -1,4 +1,5 @@
-// What mails cost the database, by the counters of a real sqld. Turso's cloud runs another server, whose counts may differ.
+// Measures the rows that a mail reads and writes, and the maximum throughput of one database. It uses the counters of
+// sqld, Turso's open-source server. Turso's cloud runs another server, whose counts may differ.
 import { createClient } from '@libsql/client';
 import { say } from '../npm/lib/say.mjs';
 import type { Outbox } from './outbox.ts';
@@ -9,7 +10,7 @@ import type { Line } from './table.ts';
 
 /** Longer than the default retention (ms). */
 export const PAST_RETENTION_MS = 8 * 86_400_000;
-/** Mails whose requests are played back: where each comes alone and has its events, and where they come in hundreds. */
+/** The mails for the throughput test: submitted one by one with provider events, and in batches of 100 without. */
 const LONE_MAILS = 100;
 const LISTED_MAILS = 2_000;
 
@@ -18,7 +19,10 @@ export const sum = (statements: Statement[], count: 'written' | 'read' | 'ms'): 
 export const flat = (requests: Recorded[]): Statement[] => requests.flatMap(({ statements }) => statements);
 export const isBracket = ({ stmt }: Statement): boolean => /^(BEGIN|COMMIT|ROLLBACK)/.test(stmt.sql);
 
-/** Sealpost on a real sqld. `during` returns the requests that something causes; `send` takes mails through to their events. */
+/**
+ * Starts Sealpost on sqld, and records its database requests. `during` returns the requests that a function causes.
+ * `send` returns the requests for submitting and sending mails and for receiving their provider events.
+ */
 async function recording(stack: Stack, variables: Record<string, string>) {
   const provider = await stack.provider(0);
   const recorder = await stack.ending(startRecorder(await stack.sqld()));
@@ -41,6 +45,7 @@ async function recording(stack: Stack, variables: Record<string, string>) {
 
 export async function rows(stack: Stack): Promise<Line[]> {
   const { outbox, recorder, send } = await recording(stack, {});
+  // A second database is kept one step behind, so that `indexEntries` can run the same statements again.
   const twin = await stack.sqld();
   const lines: Line[] = [];
   // The first mail of a family also writes the rows that later ones update.
@@ -73,7 +78,10 @@ export async function rows(stack: Stack): Promise<Line[]> {
   ];
 }
 
-/** How many more rows the tick writes that ends the retention of all mails than the next. `requests` is the recorder's. */
+/**
+ * Returns the rows written to prune all mails after their retention: the writes of the cron run that prunes, minus
+ * those of an idle run. `requests` is the recorder's growing list.
+ */
 export async function prunedRows(outbox: Outbox, requests: Recorded[]): Promise<number> {
   const tickAfter = async (ms: number): Promise<number> => {
     await outbox.skip(ms);
@@ -100,8 +108,9 @@ function sayStatements({ run }: Stack, requests: Recorded[], entries: Map<Statem
 }
 
 /**
- * The indexes that each statement writes to. sqld counts only the sum, so the statements run again with a copy of one index, in a
- * transaction that is rolled back: what they write more is that index's part. The database must be as it was before them.
+ * Finds the indexes that each statement writes to. sqld reports only a total, so the statements run again with one
+ * index duplicated, in a transaction that is rolled back. The additional writes belong to that index. The database must
+ * be in the state that it had before `requests`.
  */
 async function indexEntries(sqldUrl: string, requests: Recorded[]): Promise<Map<Statement, string[]>> {
   const statements = flat(requests).filter((each) => each.written > 0);
@@ -127,7 +136,7 @@ async function indexEntries(sqldUrl: string, requests: Recorded[]): Promise<Map<
   return entries;
 }
 
-/** Sends recorded requests again, one after the other, and returns how long that took (ms). Fails unless they write as much as before. */
+/** Replays recorded requests in order, and returns the time taken (ms). Throws if the number of writes differs. */
 export async function playBack(sqldUrl: string, requests: Recorded[]): Promise<number> {
   const answers: string[] = [];
   const began = performance.now();
@@ -139,7 +148,10 @@ export async function playBack(sqldUrl: string, requests: Recorded[]): Promise<n
   return ms;
 }
 
-/** A database has one writer at a time, so it ends where it is never idle. Played back, the requests have the machine to themselves. */
+/**
+ * Measures the maximum mails per second of one database. It has one writer at a time, so the maximum is reached when it
+ * is never idle. The requests are therefore replayed back to back, with nothing else running.
+ */
 export async function databaseEnd(stack: Stack): Promise<Line[]> {
   const { provider, outbox, during, send } = await recording(stack, UNPACED);
   const lone = await send('ordinary', LONE_MAILS);

@@ -1,5 +1,5 @@
-//! What a mail costs with a thousand, a hundred thousand and a million mails in the database, and in a backlog:
-//! `npm run bench -- --only growth`. Fails where the rows that it reads grow by more than a tenth.
+//! Checks that sending a mail does not get more expensive as the database or the backlog grows, up to a million stored
+//! mails. Fails if the rows read per mail grow by more than a tenth. Run it with `npm run bench -- --only growth`.
 
 #![allow(
     dead_code,
@@ -11,7 +11,7 @@
     clippy::indexing_slicing,
     clippy::string_slice,
     clippy::disallowed_methods,
-    reason = "the world of the path tests, of which this uses a part, and a native clock"
+    reason = "a benchmark may panic like a test, and needs the real clock"
 )]
 
 use std::time::{Duration, Instant};
@@ -27,7 +27,7 @@ const REQUESTS: usize = 50;
 /// Mails that wait at once.
 const BACKLOGS: [usize; 2] = [10_000, 100_000];
 
-/// What a mail takes from its request to its end.
+/// The cost of one mail, from its request until it is sent.
 #[derive(Debug)]
 struct Cost {
     /// Rows that the engine visits.
@@ -41,7 +41,7 @@ async fn main() {
     in_a_backlog().await;
 }
 
-/// Backlogs that leave at a pace, by a simulated clock.
+/// Drains each backlog under a rate limit on a simulated clock, and compares the rows read per mail.
 async fn in_a_backlog() {
     let mut most = Vec::new();
     for waiting in BACKLOGS {
@@ -76,7 +76,8 @@ async fn beside_stored_mails() {
     }
 }
 
-/// A database with so many mails that were sent more than a week ago: each is a copy of one that went the whole way.
+/// Creates a database with `stored` mails that were sent over a week ago. The first thousand are really sent, and the
+/// rest are copies of their rows.
 async fn filled(stored: usize) -> TestWorld {
     let mut settings = vec![("PACE_PER_SECOND", "0"), ("PACE_PER_DOMAIN_PER_MINUTE", "0")];
     settings.extend(ONE_BY_ONE);
@@ -89,7 +90,7 @@ async fn filled(stored: usize) -> TestWorld {
         .run_for(Duration::from_secs(8 * 86_400), Duration::from_secs(86_400))
         .await;
     let copies = stored / STORED[0] - 1;
-    // Of mails that are so old, the database has no events any more.
+    // The events of such old mails have been deleted, so drop the trigger that would create events for the copies.
     let recorded = world
         .sql("SELECT sql FROM sqlite_schema WHERE name = 'outbox_recorded'", vec![])
         .await;
@@ -101,7 +102,7 @@ async fn filled(stored: usize) -> TestWorld {
     world
 }
 
-/// What a mail costs in each. They take turns: a slow moment of the machine hits all.
+/// Measures a mail's cost in each database. They take turns, so that a slowdown of the machine affects all alike.
 async fn measure(worlds: &[TestWorld], family: &str) -> Vec<Cost> {
     let before: Vec<u64> = worlds.iter().map(|world| world.transport.rows_read()).collect();
     let mut times = vec![Vec::new(); worlds.len()];
@@ -119,7 +120,7 @@ async fn measure(worlds: &[TestWorld], family: &str) -> Vec<Cost> {
     worlds.iter().zip(before).zip(times).map(cost).collect()
 }
 
-/// Records and sends the mails of one request. The relay admits those of some families.
+/// Records and sends the mails of one request. The tick is needed because only the cron job queues campaign mails.
 async fn send(world: &TestWorld, name: &str, family: &str) {
     let mail = |number| {
         let mut mail = notice_with_key(&format!("{name}-{number}"));

@@ -1,4 +1,5 @@
-// The HTML of an ordinary mail: nested tables with inline styles, as mail frameworks write them, around prose and tracked links.
+// Generates realistic mail HTML for measuring storage size: tables with inline styles, as mail frameworks write them,
+// around random words and tracked links.
 
 const WORDS =
   `the of and to in you your we our for is are with on at this that it from by have will can now new more all order account
@@ -24,9 +25,10 @@ const HEAD = `<!DOCTYPE html PUBLIC "-//W3C//DTD XHTML 1.0 Transitional//EN" "ht
 
 const FOOT = `<p style="${FONT};font-size:12px">Questions? Write to <a href="mailto:help@shop.example">help@shop.example</a>.</p></body></html>`;
 
-/** A mail of `bytes` bytes, from 2,000 on. Each seed has other words and links. At 30 kB it deflates to 19 %. */
+/** Returns HTML of `bytes` bytes (at least 2,000). The seed determines words and links. 30 kB deflate to 19 %. */
 export function mailHtml(seed: number, bytes = 30_000): string {
   let state = seed + 1;
+  // The MINSTD pseudo-random generator, so that results are reproducible.
   const below = (count: number): number => {
     state = (state * 48_271) % 2_147_483_647;
     return state % count;

@@ -1,4 +1,4 @@
-// The CPU time of single invocations and of the start-up, which Cloudflare limits.
+// Measures the CPU time of the Worker's start-up and of single invocations, both of which Cloudflare limits.
 import { appendFileSync, cpSync, mkdtempSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -8,20 +8,20 @@ import type { Outbox } from './outbox.ts';
 import type { Stack } from './stack.ts';
 import { inTurns, type Line, median } from './table.ts';
 
-/** New isolates for each kind of invocation, and the invocations after the first in each. */
+/** How often each kind of invocation is measured in a new isolate (Worker instance), and in a warm one. */
 const ISOLATES = 3;
 const LATER = 3;
 /** Requests that warm the runtime, but not the Worker. */
 const EMPTY_REQUESTS = 20;
-/** How long an invocation is left alone to finish its work (ms): asking would cost CPU time. */
+/** How long to let an invocation finish before checking on it, since polling would add to the CPU time. */
 const FINISH_MS = 200;
-/** The `max_batch_size` for Cloudflare's free plan (docs/reference.md). */
+/** The `max_batch_size` for Cloudflare's free plan (docs/reference-deployment.md). */
 const FREE_PLAN_BATCH = 5;
-/** A large project has so many copies of the starter's receipt, each in these languages beside English and German. */
+/** The large project has this many copies of the starter's `receipt` template, each with these extra languages. */
 const LARGE_TEMPLATES = 40;
 const LANGUAGES = 'cs da el es fi fr hu it ja ko nb nl pl pt ro sv tr uk'.split(' ');
 
-/** Each kind of invocation as the first of an isolate and as a later one, less what the runtime takes for a request that does nothing. */
+/** Measures each kind of invocation cold and warm, minus the runtime's overhead for an empty request. */
 export async function first(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
   const own = await stack.both(provider, { variables: { PACE_PER_SECOND: '0' } });
@@ -51,7 +51,7 @@ export async function first(stack: Stack): Promise<Line[]> {
     },
     { name: 'tick', what: 'an idle tick', outboxes: own, invoke: (outbox: Outbox) => outbox.tick() },
   ];
-  // The object migrates itself with its first request.
+  // The Durable Object migrates its schema on its first request, which must not be measured.
   for (const outbox of own) await outbox.tick();
   const lines: Line[] = [];
   for (const { name, what, outboxes, prepare, invoke } of kinds) {
@@ -100,7 +100,10 @@ export async function first(stack: Stack): Promise<Line[]> {
   return lines;
 }
 
-/** The start-up of the starter and of a large project, and the new Wasm instance after an invocation was ended for its CPU time. */
+/**
+ * Measures, for a new and a large project, the start-up and the replacement of the Wasm instance that follows when
+ * Cloudflare kills an invocation for its CPU time.
+ */
 export async function start(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
   const lines: Line[] = [];
@@ -137,7 +140,7 @@ export async function start(stack: Stack): Promise<Line[]> {
   return lines;
 }
 
-/** The starter with so many copies of its receipt. */
+/** Creates a starter project with extra copies of its `receipt` template, and returns its folder. */
 function project(home: string, copies: number): string {
   const folder = mkdtempSync(join(home, 'project-'));
   cpSync(join(root, 'npm', 'starter'), folder, { recursive: true });

@@ -1,4 +1,5 @@
-// Many requests at once: what they cost a real sqld, and how long a sign-in code takes beside them.
+// The benchmarks with concurrent requests: their cost in sqld (Turso's open-source server), and the latency of a mail
+// with a sign-in code during a flood of provider events.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { say } from '../npm/lib/say.mjs';
 import { flat, isBracket, playBack, prunedRows, sum } from './database.ts';
@@ -12,14 +13,15 @@ const CALLERS = 20;
 /** Mails of each of the two rounds, and how often the second is played back. */
 const ROUND_MAILS = 400;
 const PLAYBACKS = 3;
-/** The mailing whose events come in, and their rate. Codes follow each other at an interval that is out of step with them (ms). */
+/** The size of the mailing whose provider events arrive, and their rate. */
 const MAILING_MAILS = 2_000;
 const EVENTS_PER_SECOND = 200;
+/** The time between two sign-in codes. It is deliberately out of step with the events. */
 const CODE_INTERVAL_MS = 97;
 
 type Call = (outbox: Outbox) => Promise<void>;
 
-/** Each caller makes the next call as soon as its last is answered. */
+/** Runs the calls with `CALLERS` concurrent callers, spread over the outboxes, and waits until all are idle. */
 async function atOnce(outboxes: Outbox[], calls: Call[]): Promise<void> {
   const left = calls.values();
   const callers = outboxes.flatMap((outbox) => Array.from({ length: CALLERS / outboxes.length }, () => outbox));
@@ -36,7 +38,10 @@ const posting =
   (outbox) =>
     outbox.post([mail]);
 
-/** The second round is measured. Its mails come between the events of the first, as on a busy day. */
+/**
+ * Sends two rounds of mails through `isolates` Worker instances, and measures the second. Its mails are interleaved
+ * with the provider events of the first, as on a busy day.
+ */
 export async function load(stack: Stack, isolates: number): Promise<Line[]> {
   const provider = await stack.provider(0);
   const { url: databaseUrl, requests } = await stack.ending(startRecorder(await stack.sqld()));
@@ -60,6 +65,7 @@ export async function load(stack: Stack, isolates: number): Promise<Line[]> {
   const pruned = (await prunedRows(first, requests)) / 2;
   await stack.stop();
 
+  // Replaying the requests with nothing else running gives the database's maximum throughput.
   const times: number[] = [];
   while (times.length < PLAYBACKS) {
     const sqldUrl = await stack.sqld();
@@ -97,7 +103,7 @@ function sayStatements({ run }: Stack, requests: Recorded[]): void {
   }
 }
 
-/** A provider does not wait for one event's answer before it posts the next. */
+/** Times sign-in codes while events arrive at a fixed rate, since a provider does not wait for each response. */
 export async function codeBesideEvents(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
   const outbox = await stack.sealpost(provider, { isObject: true, variables: UNPACED });

@@ -1,4 +1,5 @@
-// An app in a loop: codes with new keys to one address, under max_per_recipient, and other people's codes beside them.
+// Simulates an app that is stuck in a loop, and sends 1,000 sign-in codes to one address. Measures how many of them
+// `max_per_recipient` lets through, how many alarms are raised, and how long other people's codes take meanwhile.
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -12,7 +13,7 @@ import { warmUp } from './waits.ts';
 const CODES = 1_000;
 const REQUESTS_AT_ONCE = 4;
 const VICTIM = 'victim@shop.example';
-/** The time between two codes for other people, and between two ticks, each of which could post an alarm (ms). */
+/** The time between two codes for other people, and between two cron runs, each of which could post an alarm. */
 const OTHERS_INTERVAL_MS = 500;
 const TICK_INTERVAL_MS = 5_000;
 

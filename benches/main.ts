@@ -1,4 +1,5 @@
-// `npm run bench`: how fast Sealpost is beside a tuned peer and a direct call, on this machine in one run.
+// `npm run bench` runs the selected benchmarks ("measures") on this machine, and prints a table. It compares Sealpost
+// with a minimal outbox (peer/) and with calling the provider directly, and with `--beside` also with another build.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';

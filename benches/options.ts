@@ -1,9 +1,9 @@
-// The arguments of `npm run bench`.
+// Parses the arguments of `npm run bench`.
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { Failure } from '../npm/lib/say.mjs';
 
-/** The measures in the order of the table, with the time that each takes on two cores (s). */
+/** The benchmarks ("measures") in the order of the result table, with the approximate duration of each on two cores. */
 export const ABOUT_SECONDS = {
   code: 35,
   beside: 35,
@@ -49,7 +49,7 @@ export function readOptions() {
   if (wrong !== undefined) throw new Failure(`The bench cannot use "${wrong}". Run it as\n  ${USAGE}`);
   return {
     measures,
-    // npm runs a script in the project's root, and says where it was called.
+    // npm runs scripts in the package's root. INIT_CWD is the folder in which the user called npm.
     checkout: build && resolve(process.env.INIT_CWD ?? '', build),
     other: beside && resolve(process.env.INIT_CWD ?? '', beside),
     variables: Object.fromEntries(set.map((setting) => setting.split(/=(.*)/s, 2))) as Record<string, string>,

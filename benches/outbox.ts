@@ -1,4 +1,5 @@
-// One of the outboxes that the bench compares, on this machine: its Worker in workerd, and a queue of its own.
+// Runs and controls one outbox for the benchmarks: Sealpost, or the minimal one in peer/. Its Worker runs in workerd
+// with a simulated queue. front.ts wraps the Worker, and adds the `/__bench/` routes that are used here.
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
@@ -13,25 +14,25 @@ import { heapBytesMax, profile } from './profiler.ts';
 import { type Event, type Mail, until } from './provider.ts';
 import { type Consumer, type Deliver, Queue } from './queue.ts';
 
-/** How often the schedule fires, and the longest that one run of it may take (ms). */
+/** The interval of the cron trigger, and the timeout of one run (a "tick"). */
 export const TICK_MS = 60_000;
 const TICK_MS_MAX = 15 * 60_000;
-/** What a request to the database and one to the provider take before they are worked on (ms). */
+/** The simulated network latency of each request to the database or the provider. */
 export const LATENCY_MS = 20;
-/** Mails of one request where many are sent at once. */
+/** The most mails that `post` puts into one request. */
 export const REQUEST_MAILS = 100;
 
 export interface Options {
   name: string;
-  /** A folder that is there; it takes everything that is written. */
+  /** An existing folder for all files that the outbox writes. */
   home: string;
-  /** The Worker's first module, and its wrangler.toml. */
+  /** The Worker's entry module, and its wrangler.toml. */
   main: string;
   config: string;
   /** Without it, the database is the Durable Object. */
   databaseUrl: string | undefined;
   providerUrl: string;
-  /** Laid over the Worker's variables. */
+  /** Overrides the Worker's variables. */
   variables: Record<string, string>;
   consumer: Consumer;
   /** Whether V8's inspector can be reached. */
@@ -54,7 +55,7 @@ export class Outbox {
     this.name = options.name;
     this.queue = new Queue(options.consumer, this.#deliver);
     this.#options = options;
-    // All of a run have the same, so that several can share a database.
+    // All outboxes of a run use the same secrets, so that several can share a database.
     this.#secrets = loadSecrets(dirname(options.home));
   }
 
@@ -116,12 +117,12 @@ export class Outbox {
       return body;
     } catch (error) {
       if (worker && worker === this.#worker) throw error;
-      // It was killed: the platform brings the whole batch again.
+      // The Worker was killed, so redeliver the whole batch, as Cloudflare does.
       return messages.map(({ id }) => ({ id, delaySeconds: this.#options.consumer.retry_delay }));
     }
   };
 
-  /** Asks for mails, in as few requests as may be; fails unless each answer is 202. */
+  /** Submits mails in as few requests as possible. Throws unless each response is 202. */
   async post(mails: Mail[]): Promise<void> {
     const headers = { authorization: `Bearer ${this.#secrets.producerToken}` };
     for (let at = 0; at < mails.length; at += REQUEST_MAILS) {
@@ -139,12 +140,12 @@ export class Outbox {
     if (status >= 300) throw new Error(`${this.name} answered an event with ${status}`);
   }
 
-  /** Asks for a path that does not exist, which takes the Worker next to no time. */
+  /** Requests a path that does not exist, which starts the Worker but gives it almost no work. */
   async knock(): Promise<void> {
     await request(`${this.#url}/nothing`);
   }
 
-  /** Signs in to the dashboard, and returns what loads its overview. */
+  /** Signs in to the dashboard, and returns a function that loads the overview page. */
   async dashboard(): Promise<() => Promise<void>> {
     const headers = { origin: this.#url, 'content-type': 'application/x-www-form-urlencoded' };
     const signedIn = await request(`${this.#url}/dashboard/sign-in`, {
@@ -159,7 +160,7 @@ export class Outbox {
     };
   }
 
-  /** The ids on the first page of a search by parts; fails unless that page has looked at every mail. */
+  /** Returns the ids that a text search finds. Throws unless the first page has covered all mails. */
   async find(q: string): Promise<string[]> {
     const headers = { authorization: `Bearer ${this.#secrets.operatorToken}` };
     const { status, body } = await request(`${this.#url}/v1/mails/find`, { method: 'POST', headers, body: { q } });
@@ -168,7 +169,7 @@ export class Outbox {
     return body.items.map(({ id }: { id: string }) => id);
   }
 
-  /** Runs one statement in the database, past the Worker, and returns its first column. */
+  /** Runs one statement directly in the database, and returns its first column. */
   async sql(sql: string): Promise<unknown[]> {
     const { body } = await this.#transact(sql);
     const result = body.results?.[0]?.response?.result?.step_results[1];
@@ -188,7 +189,7 @@ export class Outbox {
 
   #transact(sql: string): ReturnType<typeof request> {
     const { databaseUrl } = this.#options;
-    // The object takes only this form of a transaction.
+    // The Durable Object accepts only a transaction of this shape.
     const steps = ['BEGIN', sql, 'COMMIT', 'ROLLBACK'].map((each) => ({ stmt: { sql: each, want_rows: true } }));
     const requests = [{ type: 'batch', batch: { steps } }, { type: 'close' }];
     return request(databaseUrl ? `${databaseUrl}/v3/pipeline` : `${this.#url}/__bench/sql`, {
@@ -209,25 +210,28 @@ export class Outbox {
     this.#ticker = setInterval(() => this.tick(), intervalMs);
   }
 
-  /** Puts the clocks of Worker and queue ahead, and delivers what that makes due. */
+  /** Advances the clocks of the Worker and the queue, and delivers the messages that become due. */
   async skip(ms: number): Promise<void> {
     await this.state({ aheadMs: this.queue.aheadMs + ms });
     await this.queue.skip(ms);
   }
 
-  /** Asks the module in front of the Worker (front.ts), which may first set the clock or fetch an address. The Worker does not run. */
+  /**
+   * Reads the state of the wrapper (front.ts) without running the Worker. First, `aheadMs` sets the clock's offset,
+   * `visit` fetches a URL, and `breaks` marks the Wasm instance as broken.
+   */
   async state(
     order: { aheadMs?: number; visit?: string; breaks?: true } = {},
   ): Promise<{ unfinished: number; memoryBytes: number }> {
     return (await request(`${this.#url}/__bench/state`, { method: 'POST', body: order })).body;
   }
 
-  /** Waits until no work goes on after an answer. */
+  /** Waits until the Worker has finished the background work that follows its responses. */
   async untilFinished(): Promise<void> {
     await until(`${this.name} finishes its work`, async () => (await this.state()).unfinished === 0);
   }
 
-  /** Waits until the queue is empty, too. A batch that is not full does not wait for more. */
+  /** Also waits until the queue is empty. Partial batches are delivered at once. */
   async untilIdle(): Promise<void> {
     await this.untilFinished();
     await until(`${this.name} empties its queue`, async () => {
@@ -237,7 +241,7 @@ export class Outbox {
     await this.untilFinished();
   }
 
-  /** CPU time so far of the runtime's thread that runs the Worker (ms); not a number except on Linux. */
+  /** The CPU time so far of the thread that runs the Worker. It is `NaN` except on Linux. */
   cpuMs(): number {
     return this.#pid
       ? Number.parseInt(readFileSync(`/proc/${this.#pid}/schedstat`, 'utf8'), 10) / 1_000_000
@@ -265,7 +269,7 @@ export class Outbox {
   }
 }
 
-/** The processes of the Workers' runtime that this one has started. */
+/** Returns the ids of the workerd processes that are children of this process. */
 function runtimes(): string[] {
   if (process.platform !== 'linux') return [];
   const isOurs = new RegExp(`\\(workerd\\) \\S ${process.pid} `);
@@ -278,7 +282,7 @@ function runtimes(): string[] {
   });
 }
 
-/** A module in TypeScript with its packages, for the runtime. */
+/** Bundles a TypeScript module with its dependencies for workerd, and returns `outfile`. */
 export async function bundled(entry: string, outfile: string): Promise<string> {
   const external = ['./index.js', 'cloudflare:workers'];
   await build({

@@ -1,13 +1,13 @@
-// What V8's inspector sees of a Worker: where its code spends the time, and its heap.
+// Records CPU profiles and heap usage of a Worker through V8's inspector, for the benchmarks.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stackHome } from '../npm/lib/paths.mjs';
 
 /** The time from one sample to the next (µs). */
 const INTERVAL_US = 100;
-/** The time from one look at the heap to the next (ms). */
+/** The time between two samples of the heap size. */
 const HEAP_INTERVAL_MS = 20;
-/** Functions in each list of a profile, and characters of a name. */
+/** The most functions in each printed list, and the most characters of a function's name. */
 const LISTED_MAX = 25;
 const NAME_CHARS_MAX = 130;
 
@@ -16,7 +16,7 @@ interface Profile {
   samples: number[];
 }
 
-/** Runs something, saves its profile for Chrome's DevTools, and returns lines with the functions that took the most samples. */
+/** Profiles `run`, saves the profile for Chrome's DevTools, and returns a report of the most expensive functions. */
 export async function profile(
   inspectorUrl: string,
   worker: string,
@@ -60,7 +60,7 @@ export async function profile(
   ];
 }
 
-/** Runs something and returns the most that JavaScript's objects and buffers took meanwhile, with garbage not yet collected (bytes). */
+/** Returns the peak size of JavaScript's objects and buffers during `run`, including uncollected garbage. */
 export async function heapBytesMax(inspectorUrl: string, worker: string, run: () => Promise<void>): Promise<number> {
   const { ask, close } = await connect(inspectorUrl, worker);
   const samples: Promise<{ usedSize: number; backingStorageSize: number }>[] = [];

@@ -1,15 +1,16 @@
-// The provider that all outboxes of a measure share, and the mails that it is to get.
+// Controls the server that imitates Resend during a benchmark. This class also generates the test mails, so it can
+// check that as many arrive as were generated.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectWebhook, startProvider } from '../npm/lib/stack.mjs';
 import { bodyOf, serve } from '../npm/local/serve.ts';
 import { providerControl, request } from '../tests/e2e/control.mjs';
 
-/** The time between two looks at something that the bench waits for (ms). No figure depends on it: the provider notes its own times. */
+/** The polling interval. It does not affect the results, because the provider records its own timestamps. */
 const POLL_MS = 50;
 /** How long the bench waits for the next step before it gives up (ms). */
 const SILENCE_MAX_MS = 90_000;
 
-/** Those of families.toml. */
+/** The families in benches/families.toml. */
 export type Family = 'sign_in' | 'ordinary' | 'single' | 'campaign';
 
 export interface Mail {
@@ -37,7 +38,7 @@ export class Provider {
     this.stop = stop;
   }
 
-  /** Starts it; with 0 it takes any number of requests a second. */
+  /** Starts the server. A `ratePerSecond` of 0 means no limit. */
   static async start(home: string, ratePerSecond: number, latencyMs: number): Promise<Provider> {
     const server = await startProvider({ home, ratePerSecond });
     const provider = new Provider(server.url, () => server.stop());
@@ -45,7 +46,7 @@ export class Provider {
     return provider;
   }
 
-  /** So many new mails, each to a person of its own, at a hundred domains. */
+  /** Generates mails, each to a different address, spread over a hundred domains. */
   mails(count: number, family: Family, textBytes = 600): Mail[] {
     return Array.from({ length: count }, () => {
       this.#asked += 1;
@@ -68,14 +69,14 @@ export class Provider {
     }
   }
 
-  /** How many of the mails it has not accepted yet; fails where one came twice. */
+  /** Returns how many generated mails have not been accepted yet. Throws if more were accepted than generated. */
   async missing(): Promise<number> {
     const { accepted } = (await request(`${this.url}/_/state`)).body.counts;
     if (accepted > this.#asked) throw new Error(`${accepted} mails went out instead of ${this.#asked}`);
     return this.#asked - accepted;
   }
 
-  /** Waits until it has accepted all of them, for as long as some still come. */
+  /** Waits until all generated mails are accepted. It times out only if there is no progress. */
   async untilAll(): Promise<void> {
     for (let missing = await this.missing(); missing > 0; missing = await this.missing()) {
       await until(`one of ${missing} mails goes out`, async () => (await this.missing()) < missing);
@@ -89,7 +90,9 @@ export class Provider {
     return mails.map(({ to }) => byRecipient.get(to) ?? { id: '', at: Infinity });
   }
 
-  /** Two events for each of these mails, once all are accepted: first that each was sent, then that each was delivered. */
+  /**
+   * Waits for all mails, and returns the signed `email.sent` events of `mails`, followed by their `email.delivered`.
+   */
   async events(mails: Mail[], secret: string): Promise<Event[]> {
     await this.untilAll();
     const [accepted, events] = [await this.accepted(mails), [] as Event[]];
@@ -114,7 +117,7 @@ export class Provider {
   }
 }
 
-/** Waits until something holds. */
+/** Polls until `holds` returns true. `what` describes the condition in the timeout's message. */
 export async function until(what: string, holds: () => Promise<boolean>): Promise<void> {
   const deadline = performance.now() + SILENCE_MAX_MS;
   while (!(await holds())) {

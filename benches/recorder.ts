@@ -1,8 +1,9 @@
-// Stands between a Worker and a real sqld, and keeps each request with the rows that sqld counted for it.
+// A proxy between a Worker and sqld, Turso's open-source server. It records each request with the rows that it read and
+// wrote, so that benchmarks can analyse and replay the requests.
 import { bodyOf, serve } from '../npm/local/serve.ts';
 
 export interface Statement {
-  /** As it was sent, with its arguments. */
+  /** The statement as it was sent, with its arguments. */
   stmt: { sql: string };
   written: number;
   read: number;
@@ -11,13 +12,13 @@ export interface Statement {
 
 export interface Recorded {
   body: string;
-  /** Those that ran. */
+  /** The statements that ran. Skipped steps of a batch are left out. */
   statements: Statement[];
 }
 
 export interface Recorder {
   url: string;
-  /** In the order in which the database ran them: it gets one at a time. */
+  /** The requests in the order in which they ran. The proxy forwards one at a time. */
   requests: Recorded[];
   stop(): Promise<void>;
 }
@@ -43,7 +44,7 @@ export async function startRecorder(sqldUrl: string): Promise<Recorder> {
   return { url, requests, stop: close };
 }
 
-/** Sends one request of Turso's protocol, and returns the answer. */
+/** Sends one request of Turso's protocol, and returns the response's body. */
 export async function pipeline(sqldUrl: string, body: string): Promise<string> {
   const response = await fetch(`${sqldUrl}/v3/pipeline`, { method: 'POST', body });
   if (!response.ok) throw new Error(`sqld answered ${response.status}: ${await response.text()}`);

@@ -1,4 +1,4 @@
-// How long a search by parts takes where it has to look at every mail.
+// Measures the operators' text search in its worst case, in which it has to scan all of 100,000 mails.
 import type { Outbox } from './outbox.ts';
 import type { Mail } from './provider.ts';
 import { type Stack, UNPACED } from './stack.ts';
@@ -29,11 +29,11 @@ const SUBJECTS = [
   'Questions about your order #?',
 ];
 
-/** What each search is, its words, and whether it finds the oldest mail. */
+/** Each search as [description, query, whether it finds the oldest mail]. */
 const SEARCHES = [
   ['that finds nothing', 'babbage', false],
   ['that finds the oldest', 'lovel 4711', true],
-  // The longest word is tried first, and spares a mail the others only if the mail lacks it.
+  // The slowest case: words are compared longest first, and only the shortest one rules a mail out.
   ['with words that all mails have, and one that none has', 'example order shop qz', false],
 ] as const;
 
@@ -68,7 +68,7 @@ export async function search(stack: Stack): Promise<Line[]> {
   return lines;
 }
 
-/** A mail as a shop would address and title it. */
+/** Gives a mail a realistic recipient name and subject. The first mail is the one that a search should find. */
 function personal(mail: Mail, place: number): Mail {
   const pick = (words: string[]): string => words[place % words.length] ?? '';
   const [name, subject] =
@@ -82,10 +82,10 @@ function personal(mail: Mail, place: number): Mail {
   };
 }
 
-/** Copies the rows of the mails after the oldest, with their letters, until there are enough. */
+/** Copies the rows and content (`letters`) of all mails but the oldest, until the database has `MAILS` mails. */
 async function multiply(outbox: Outbox): Promise<void> {
   const columns = (await outbox.sql("SELECT name FROM pragma_table_info('outbox') WHERE name <> 'seq'")) as string[];
-  // An id keeps its form. The number of the copy takes the place of its start, so that ids still rise with time.
+  // The copy's number replaces the four characters after the id's prefix, so ids stay valid and in ascending order.
   const id = "substr(o.id, 1, 4) || printf('z%03d', copy.value) || substr(o.id, 9)";
   const unique: Record<string, string> = {
     id,

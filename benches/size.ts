@@ -1,4 +1,5 @@
-// How much room a mail takes in each database, during its retention and after it.
+// Measures the bytes that a mail occupies in Turso and in the Durable Object: while its content is stored, and after
+// the retention period, when its personal data has been deleted.
 import { PAST_RETENTION_MS } from './database.ts';
 import { mailHtml } from './html.ts';
 import type { Outbox } from './outbox.ts';

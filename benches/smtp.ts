@@ -1,4 +1,5 @@
-// SMTP without a pace, beside nodemailer's pool. Both write to one server on this machine, whose replies are delayed.
+// Measures SMTP throughput without a rate limit, and compares it with nodemailer's connection pool. Both send to one
+// server on this machine, whose replies are delayed to imitate a network.
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { createTransport } from 'nodemailer';
@@ -9,11 +10,11 @@ import { type Stack, UNPACED } from './stack.ts';
 import { inTurns, type Line, median } from './table.ts';
 
 const HOST = '127.0.0.1';
-/** Rounds of so many mails. One more comes first and does not count. */
+/** The number of measured rounds, and of mails in each. A warm-up round comes first. */
 const ROUNDS = 3;
 const MAILS = 200;
 
-/** Sends mails, and returns when it began to (Unix ms). */
+/** Sends mails, and returns the time at which sending began (Unix ms). */
 type Sender = (mails: Mail[]) => Promise<number>;
 
 export async function smtp(stack: Stack): Promise<Line[]> {
@@ -53,7 +54,7 @@ function withOutbox(outbox: Outbox): Sender {
 }
 
 function withNodemailer(port: number): Sender {
-  // This version leaves Nagle's algorithm on, which delays each mail. Later ones turn it off.
+  // This version of nodemailer leaves Nagle's algorithm on, which delays each mail. Later versions turn it off.
   const getSocket = (_options: unknown, done: (error: Error | null, socket: object) => void): void => {
     const connection = connect({ host: HOST, port, noDelay: true }, () => done(null, { connection }));
   };
@@ -79,7 +80,7 @@ async function startServer() {
       });
     },
   });
-  // It tells of each client that hangs up.
+  // The server emits an error whenever a client disconnects abruptly, which is harmless here.
   server.on('error', () => {});
   const port = await portOf(server.listen(0, HOST));
   const delay = createServer({ noDelay: true }, (client) => {

@@ -1,4 +1,4 @@
-// The servers and Workers of one measure. All of them end with it.
+// Starts the provider model, databases and Workers that one benchmark needs, and stops them all afterwards.
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createClient } from '@libsql/client';
@@ -11,28 +11,29 @@ import type { Consumer } from './queue.ts';
 
 /** Requests a second that Resend allows. */
 export const PROVIDER_LIMIT = 10;
-/** Without a pace, and with the requests that a paid plan allows. */
+/** Settings that turn the rate limits off, and allow as many subrequests as Cloudflare's paid plan does. */
 export const UNPACED = { PACE_PER_SECOND: '0', PACE_PER_DOMAIN_PER_MINUTE: '0', SUBREQUEST_BUDGET: '1000' };
 
 const PEER = join(import.meta.dirname, 'peer');
 
-/** What holds for a whole run. */
+/** The options that all benchmarks of one `npm run bench` share. */
 export interface Run {
   home: string;
   build: Build;
-  /** Laid over Sealpost's variables in every measure. */
+  /** Overrides Sealpost's variables in every benchmark. */
   variables: Record<string, string>;
   isProfiled: boolean;
 }
 
-/** What differs from a new project. Without `databaseUrl` the outbox gets a development database. */
+/** Deviations from a new project's settings. By default, the outbox gets a new local development database. */
 interface Changes {
   variables?: Record<string, string>;
   consumer?: Partial<Consumer>;
   databaseUrl?: string;
   isInspected?: boolean;
+  /** Uses the Durable Object as the database. */
   isObject?: boolean;
-  /** The first module of another project's Worker. */
+  /** The entry module of another project's Worker. */
   main?: string;
 }
 
@@ -44,7 +45,7 @@ export class Stack {
     this.run = run;
   }
 
-  /** With 0 it takes any number of requests a second. */
+  /** Starts the server that imitates Resend. A rate of 0 means no limit. */
   provider(ratePerSecond: number): Promise<Provider> {
     return this.ending(Provider.start(this.#folder(), ratePerSecond, LATENCY_MS));
   }
@@ -78,13 +79,13 @@ export class Stack {
     );
   }
 
-  /** Sealpost on each database that the build has: Turso's first. */
+  /** Starts one Sealpost on Turso's protocol and, if the build supports it, a second one on the Durable Object. */
   async both(provider: Provider, changes: Changes = {}): Promise<Outbox[]> {
     const turso = await this.sealpost(provider, changes);
     return this.run.build.hasObject ? [turso, await this.sealpost(provider, { ...changes, isObject: true })] : [turso];
   }
 
-  /** The tuned peer, with the same queue as Sealpost. */
+  /** Starts the minimal outbox in peer/, with which Sealpost is compared. It gets the same queue settings. */
   async peer(provider: Provider): Promise<Outbox> {
     const home = this.#folder();
     return this.ending(
@@ -106,13 +107,14 @@ export class Stack {
     );
   }
 
-  /** The address of a real sqld with Sealpost's schema. */
+  /** Starts sqld, Turso's open-source server, with Sealpost's schema, and returns its URL. */
   async sqld(): Promise<string> {
     const { url } = await this.ending(startSqld());
     await this.run.build.migrate(url);
     return url;
   }
 
+  /** Waits for a server to start, and registers it for `stop`, which stops the newest first. */
   async ending<Part extends { stop(): Promise<unknown> }>(starting: Promise<Part>): Promise<Part> {
     const part = await starting;
     this.#started.unshift(part);

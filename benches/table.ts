@@ -1,12 +1,13 @@
-// The figures of a run, as a table for docs/performance.md.
+// Computes statistics from the benchmarks' results, and formats them as the Markdown table of docs/performance.md.
 
-/** One line. A figure is `Infinity` where the bench gave up waiting, and not a number where the system cannot measure it. */
+/** One row of the table. A figure is `Infinity` after a timeout, and `NaN` if this system cannot measure it. */
 export interface Line {
   what: string;
   unit: 'ms' | 's' | 'kB' | 'MB' | '';
   /** Sealpost on Turso's protocol, and on the Durable Object. */
   sealpost: number;
   object?: number;
+  /** The baselines: the minimal outbox in peer/, and an app that calls the provider itself. */
   peer?: number;
   direct?: number;
   /** Whether more is better. */
@@ -42,12 +43,12 @@ export function tableLine({ what, unit, sealpost, object, peer, direct, isRate }
   return `|${cells.map((each) => (each ? ` ${each} ` : ' ')).join('|')}|`;
 }
 
-/** With three digits, or as a whole number. */
+/** Formats a figure with three significant digits, or from 100 on as a whole number. */
 export function rounded(figure: number): string {
   return figure.toLocaleString('en', figure < 100 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 });
 }
 
-/** The lowest figure that at least this part of them does not exceed. */
+/** Returns a quantile by the nearest-rank method. A `part` of 0.99 gives the 99th percentile. */
 export function quantile(figures: number[], part: number): number {
   return figures.toSorted((a, b) => a - b)[Math.ceil(part * figures.length) - 1] ?? Number.NaN;
 }
@@ -56,7 +57,10 @@ export function median(figures: number[]): number {
   return quantile(figures, 0.5);
 }
 
-/** The figures of each contender over so many rounds. They take turns, so a slow moment of the machine hits all. */
+/**
+ * Measures each contender `rounds` times, and returns a list of figures for each. The contenders take turns, so that a
+ * temporary slowdown of the machine affects all of them alike.
+ */
 export async function inTurns<Contender, Figure>(
   rounds: number,
   contenders: Contender[],

@@ -1,4 +1,5 @@
-// What people and apps wait for. Sealpost has a new project's settings here, and the provider Resend's limit.
+// The latency benchmarks: how long a person waits for a mail, and an app for a response. Sealpost runs with a new
+// project's settings. A "code" is a mail with a sign-in code, and the "peer" is the minimal outbox in peer/.
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sayPart } from '../npm/lib/say.mjs';
@@ -7,26 +8,30 @@ import { type Family, type Mail, type Provider, until } from './provider.ts';
 import { PROVIDER_LIMIT, type Stack } from './stack.ts';
 import { inTurns, type Line, median, quantile, rounded } from './table.ts';
 
-/** Codes that are sent alone, and the rest after each, in which the pace and the provider's limit recover (ms). */
+/** How many codes are sent one at a time. */
 const LONE_CODES = 15;
+/** The pause between two such codes, in which Sealpost's and the provider's rate limits recover. */
 const REST_MS = 150;
-/** Mails that wait, codes that are sent past them, the time between two codes, which is out of step with the pace, and the wait for the last (ms). */
+/** The size of the backlog, and the number of codes that have to overtake it. */
 const BACKLOG_MAILS = 10_000;
 const BACKLOG_CODES = 100;
+/** The time between two of these codes. It is deliberately out of step with the rate limit. */
 const CODE_INTERVAL_MS = 290;
+/** How long the last code is given to arrive. */
 const LAST_CODE_MS = 3_000;
 const FILE_BYTES = 20 * 2 ** 20;
 const BURST_MAILS = 300;
-/** Mails of the consumer that is killed; the steps in which the clock then moves on, and when the bench gives up (ms). */
+/** How many mails the queue consumer holds when it is killed. */
 const ORPHANED_MAILS = 20;
+/** After the crash, the clocks advance in steps of this size, up to `ORPHANED_MS_MAX`. */
 const SKIP_MS = 1_000;
 const ORPHANED_MS_MAX = 20 * 60_000;
-/** Requests with one mail, and with so many. */
+/** How many requests are timed with one mail, and how many with `LARGE_REQUEST_MAILS`. */
 const SMALL_REQUESTS = 300;
 const LARGE_REQUESTS = 100;
 const LARGE_REQUEST_MAILS = 20;
 
-/** Sends a few mails, so that no figure has the isolate's start in it. */
+/** Sends a few mails, so that no result includes the Worker's cold start. */
 export async function warmUp(provider: Provider, outboxes: Outbox[]): Promise<void> {
   for (const outbox of outboxes) {
     for (const family of ['sign_in', 'ordinary', 'ordinary'] as const) await outbox.post(provider.mails(1, family));
@@ -54,7 +59,7 @@ async function codeMs(provider: Provider, way: Provider | Outbox): Promise<numbe
   return (await provider.lastAt(mails)) - began;
 }
 
-/** Codes while the same Worker takes and sends one largest file after the other, or shows its dashboard again and again. */
+/** Times codes while the same Worker is kept busy with attachments of the maximum size, or with its dashboard. */
 export async function beside(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
   const outboxes = await stack.both(provider);
@@ -86,7 +91,7 @@ export async function beside(stack: Stack): Promise<Line[]> {
   ];
 }
 
-/** Codes while a backlog of this family drains. What leaves of it is replaced. */
+/** Times codes while a backlog of this family is being sent. The backlog is refilled to keep its size. */
 export async function backlog(stack: Stack, family: Family, what: string): Promise<Line[]> {
   const sealpost = await codeBehind(stack, family, false);
   await stack.stop();
@@ -151,10 +156,13 @@ export async function burst(stack: Stack): Promise<Line[]> {
   ];
 }
 
-/** Kills a consumer during its call. The wait that follows is skipped on the clocks of Worker and queue. */
+/**
+ * Kills a consumer during a provider call, and measures how soon its mails go out. The clocks of the Worker and the
+ * queue are advanced instead of waiting.
+ */
 export async function death(stack: Stack): Promise<Line[]> {
   const goesOnAfter = async (kind: 'sealpost' | 'peer'): Promise<number> => {
-    // Each has its own: the provider goes on counting a stalled call after its caller's death.
+    // Each outbox gets its own provider, which keeps counting a stalled call after the caller has crashed.
     const provider = await stack.provider(0);
     const outbox = await stack[kind](provider);
     await provider.control.faults({ kind: 'stall', count: -1 });
@@ -164,7 +172,7 @@ export async function death(stack: Stack): Promise<Line[]> {
     await outbox.restart();
     await provider.control.clearFaults();
     const passedMs = (): number => performance.now() - died + outbox.queue.aheadMs;
-    // A death comes half a minute before the next tick, on average.
+    // On average, a crash happens half a minute before the next cron run.
     let nextTickMs = TICK_MS / 2;
     let firstMs: number | undefined;
     for (let missing = ORPHANED_MAILS; missing > 0; ) {
@@ -190,7 +198,10 @@ export async function death(stack: Stack): Promise<Line[]> {
   ];
 }
 
-/** Nothing is sent meanwhile: on one machine, the consumers of one outbox would delay the answers of the other. */
+/**
+ * Times the 202 response. The queues are held meanwhile, because on one machine the consumers of one outbox would delay
+ * the responses of the other.
+ */
 export async function answers(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
   const outboxes = [await stack.peer(provider), ...(await stack.both(provider))];

@@ -1,17 +1,23 @@
-// What the Worker gets done, and the CPU time and memory that it takes for it.
+// The benchmarks of the Worker's throughput, CPU time and memory use.
 import { say, sayPart } from '../npm/lib/say.mjs';
 import type { Outbox } from './outbox.ts';
 import { type Stack, UNPACED } from './stack.ts';
 import { inTurns, type Line, median, quantile, rounded } from './table.ts';
 
-/** Rounds of so many mails, which fill whole batches. One more comes first and does not count. */
+/** The number of measured rounds, and of mails in each, which fill whole batches. A warm-up round comes first. */
 const SENDING_ROUNDS = 5;
 const SENDING_MAILS = 1_000;
-/** As many of the largest mails as a request may bring. What a claim leaves of them, the relay brings back. */
+/**
+ * The largest request: as many mails of the maximum size as are allowed. A consumer claims only some of them at a time,
+ * so the cron job runs every `tickMs` to queue the rest again.
+ */
 const LARGEST = { mails: 16, textBytes: 250_000, tickMs: 5_000 };
 const CAMPAIGN_MAILS = 100_000;
 
-/** The mails are recorded before the queue delivers any, so that its batches are full. CPU time counts both parts. */
+/**
+ * Measures mails per second. All mails are recorded before the queue delivers any, so that its batches are full. The
+ * CPU time includes both recording and sending.
+ */
 export async function sending(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
   const outboxes = [await stack.peer(provider), ...(await stack.both(provider, { variables: UNPACED }))];
@@ -43,7 +49,8 @@ export async function sending(stack: Stack): Promise<Line[]> {
 export async function memory(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
   const lines: Line[] = [];
-  // Enough requests that each consumer has more than a claim takes.
+  // `before` requests are made while the queue is held, enough to give each consumer more mails than it can claim.
+  // `meanwhile` requests follow while the consumers run.
   for (const { what, consumers, before, meanwhile } of [
     { what: 'one batch', consumers: 1, before: 4, meanwhile: 0 },
     { what: 'two batches and a request at once', consumers: 2, before: 8, meanwhile: 2 },
@@ -77,14 +84,14 @@ export async function memory(stack: Stack): Promise<Line[]> {
   return lines;
 }
 
-/** A campaign that has to drain: its last mails must leave as fast as its first. */
+/** Measures whether the last mails of a large campaign go out as fast as the first. */
 export async function growth(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
   const outbox = await stack.sealpost(provider, { variables: UNPACED });
   const mails = provider.mails(CAMPAIGN_MAILS, 'campaign');
   await outbox.post(mails);
   outbox.schedule();
-  // The relay admits the mails of such a family, and goes on with it until its next run.
+  // Campaign mails are queued only by the cron job, each run of which keeps queueing them until the next begins.
   await Promise.all([outbox.tick(), provider.untilAll()]);
   const times = (await provider.accepted(mails)).map(({ at }) => at);
   const line = (part: string, from: number, to: number): Line => ({

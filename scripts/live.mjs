@@ -1,5 +1,6 @@
 // @ts-check
-// `npm run test:live`. It is no TypeScript, because it may be loaded before the pinned Node is installed.
+// `npm run test:live` installs the npm packages, and runs tests/live/main.ts with the Node.js version that they pin.
+// This launcher is JavaScript, because the system's Node.js may be unable to run TypeScript.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -11,7 +12,7 @@ await main(async () => {
   await ensureNodeModules();
   const words = ['--disable-warning=ExperimentalWarning', join(root, 'tests', 'live', 'main.ts')];
   const child = spawn(pinnedNode, [...words, ...process.argv.slice(2)], { stdio: 'inherit' });
-  // The terminal sends Ctrl-C to both, and the test needs time to remove what it has made.
+  // The terminal sends Ctrl-C to the child too. Keep waiting, because the test needs time to clean up.
   process.on('SIGINT', () => {});
   process.on('SIGTERM', () => child.kill());
   const [code] = await once(child, 'exit');

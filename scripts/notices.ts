@@ -1,4 +1,5 @@
-// Writes the licences of the crates in both Wasm files to the file that its argument names.
+// Collects the licence texts of all third-party crates that are linked into the package's two Wasm files, and writes
+// them to one file: `node scripts/notices.ts OUTPUT`. Crates with the same text share a section.
 import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -12,7 +13,7 @@ interface Crate {
   version: string;
   license: string;
   authors: string[];
-  /** Null for our own. */
+  /** Null for the crates of this repository. */
   source: string | null;
   manifest_path: string;
 }

@@ -1,3 +1,3 @@
 #!/usr/bin/env node
-// The command of a clone, under its released path.
+// Runs the `sealpost` command in a clone of the repository. Earlier releases had the command at this path.
 import '../npm/sealpost.mjs';

@@ -90,7 +90,7 @@ assert.ok(
 sh('npx sealpost init');
 
 await sendAndEnd('Ada', (dev) => dev.kill('SIGKILL'));
-// On Windows, every signal from another process kills. So this asks there as the Vite plugin does.
+// On Windows, any signal from another process kills at once. So close the IPC channel there, as the Vite plugin does.
 assert.equal(await sendAndEnd('Grace', (dev) => (isWindows ? dev.disconnect() : dev.kill('SIGINT'))), 0);
 assert.equal(readRecord(home), undefined);
 

@@ -1,5 +1,6 @@
-// The tuned peer: as fast as an outbox gets with the official libSQL client. One statement records a whole request, two deliver a
-// whole batch, and it makes as many calls at once as the platform allows. It has no relay, frozen requests, pace or events.
+// The "tuned peer": a minimal outbox Worker that is the benchmarks' baseline. It is as fast as an outbox gets with the
+// official libSQL client: one statement records a request, two deliver a batch, and it makes as many concurrent calls
+// as the platform allows. Unlike Sealpost, it has no cron job, stored provider requests, rate limit or events.
 import { WorkerEntrypoint } from 'cloudflare:workers';
 import { createClient, type Row } from '@libsql/client/web';
 

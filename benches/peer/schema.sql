@@ -1,3 +1,5 @@
+-- The schema of the minimal outbox with which the benchmarks compare Sealpost. `key` is the app's idempotency key, and
+-- `message_id` is the id that the provider returned.
 CREATE TABLE mails (
   id TEXT NOT NULL PRIMARY KEY,
   key TEXT NOT NULL UNIQUE,

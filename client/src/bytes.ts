@@ -1,12 +1,12 @@
-// The bytes of a file, and their base64.
+// Encodes the bytes of attachments and signatures as base64, in any JavaScript runtime.
 
 /** A `Uint8Array`, a `Buffer`, any other view, or an `ArrayBuffer`. */
 export type Bytes = ArrayBufferView | ArrayBufferLike;
 
-/** What one call of `String.fromCharCode` gets as arguments. A multiple of 3, so that no piece but the last is padded. */
+/** The number of bytes per call of `String.fromCharCode`. It is a multiple of 3, so only the last piece is padded. */
 const PIECE_BYTES = 3 * 4_096;
 
-/** Whether a value is bytes, even those of another realm, as test runners make them. */
+/** Whether a value is bytes. `instanceof` would fail for buffers from another realm, as test runners create them. */
 export function isBytes(value: unknown): value is Bytes {
   return ArrayBuffer.isView(value) || Object.prototype.toString.call(value).endsWith('ArrayBuffer]');
 }
@@ -15,7 +15,7 @@ export function toBase64(given: Bytes): string {
   const bytes: Uint8Array & { toBase64?(): string } = ArrayBuffer.isView(given)
     ? new Uint8Array(given.buffer, given.byteOffset, given.byteLength)
     : new Uint8Array(given);
-  // Workers and browsers have it; Node 22 does not.
+  // Workers and browsers have this method; Node 22 does not.
   if (bytes.toBase64) return bytes.toBase64();
   let text = '';
   for (let at = 0; at < bytes.length; at += PIECE_BYTES)

@@ -1,9 +1,13 @@
-// What became of a mail, as the webhook and the feed tell it: docs/events.md.
+// The types of the events that report a mail's outcome to an app, and the iterator over the event feed. An app gets the
+// same events from its webhook and from the feed; see docs/events.md.
 import type { FamilyName } from './intent.js';
 
-/** What the `data` of every event has. Its addresses, texts, tags and headers are empty once the mail's personal data is gone. */
+/**
+ * The fields in the `data` of every event. Addresses, texts, tags and headers are empty once the mail's personal data
+ * has been deleted.
+ */
 export interface EventData {
-  /** The id that Sealpost answered when it recorded the mail. */
+  /** The id that Sealpost returned when it recorded the mail. */
   email_id: string;
   /** The `Message-ID` that the provider was given, or an empty text. Sealpost sends it from 0.4.0 on. */
   message_id?: string;
@@ -17,14 +21,14 @@ export interface EventData {
   headers?: { name: string; value: string }[];
   sealpost: {
     family: FamilyName;
-    /** The cause of the mail's new state, or the word of the provider's event. */
+    /** The cause of the mail's new state, or the type of the provider event. */
     cause: string;
-    /** The event may be about any of the mail's recipients, whoever is in `to`. Mark no address as bad then. */
+    /** The event may concern any recipient of the mail, regardless of `to`. If set, do not mark an address as bad. */
     recipientUnclear?: boolean;
   };
 }
 
-/** The types of events, each with what its `data` has besides. */
+/** The event types, each with the additional fields of its `data`. */
 export interface EventDetails {
   'email.sent': unknown;
   'email.delivered': unknown;
@@ -58,16 +62,16 @@ export interface ForwardedEvent {
   forwarded: true;
 }
 
-/** One answer of the feed. */
+/** One response of the feed. */
 export interface FeedPage {
   items: MailEvent[];
   next: string;
   hasMore: boolean;
 }
 
-/** The events after a cursor, the oldest first. A loop over it ends with the newest; another loop goes on from there. */
+/** The events after a cursor, oldest first. A loop over the feed ends at the newest; a later loop continues there. */
 export interface Feed extends AsyncIterable<MailEvent> {
-  /** The `after` with which to go on later. It moves once the loop has handled a whole page, so it never skips an event. */
+  /** Pass this as `after` to continue later. It advances only after a whole page, so it never skips an event. */
   readonly cursor: string | undefined;
 }
 

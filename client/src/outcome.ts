@@ -1,4 +1,4 @@
-// What `send` returns: a receipt, with one word for what becomes of the mail.
+// Builds the result of `send`: the Worker's `Receipt` for a mail, plus an `outcome` that sums up its state.
 import type { Receipt, Standing, Status } from './answers.js';
 import type { Cause } from './schema.js';
 import type { World } from './world.js';
@@ -38,14 +38,14 @@ const OUTCOMES: Record<Status, Outcome> = {
   unknown: 'unknown',
 };
 
-/** The pauses before each look at a mail that is about to end, in ms. The queue may take a second or two. */
+/** The pause before each status request in `withStoredEnd`. The queue may take a second or two. */
 const END_PAUSES_MS = [0, 100, 400, 1_000, 1_500];
 /** No further pause begins after this time, in ms, so that slow status requests do not add up. */
 const END_WAIT_MS = 3_000;
 
 /**
- * Waits briefly for the end of a mail whose recipient must not get it. Until that end is stored, a lifted suppression
- * would let the mail go out, so it counts as waiting.
+ * If the recipient is suppressed or not allowed, polls briefly until the Worker has stored the mail's final state.
+ * Until then the mail counts as waiting, because lifting the suppression would still let it go out.
  */
 export async function withStoredEnd(receipt: Receipt, look: () => Promise<Standing[]>, world: World): Promise<Receipt> {
   const { waitsFor, ...rest } = receipt;
@@ -54,7 +54,7 @@ export async function withStoredEnd(receipt: Receipt, look: () => Promise<Standi
   for (const ms of END_PAUSES_MS) {
     if (world.now() >= deadline) break;
     if (ms > 0) await new Promise<void>((resolve) => world.after(ms, resolve));
-    // The mail is recorded, so a failed look must not fail the call.
+    // The mail is recorded, so a failed status request must not make `send` fail.
     const [found] = await look().catch(() => []);
     if (!found?.status) break;
     if (found.status === 'suppressed') return { ...rest, status: found.status, stoppedBy: waitsFor };

@@ -1,4 +1,4 @@
-// The signature of a webhook's request, as Svix makes it: HMAC-SHA256 of "id.timestamp.body".
+// Lets an app verify a webhook request from Sealpost. The signature is Svix's: HMAC-SHA256 of "id.timestamp.body".
 import { toBase64 } from './bytes.js';
 import type { ForwardedEvent, MailEvent } from './events.js';
 
@@ -16,7 +16,7 @@ const REASONS = {
     'The request is signed, but its body is no event. Use this secret for Sealpost alone, and pass { forwarded: true } if APP_WEBHOOK_FORWARD is on.',
 };
 
-/** Why a request is no event from Sealpost. Answer it with 400. */
+/** The request is not a valid event from Sealpost. Respond with 400. */
 export class EventError extends Error {
   override readonly name = 'EventError';
   readonly code: keyof typeof REASONS;
@@ -63,7 +63,7 @@ export async function verifyEvent(
     throw new EventError('body_invalid');
   if (options?.forwarded && !event.data?.sealpost)
     return { id, ...event, forwarded: true } as unknown as ForwardedEvent;
-  // The body of a mail with a UUID has no id, as Resend's have none.
+  // If the mail's id is a UUID, the body imitates Resend's and has no `id`, so the header supplies it.
   return { id, ...event } as MailEvent;
 }
 
@@ -76,7 +76,7 @@ async function keyOf(secret: string) {
   return crypto.subtle.importKey('raw', bytes, { name: 'HMAC', hash: 'SHA-256' }, false, ['sign']);
 }
 
-/** Takes the same time wherever the texts differ. */
+/** Compares in constant time, so that timing does not reveal where the texts differ. */
 function isSame(given: string, expected: string): boolean {
   let difference = given.length ^ expected.length;
   for (let at = 0; at < expected.length; at += 1) difference |= given.charCodeAt(at) ^ expected.charCodeAt(at);

@@ -1,4 +1,5 @@
-// The four mails of better-auth: `betterAuth({ database, ...authMails(resend) })`.
+// Sends the four mails of better-auth through Sealpost, with Resend's SDK.
+// Use it as `betterAuth({ database, ...authMails(resend) })`.
 import type { BetterAuthOptions } from 'better-auth';
 import { emailOTP, magicLink } from 'better-auth/plugins';
 import type { Resend } from 'resend';
@@ -16,7 +17,7 @@ export function authMails(resend: Resend) {
     const idempotencyKey = crypto.randomUUID();
     const attempt = () => resend.emails.send(mail, { idempotencyKey });
     let { error } = await attempt();
-    // Without an answer the mail may be recorded or not. The key makes it safe to ask again.
+    // After a lost response or a server error, the mail may have been recorded. The key makes the retry safe.
     if (error && (error.statusCode === null || error.statusCode >= 500)) ({ error } = await attempt());
     if (error) throw new Error(`The mail was not recorded: ${error.message}`);
   }

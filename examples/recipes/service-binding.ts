@@ -1,6 +1,9 @@
 import { Resend } from 'resend';
 
-/** Resend's SDK over a service binding: `new BoundResend(env.SEALPOST_TOKEN, env.SEALPOST)`. */
+/**
+ * Makes Resend's SDK call Sealpost over a service binding instead of the Internet:
+ * `new BoundResend(env.SEALPOST_TOKEN, env.SEALPOST)`.
+ */
 export class BoundResend extends Resend {
   readonly #binding: { fetch: typeof fetch };
 

@@ -1,4 +1,4 @@
-// The files of an app. None of its code is run.
+// Finds the Vite and wrangler configuration of the user's app, without running any of its code.
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { firstIn, isApp, viteConfigIn, WRANGLER_CONFIGS } from '../lib/folders.mjs';
@@ -9,17 +9,19 @@ import { CLOUDFLARE_PLUGIN, configPathIn, hasPlugin } from './source.ts';
 export interface App {
   folder: string;
   viteConfig: string | undefined;
-  /** Nothing where there is none, or only running the Vite configuration would tell. */
+  /** Undefined if the app has no wrangler file, or if its Vite configuration computes the path at run time. */
   wranglerConfig: string | undefined;
   hasCloudflarePlugin: boolean;
+  /** Whether the Vite configuration calls Sealpost's own plugin. */
   hasPlugin: boolean;
 }
 
-/** Nothing where the folder has neither a wrangler file nor a Vite configuration. */
+/** Returns undefined if the folder has neither a wrangler file nor a Vite configuration. */
 export function readApp(folder: string): App | undefined {
   if (!isApp(folder)) return undefined;
   const viteConfig = viteConfigIn(folder);
   const text = viteConfig ? textOf(viteConfig) : '';
+  // '' means that the wrangler file has a default name, and undefined that its path cannot be determined.
   const named = text.includes(CLOUDFLARE_PLUGIN) ? configPathIn(text) : '';
   const path = named === '' ? firstIn(folder, WRANGLER_CONFIGS) : named && resolve(folder, named);
   const hasCloudflarePlugin =

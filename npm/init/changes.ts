@@ -1,4 +1,5 @@
-// The changes to existing files, gathered before any is written, and what is left to a person.
+// Collects the edits that `sealpost init` makes to a user's files, so that nothing is written before all checks have
+// passed. An edit that cannot be made safely becomes a manual step, which is printed at the end.
 import { isUtf8 } from 'node:buffer';
 import { accessSync, constants, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
@@ -20,7 +21,10 @@ export class Changes {
   readonly files = new Map<string, { text: string; added: string[] }>();
   readonly left: string[] = [];
 
-  /** Adds `what` to a file. Where `change` returns nothing, a person is asked to add `lines`. Returns whether it is added. */
+  /**
+   * Plans an edit, which `what` describes for the user. If the file cannot be rewritten or `change` returns undefined,
+   * the user is asked to add `lines` by hand. Returns whether the edit was planned.
+   */
   add(path: string, what: string, lines: string, change: (text: string) => string | undefined): boolean {
     const before = this.files.get(path) ?? { text: textOf(path), added: [] };
     const text = canRewrite(path) ? change(before.text) : undefined;
@@ -45,7 +49,7 @@ export class Changes {
     this.left.push(`${sentence}\n${lines.replace(/^(?=.)/gm, '  ')}`.trimEnd());
   }
 
-  /** After a death in between, the next run finds what is missing. */
+  /** Writes all edits. If the process crashes midway, the next `init` detects and adds whatever is missing. */
   write(): void {
     for (const [path, { text, added }] of this.files) {
       const verb = existsSync(path) ? 'changed' : 'wrote';

@@ -1,4 +1,5 @@
-// Reads a file of JSON, JSON with comments or TOML, and adds an item to one of its lists. Comments and layout stay.
+// Parses a user's configuration file (JSON, JSON with comments or TOML), and adds an item to one of its lists while
+// preserving comments and layout. `sealpost init` uses this to add a service binding, for example.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
@@ -23,7 +24,7 @@ export interface Service {
   props?: { app?: string };
 }
 
-/** What `init` reads of a wrangler file or of a tsconfig.json, as it is written. */
+/** The fields that `init` reads from a wrangler file or a tsconfig.json, without defaults or inheritance. */
 export interface Written {
   name?: string;
   main?: string;
@@ -41,17 +42,17 @@ export interface Written {
 
 const isToml = (path: string): boolean => path.endsWith('.toml');
 
-/** A byte order mark becomes a space, so that offsets stay. */
+/** Replaces a byte order mark with a space, so that offsets do not shift. */
 const unmarked = (text: string): string => text.replace(/^\ufeff/, ' ');
 
-/** What a file's text says, or its first mistake. */
+/** Returns the parsed file, or a string that describes its first syntax error. */
 export function parseConfig(path: string, text: string): Written | string {
   if (isToml(path)) {
     try {
       return JSON.parse(createRequire(import.meta.url)(join(programDir, 'index.js')).tomlToJson(unmarked(text)));
     } catch (error) {
       if (typeof error !== 'string') throw error;
-      // The rest repeats the line, which may hold a secret.
+      // The rest of the message quotes the faulty line, which may hold a secret.
       return error.split('\n')[0] ?? '';
     }
   }
@@ -81,14 +82,17 @@ function inline(value: unknown, asToml = false): string {
 const pairs = (table: object, asToml: boolean): string[] =>
   Object.entries(table).map(([key, value]) => `${asToml ? `${key} =` : `"${key}":`} ${inline(value, asToml)}`);
 
-/** A list with one item, in the format of this file. */
+/** Formats a list with one item as TOML or JSON, depending on the extension of `path`. */
 export function listLines(path: string, keys: string[], item: object | string): string {
   return isToml(path)
     ? [`[[${keys.join('.')}]]`, ...pairs(item as object, true)].join('\n')
     : `"${keys.at(-1)}": [${inline(item)}]`;
 }
 
-/** Adds an item to the list at `keys`, which may be missing. Nothing unless the new text says just that more. */
+/**
+ * Adds an item to the list at `keys`, creating the list if necessary. The result is parsed again, and undefined is
+ * returned unless the new item is the only difference.
+ */
 export function withItem(path: string, text: string, keys: string[], item: object | string): string | undefined {
   const changed = isToml(path) ? append(text, listLines(path, keys, item)) : withJsonItem(text, keys, item);
   const expected = parseConfig(path, text);
@@ -102,10 +106,14 @@ export function withItem(path: string, text: string, keys: string[], item: objec
     : undefined;
 }
 
-/** The library's own `modify` would lay out the neighbouring lines anew, and part a line from the comment at its end. */
+/**
+ * Inserts the item as text. jsonc-parser's `modify` would reformat the neighbouring lines, and separate a line from its
+ * trailing comment.
+ */
 function withJsonItem(text: string, keys: string[], item: object | string): string {
   const root = parseTree(unmarked(text), [], { allowTrailingComma: true });
   if (!root) return text;
+  // `depth` counts the keys that exist already. The others are written as nested objects around the new list.
   const depth = keys.findLastIndex((_, at) => findNodeAtLocation(root, keys.slice(0, at + 1))) + 1;
   const parent = findNodeAtLocation(root, keys.slice(0, depth)) ?? root;
   const member = keys.slice(depth, -1).reduceRight((inner, key) => `"${key}": { ${inner} }`, listLines('', keys, item));
@@ -114,6 +122,7 @@ function withJsonItem(text: string, keys: string[], item: object | string): stri
   if (!last) return insert(text, [[parent.offset + 1, added]]);
   const [end, indent] = [last.offset + last.length, indentAt(text, last.offset)];
   if (indent === undefined) return insert(text, [[end, `, ${added}`]]);
+  // The list has one item per line. Insert after any trailing comments, and keep the use of trailing commas.
   const rest = text.slice(end, parent.offset + parent.length - 1).replace(/[\r\n]\s*$/, '');
   const hasComma = stripComments(rest).includes(',');
   return insert(text, [

@@ -1,4 +1,6 @@
-// What an app needs to use the project in its folder. The project's wrangler.toml says what that is.
+// Plans the edits with which `sealpost init --in-app` connects an app to the Sealpost project inside it: the Vite
+// plugin, service bindings, an event handler, types, and exceptions for linters. The names of Workers and apps come
+// from the project's wrangler.toml.
 import { hash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
@@ -16,15 +18,15 @@ import { HANDLER_CLASS } from './template.ts';
 import { bindInTests } from './test-pool.ts';
 import { pathFrom } from './text.ts';
 
-/** The longest name of an app at Sealpost. */
+/** The maximum length of an app's name in Sealpost's settings. */
 const NAME_CHARS_MAX = 32;
 const HASH_CHARS = 6;
 
 export interface WorkerApp extends App {
   config: Written & { name: string };
-  /** Whether its wrangler file is known, and has that name. */
+  /** Whether `config.name` comes from the wrangler file that the app is known to use. Otherwise it is a guess. */
   isNamed: boolean;
-  /** Its main module, unless that is a package's or a build output. */
+  /** The app's main module, unless that belongs to a package or is a build output. */
   main: string | undefined;
 }
 
@@ -50,7 +52,7 @@ export function openApp(folder: string): WorkerApp {
   };
 }
 
-/** A Worker's name as one that an app, a queue and a bucket may have. Different Workers get different ones. */
+/** Makes a Worker's name valid for an app, a queue and a bucket. A changed name gets a hash, to stay unique. */
 export function appName(worker: string): string {
   const plain = (worker.toLowerCase().match(/[a-z0-9]+/g) ?? ['app']).join('-');
   if (plain === worker && plain.length <= NAME_CHARS_MAX) return plain;
@@ -70,7 +72,7 @@ export const environmentsOf = (config: Written): [string, Written][] => [
 export const bindingIn = (table: Written | undefined, name: string): Service | undefined =>
   table?.services?.find(({ binding }) => binding === name);
 
-/** Gathers what the app lacks to use the project of `folder`. */
+/** Adds to `changes` everything that the app lacks to use the project in `folder`. */
 export function connect(app: WorkerApp, folder: string, project: Written, changes: Changes): void {
   const dir = pathFrom(app.folder, folder);
   const call = pluginCall(app.folder, folder);
@@ -87,7 +89,7 @@ export function connect(app: WorkerApp, folder: string, project: Written, change
   excludeFromAssets(app, folder, changes);
 }
 
-/** Wrangler serves and uploads all that is in the folder of the static assets. */
+/** Wrangler serves and uploads everything in the static assets folder, so a project inside it must be excluded. */
 function excludeFromAssets({ config, wranglerConfig }: WorkerApp, project: string, changes: Changes): void {
   if (!wranglerConfig) return;
   const directories = environmentsOf(config).flatMap(([, { assets }]) => assets?.directory ?? []);
@@ -96,7 +98,10 @@ function excludeFromAssets({ config, wranglerConfig }: WorkerApp, project: strin
   }
 }
 
-/** An environment is bound only to the project's environment of the same name, and a binding that is there is never changed. */
+/**
+ * Adds the binding SEALPOST to one environment of the app, or explains how to add it by hand. An environment is bound
+ * only to the project's environment of the same name, and an existing binding (`present`) is never changed.
+ */
 function bind(
   app: WorkerApp,
   env: string,
@@ -125,6 +130,7 @@ function bind(
       `npx sealpost init --env ${env}`,
     );
   } else if (allowed.length === 0) {
+    // Without BINDING_APPS, Sealpost accepts only tokens.
     const table = own ? prefix : [];
     changes.leave(
       `The app${where} needs its token, as before. To do without, add this to ${projectFile}. "app" must be the token's name in \`npx sealpost token list --env ${env || 'production'}\`, or a repeated request could be a second mail:`,
@@ -146,7 +152,10 @@ function bind(
   }
 }
 
-/** Adds the families' types to each tsconfig that has the app's server code, and keeps the built Worker out of one that takes all files. */
+/**
+ * Adds the generated sealpost.d.ts to each tsconfig that covers the app's server code, and excludes the built Worker
+ * from a tsconfig that includes all files.
+ */
 function includeTypes({ folder, main }: WorkerApp, dir: string, changes: Changes): void {
   const read = (path: string): Written => Object(parseConfig(path, textOf(path)));
   const tops = main ? pathFrom(folder, main).split('/', 1) : ['src', 'app', 'functions'];
@@ -160,7 +169,8 @@ function includeTypes({ folder, main }: WorkerApp, dir: string, changes: Changes
     const starts = [config.include ?? []]
       .flat()
       .map((pattern) => String(pattern).replace(/^\.\//, '').split('/')[0] ?? '');
-    // An `include` here would replace the inherited one. A base in a hidden folder is generated, and may not be there yet.
+    // If `include` is inherited, adding one here would replace it, so `files` is used. A base in a hidden folder is
+    // generated and may not exist yet, so it is assumed to have an `include`.
     const inherits =
       !config.include &&
       [config.extends ?? []]

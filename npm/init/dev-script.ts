@@ -1,14 +1,14 @@
-// Reads the script with which an app's developers start it.
+// Parses the `dev` or `start` script in an app's package.json, to find out how the app runs locally.
 import { resolve } from 'node:path';
 import { manifestIn } from './packages.ts';
 
 export interface DevScript {
   name: string | undefined;
-  /** The environment that it runs, unless that is the top level. */
+  /** The wrangler environment that the script selects, if any. */
   env: string | undefined;
-  /** The wrangler file that it names, if any. Of several, the first is the app's. */
+  /** The wrangler file that the script names, if any. If it names several, the first is the app's. */
   config: string | undefined;
-  /** Says what to do if it runs the app at Cloudflare. */
+  /** A warning for the user if the script passes `--remote`, which runs the app at Cloudflare. */
   remote: string | undefined;
 }
 

@@ -1,14 +1,14 @@
-// Adds an environment to the text of a project's wrangler.toml.
+// Adds an environment, such as staging, to the text of a Sealpost project's wrangler.toml, for `sealpost init --env`.
 import { Failure } from '../lib/say.mjs';
 import { parseConfig, type Written } from './config.ts';
 import { bindingIn, type WorkerApp, workerOf } from './connect.ts';
 import { type Choices, environmentToml } from './template.ts';
 import { append } from './text.ts';
 
-/** Cloudflare allows a queue's name 63, and `-email-events` follows the Worker's. */
+/** A queue's name may have 63 characters, and the longest one is the Worker's name plus `-email-events`. */
 const WORKER_CHARS_MAX = 50;
 
-/** What is not `given` is as at the file's top level. An environment that is there stays as it is. */
+/** Choices that are not `given` are copied from the file's top level. An existing environment is left unchanged. */
 export function withEnvironment(text: string, env: string, given: Choices, app?: WorkerApp): string {
   const top = parseConfig('wrangler.toml', text) as Written;
   if (top.env?.[env]) return text;
@@ -36,6 +36,7 @@ export function withEnvironment(text: string, env: string, given: Choices, app?:
     environmentToml(
       choices,
       { env, title: env, worker, apps: vars.BINDING_APPS, appWorker },
+      // Declare the Durable Object here only if the top level has no declaration to inherit.
       !('migrations' in top || 'exports' in top),
     ),
   );

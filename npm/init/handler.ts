@@ -1,4 +1,5 @@
-// The class that takes Sealpost's events in an app, and whether the app's main module can export it.
+// Adds a sample event handler to an app during `sealpost init --in-app`. The handler is a class that Sealpost calls
+// through a service binding, so the app's main module has to export it.
 import { spawnSync } from 'node:child_process';
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -26,25 +27,30 @@ export class ${HANDLER_CLASS} extends WorkerEntrypoint {
 }
 `;
 
-/** The usual places of packages and of build outputs, for an app that is in no repository. */
+/** The usual folders of packages and build outputs. This also works for an app without a Git repository. */
 const GENERATED = /(^|\/)(\.[^./][^/]*|node_modules|dist|build|out|_worker\.js)(\/|$)/;
 
 const isTyped = (path: string): boolean => /\.[cm]?tsx?$/.test(path);
 
-/** Whether a person writes this file. An edit of a build output would be lost with the next build. */
+/** Whether a file is hand-written source. An edit of a build output would be lost with the next build. */
 export function isSource(app: string, path: string): boolean {
   if (!statSync(path, { throwIfNoEntry: false })?.isFile() || GENERATED.test(pathFrom(app, path))) return false;
   const isIgnored = (each: string): boolean => spawnSync('git', ['check-ignore', each], { cwd: app }).status === 0;
+  // If Git ignores the whole app, being ignored does not mark a file as generated.
   return !isIgnored(path) || isIgnored(join(app, 'package.json'));
 }
 
-/** Why the handler is not added. It imports `cloudflare:workers`, which Node.js cannot load. */
+/**
+ * Returns the reason why the handler could break this app, or undefined if it is safe to add. The usual reason is that
+ * the handler imports `cloudflare:workers`, which Node.js cannot load.
+ */
 export function whyNoHandler(
   { folder, viteConfig, hasCloudflarePlugin }: App,
   main: string | undefined,
 ): string | undefined {
   if (!main) return 'it has no main module of its own';
   const code = textOf(main);
+  // A module with such an import already cannot run in plain Node.js.
   if (/['"](cloudflare|virtual):/.test(code) || hasExport(code, HANDLER_CLASS)) return undefined;
   if (!/\bexport\b/.test(code)) return 'its main module is no ES module';
   if (/\bexport type \w+ = typeof\b/.test(code))

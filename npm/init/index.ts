@@ -1,4 +1,6 @@
-// `sealpost init`: writes a project, adds an environment to one, and connects an app to it. Every refusal comes before the first write.
+// `sealpost init` creates a project: a folder with the wrangler.toml, families.toml and templates of a Sealpost Worker.
+// `--env` adds an environment to it. `--in-app` puts it inside an existing app, and connects the two by a service
+// binding. All checks run before the first write, so a refused command changes nothing.
 import {
   appendFileSync,
   cpSync,
@@ -34,10 +36,10 @@ import { type Choices, wranglerToml } from './template.ts';
 export { linkStack } from '../link/index.ts';
 export { servedWarnings } from './served.ts';
 
-/** What belongs into no repository: what is generated, secrets, and backups with the files that SQLite keeps beside them. */
+/** The project's .gitignore: generated files, secrets, and backups with the files that SQLite keeps beside them. */
 const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules', '/.dev.vars', '.env*', '*.db', '*.db-*'];
 
-/** Where an app has its variables. */
+/** The files in which an app keeps its variables. */
 const SETTINGS_FILE = /^(\.dev\.vars|\.env|wrangler\.)/;
 
 export async function init({
@@ -51,6 +53,7 @@ export async function init({
       ? readWrangler(projectConfig)
       : undefined;
   const around = kept && appAround(dirname(project))?.folder;
+  // `BINDING_APPS` marks a project that is connected to an app, which is then updated even without `--in-app`.
   const app = inApp === 'true' || (around && kept?.vars?.BINDING_APPS) ? openApp(around ?? here) : undefined;
   if (given.from && senderFault(given.from))
     throw new Failure(`--from ${senderFault(given.from)}. Nothing was written.`);
@@ -72,7 +75,10 @@ export async function init({
   else say(firstMail(app));
 }
 
-/** Before `deploy staging`: a project without environments gets that one. In an app, `init` must also bind it. */
+/**
+ * Adds the environment `staging` before `deploy staging`, if the project has no environments. A project in an app is
+ * skipped, because the app also needs a binding, which `init --env` adds.
+ */
 export function addStaging(): void {
   const config = existsSync(projectConfig) && parseConfig(projectConfig, textOf(projectConfig));
   if (typeof config !== 'object' || config.env || config.vars?.BINDING_APPS) return;
@@ -81,12 +87,13 @@ export function addStaging(): void {
   changes.write();
 }
 
-/** After `build`: a clone of an app lacks the `.dev.vars` with which wrangler's test harness runs the Worker. */
+/** Writes `.dev.vars` after `build`. A fresh clone of an app lacks the file, and wrangler's test harness needs it. */
 export function completeClone(): void {
   const { vars } = Object(parseConfig(projectConfig, textOf(projectConfig))) as Written;
   if (vars?.BINDING_APPS && !vars.DATABASE_URL) writeDevVariables(project);
 }
 
+/** Adds the environment `env` to an existing project, and to the app whatever it lacks to use the project. */
 function extend(env: string | undefined, given: Choices, app: WorkerApp | undefined, changes: Changes): void {
   const before = textOf(projectConfig);
   const text = env ? withEnvironment(before, env, given, app) : before;
@@ -114,7 +121,8 @@ async function create(
   else checkFolder(folder);
   const choices = process.stdin.isTTY && process.stdout.isTTY ? await asked(given) : given;
 
-  // Where the app has an env.production, its top level is something else.
+  // Mirror the app's env.production and the environment of its dev script. If the app has an env.production, the top
+  // level of both wrangler files is for development.
   const added = [app?.config.env?.production ? 'production' : [], (app && devEnvironment(app)) ?? [], env ?? []].flat();
   const withoutEvents = app && whyNoHandler(app, app.main);
   const top = {
@@ -132,7 +140,8 @@ async function create(
       `Check that the app's Worker is called ${app.config.name}. If not, change that name in ${relative('', path)}.`,
     );
 
-  // The plugin guards only its own app's server, and every Vite server of a workspace serves all of it.
+  // Keep the secrets outside the app unless Sealpost's Vite plugin stops the dev server from serving them. In a
+  // monorepo the plugin is not enough, because every app's Vite server serves the whole workspace.
   const isGuarded = app?.hasPlugin || changes.files.has(app?.viteConfig ?? '');
   if (app && (!app.hasCloudflarePlugin || !isGuarded || workspaceAround(app.folder))) giveOuterHome(folder);
   ignore(folder);
@@ -168,6 +177,7 @@ function checkFolder(folder: string): void {
     );
 }
 
+/** Throws if the project's folder is in use, or if the app seems to use another Sealpost already. */
 function checkApp(app: WorkerApp, folder: string, worker: string): void {
   if (
     existsSync(folder) &&
@@ -214,7 +224,7 @@ function sayJurisdiction({ jurisdiction, database, provider }: Choices): void {
   your backups`);
 }
 
-/** What a plain `wrangler dev` needs: the secrets of the local stack, and addresses on this machine. */
+/** Writes the `.dev.vars` that a plain `wrangler dev` needs: the local stack's secrets and local URLs. */
 function writeDevVariables(folder: string): void {
   const [path, home] = [join(folder, '.dev.vars'), process.env.SEALPOST_HOME ? stackHome : join(folder, '.sealpost')];
   // The app's dev server would serve the file.

@@ -1,4 +1,4 @@
-// What `init` tells the developer of an app, up to the first mail.
+// Composes the instructions that end `sealpost init --in-app`: the manual steps, and how to send a first mail.
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { readSettings } from '../lib/settings.mjs';
@@ -18,7 +18,7 @@ export function devEnvironment({ folder, config }: WorkerApp): string | undefine
   return name && /^[a-z0-9]+$/.test(name) && config.env?.[name] ? name : undefined;
 }
 
-/** Leaves to a person what needs the app's package manager, or a decision. */
+/** Adds the steps that `init` cannot do itself, because they need the app's package manager or a decision. */
 export function leaveSetup({ folder, config, wranglerConfig }: WorkerApp, changes: Changes): void {
   const { scripts = {} } = manifestIn(folder);
   if (!installedFor(folder, 'sealpost'))
@@ -48,6 +48,7 @@ export function leaveSetup({ folder, config, wranglerConfig }: WorkerApp, change
     );
   }
   if (!wranglerConfig || !changes.files.has(wranglerConfig) || !existsSync(join(folder, 'tsconfig.json'))) return;
+  // The wrangler file has a new binding, so its types must be regenerated. Prefer a script that does only that.
   const typing = Object.entries(scripts).filter(([, line]) => /wrangler types(?!.*--check)/.test(line));
   const [script, line = ''] = typing.find(([, line]) => !line.includes('&&')) ?? typing[0] ?? [];
   const types = /[\w./-]+\.d\.ts/.exec(line)?.[0] ?? 'worker-configuration.d.ts';

@@ -1,4 +1,5 @@
-// What an app's package.json says, and what is installed for it. In a monorepo, the folders above it count too.
+// Finds out an app's dependencies, installed packages and package manager, for `sealpost init` and the local stack. In
+// a monorepo, the folders above the app are searched too.
 import { existsSync, globSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { firstIn, isProject } from '../lib/folders.mjs';
@@ -22,10 +23,13 @@ const LOCK_FILES = {
   npm: ['package-lock.json'],
 };
 
-/** What npm and pnpm leave behind. A starter's lock file may be another manager's than the one that has installed it. */
+/**
+ * Files that npm and pnpm write when they install. They take precedence over lock files, because an app's template may
+ * come with the lock file of another package manager.
+ */
 const INSTALL_RECORDS = { pnpm: ['node_modules/.modules.yaml'], npm: ['node_modules/.package-lock.json'] };
 
-/** It is empty where the folder has no valid package.json. */
+/** Reads a folder's package.json. All fields are undefined if the file is missing or invalid. */
 export function manifestIn(folder: string): Manifest {
   return Object(parseConfig('package.json', textOf(join(folder, 'package.json'))));
 }
@@ -56,7 +60,7 @@ export function dependsOn(folder: string, ...names: string[]): boolean {
   return foldersToRoot(folder).some((each) => dependenciesIn(each).some((name) => names.includes(name)));
 }
 
-/** The folder of the package that an import in `folder` gets. */
+/** Returns the folder to which an import of the package `name` from `folder` resolves. */
 export function installedFor(folder: string, name: string): string | undefined {
   const path = foldersAbove(folder)
     .map((each) => join(each, 'node_modules', name))

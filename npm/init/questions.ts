@@ -1,10 +1,10 @@
-// What `init` asks on a terminal.
+// Prompts for the database, provider and sender when `sealpost init` runs on a terminal, unless flags supply them.
 import { createInterface } from 'node:readline/promises';
 import { senderFault } from '../deploy/settings.ts';
 import { Failure, say } from '../lib/say.mjs';
 import type { Choices } from './template.ts';
 
-/** The first choice of each is the one that a person gets by pressing Enter. */
+/** The first choice of each question is the default. */
 const QUESTIONS = {
   database: {
     question: 'Where shall the mails be stored?',

@@ -1,11 +1,15 @@
-// The copies of wrangler and of Cloudflare's Vite plugin that run an app locally. They need not have Sealpost's version.
+// Finds the copies of wrangler and of Cloudflare's Vite plugin that run an app locally. If one is too old to reach the
+// local Sealpost through a service binding, the user gets instructions for upgrading it.
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { dependenciesIn, installedFor, manifestIn, packageManager, workspaceAround } from './packages.ts';
 import { CLOUDFLARE_PLUGIN } from './source.ts';
 import { TEST_POOLS } from './test-pool.ts';
 
-/** The oldest versions whose Workers were seen to reach the stack's, with `props`. The plugin brings its own wrangler. */
+/**
+ * The oldest versions with which a service binding with `props` was seen to reach the local Sealpost. The plugin comes
+ * first, because it depends on its own wrangler.
+ */
 const OLDEST_VERSIONS = { [CLOUDFLARE_PLUGIN]: '1.40.0', wrangler: '4.98.0' };
 
 interface Runtime {
@@ -13,7 +17,7 @@ interface Runtime {
   folder: string;
   version: string;
   oldest: string;
-  /** The package that has brought it, such as a framework's adapter. */
+  /** For a transitive dependency: the package that depends on it, such as a framework's adapter. */
   parent?: string;
 }
 
@@ -34,13 +38,16 @@ export function runtimesOf(app: string): Runtime[] {
   return [...own, ...brought];
 }
 
-/** The dev registry of the Miniflare that a package uses. Miniflare 3 has none. */
+/**
+ * Returns the dev registry (the folder in which local Workers find each other) of the Miniflare that the package in
+ * `folder` uses. Miniflare 3 has none.
+ */
 export function defaultRegistryOf(folder: string): string | undefined {
   if (!installedFor(folder, 'miniflare')) return undefined;
   return createRequire(join(folder, 'package.json'))('miniflare').getDefaultDevRegistryPath?.();
 }
 
-/** Says what to upgrade, for each copy that is too old to reach the stack. */
+/** Returns upgrade instructions for each copy that is too old. */
 export function upgradesFor(app: string): string[] {
   return runtimesOf(app)
     .filter(({ version, oldest }) => oldest.localeCompare(version, 'en', { numeric: true }) > 0)

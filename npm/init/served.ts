@@ -1,4 +1,5 @@
-// A dev server may hand out every file below its app, unless a plugin denies it.
+// Warns if an app's dev server would serve Sealpost's secrets or backups. Vite serves any file in an app or its
+// workspace, unless Sealpost's plugin denies it. `home` is the folder that holds the project's secrets.
 import { globSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { appAround, MAIL_FOLDER } from '../lib/folders.mjs';
@@ -10,14 +11,15 @@ import { appsBelow, dependenciesIn, installedFor, manifestIn, workspaceAround } 
 import { hasPlugin, PLUGIN_IMPORT } from './source.ts';
 import { pathFrom } from './text.ts';
 
-/** The call that gives the app in one folder the project in another. */
+/** Returns the plugin call for the app's Vite configuration, such as `sealpost({ dir: 'outbox' })`. */
 export function pluginCall(app: string, folder: string): string {
   const dir = pathFrom(app, folder) || '.';
   return `sealpost(${dir === MAIL_FOLDER ? '' : `{ dir: '${dir}' }`})`;
 }
 
-/** A warning with its cure for each app that serves the project or its secrets, and lacks the plugin. */
+/** Returns a warning, with the fix, for each app that serves the project or its secrets and lacks the plugin. */
 export function servedWarnings(folder: string = project, home: string = stackHome): string[] {
+  // If the secrets are kept outside the app, only stray files in the project's folder are at risk.
   if (hasOuterHome(folder) && home === homeOf(folder)) {
     const inside = globSync('{.sealpost/deployed*.json,*.db}', { cwd: folder }).map((path) =>
       relative('', join(folder, path)),
@@ -41,7 +43,10 @@ The app's dev server then runs Sealpost too. Tokens and addresses stay as they a
   });
 }
 
-/** Where an app that runs Vite should have the plugin. A framework such as Astro has Vite's options in a file of its own. */
+/**
+ * Describes where the plugin has to be added, if the app runs Vite without it. A framework such as Astro keeps Vite's
+ * options in a file of its own.
+ */
 function configLackingPlugin(folder: string): string | undefined {
   const app = readApp(folder);
   if (app?.viteConfig) return app.hasPlugin ? undefined : relative('', app.viteConfig);
@@ -52,7 +57,10 @@ function configLackingPlugin(folder: string): string | undefined {
   return `the option \`vite\` of the framework in ${relative('', folder) || 'this folder'}`;
 }
 
-/** The app around a folder, and the others of its workspace, all of which Vite serves. One without a wrangler file may be a library. */
+/**
+ * Returns the apps whose Vite server would serve `folder`: the enclosing app, and the other apps of its workspace. A
+ * workspace package without a wrangler file is skipped, because it may be a library.
+ */
 function appsServing(folder: string): string[] {
   const workspace = workspaceAround(folder);
   return [appAround(dirname(folder))?.folder ?? [], workspace ? appsBelow(workspace) : []].flat();

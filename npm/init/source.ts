@@ -1,4 +1,6 @@
-// Reads and changes an app's JavaScript or TypeScript. A change only inserts text, so comments and layout stay.
+// Inspects and edits an app's JavaScript or TypeScript for `sealpost init`: its main module, and its Vite, Vitest and
+// ESLint configurations. Babel finds the place, and an edit only inserts text, so comments and layout are preserved.
+// Each `with…` function returns the new text, or undefined if it cannot make the edit safely.
 import { parse } from '@babel/parser';
 import type { CallExpression, Node, Program } from '@babel/types';
 import { append, indentAt, insert } from './text.ts';
@@ -6,9 +8,9 @@ import { append, indentAt, insert } from './text.ts';
 export const CLOUDFLARE_PLUGIN = '@cloudflare/vite-plugin';
 const OWN_PLUGIN = 'sealpost/vite';
 
-/** Nothing where the text is no module. */
+/** Parses a module. Returns undefined on a syntax error. */
 function programOf(text: string): Program | undefined {
-  // A cast such as `<T>value` and JSX exclude each other.
+  // A cast such as `<T>value` conflicts with JSX, so parse without JSX first, and then with it.
   for (const jsx of [[], ['jsx' as const]]) {
     try {
       return parse(text, {
@@ -21,7 +23,7 @@ function programOf(text: string): Program | undefined {
   return undefined;
 }
 
-/** Every node, with its parent. */
+/** Maps every descendant of `node` to its parent. */
 function parentsIn(node: Node, found = new Map<Node, Node>()): Map<Node, Node> {
   for (const child of Object.values(node).flat())
     if (typeof child?.type === 'string') parentsIn(child, found.set(child, node));
@@ -56,10 +58,13 @@ export function hasPlugin(text: string): boolean {
   return program !== undefined && callsOf(program, OWN_PLUGIN, 'sealpost').length > 0;
 }
 
-/** The `configPath` that a Vite configuration gives Cloudflare's plugin: '' for none, and nothing where only running it would tell. */
+/**
+ * Returns the `configPath` that a Vite configuration passes to Cloudflare's plugin: '' if it passes none, and undefined
+ * if the path cannot be determined without running the configuration.
+ */
 export function configPathIn(text: string): string | undefined {
   const program = programOf(text);
-  // The path counts from Vite's `root`.
+  // The path is relative to Vite's `root`, so give up if the configuration sets one.
   if (!program || [...parentsIn(program).keys()].some((node) => property(node, 'plugins') && property(node, 'root')))
     return undefined;
   const paths = callsOf(program, CLOUDFLARE_PLUGIN, 'cloudflare').map(({ arguments: [options] }) => {
@@ -75,7 +80,7 @@ export function configPathIn(text: string): string | undefined {
   return new Set(paths).size === 1 ? paths[0] : undefined;
 }
 
-/** Code with the indentation, the quotation marks and the semicolons that a module begins with. */
+/** Adapts `code` to the indentation, quotation marks and semicolons that the module `text` uses first. */
 export function inStyleOf(text: string, code: string): string {
   const step = /\{\r?\n(\t| +)/.exec(text)?.[1] ?? '  ';
   const indented = code.replace(/^( {2})+/gm, (spaces) => step.repeat(spaces.length / 2));
@@ -105,7 +110,10 @@ function itemBefore(item: Node, code: string, text: string): Insertion {
 export const TEST_IMPORT = "import { testBinding } from 'sealpost/testing';";
 export const PLUGIN_IMPORT = `import { sealpost } from '${OWN_PLUGIN}';`;
 
-/** What holds a plugin in the outermost list around it, with all its conditions. */
+/**
+ * Returns the element of the outermost array that contains a plugin call. For `[a, isDev && [cloudflare()]]`, this is
+ * `isDev && [cloudflare()]`. An argument of `push` or `unshift` also counts as an element.
+ */
 function outermostItem(node: Node, parents: Map<Node, Node>): Node | undefined {
   const parent = parents.get(node);
   if (
@@ -120,8 +128,8 @@ function outermostItem(node: Node, parents: Map<Node, Node>): Node | undefined {
 }
 
 /**
- * Adds `call` to each list that has Cloudflare's plugin, outside that one's conditions: Vite serves the project's secrets without it,
- * too. Nothing where that is not safe.
+ * Adds `call` to each list that contains Cloudflare's plugin. The call is unconditional even if Cloudflare's is not,
+ * because Vite would serve the project's secrets in either case.
  */
 export function withPlugin(text: string, call: string): string | undefined {
   const program = programOf(text);
@@ -151,11 +159,11 @@ export function hasExport(text: string, name: string): boolean {
   );
 }
 
-/** Exports a name of another module, whose path has no ending. Nothing where that is not safe. */
+/** Re-exports `name` from the module at `path`, which is given without a file extension. */
 export function withExport(text: string, name: string, path: string, defaultEnding = ''): string | undefined {
   const program = programOf(text);
   if (!program) return undefined;
-  // Some settings of TypeScript need an ending, and others forbid it.
+  // Some TypeScript settings require an extension and others forbid it, so follow the existing imports.
   const [ending = defaultEnding] = importsOf(program).flatMap(
     ({ source }) => /^\..*(\.[jt]s)$/.exec(source.value)?.[1] ?? [],
   );
@@ -164,7 +172,10 @@ export function withExport(text: string, name: string, path: string, defaultEndi
   return hasExport(changed, name) ? changed : undefined;
 }
 
-/** Sets a nested property. Nothing where an object on the way is computed, or a spread could replace the value. */
+/**
+ * Adds a nested property. Returns undefined if it exists, or if an object on the path is computed or has a spread that
+ * could override the value.
+ */
 function propertyAt(object: Node, [key = '', ...rest]: string[], value: string, text: string): Insertion | undefined {
   if (object.type !== 'ObjectExpression' || object.properties.some(({ type }) => type === 'SpreadElement'))
     return undefined;
@@ -175,7 +186,7 @@ function propertyAt(object: Node, [key = '', ...rest]: string[], value: string, 
   return first ? itemBefore(first, code, text) : [(object.start ?? 0) + 1, ` ${code} `];
 }
 
-/** Binds SEALPOST to `call` wherever a Vitest configuration names a wrangler file. Nothing where that is not safe. */
+/** Binds SEALPOST to `call` wherever a Vitest configuration names a wrangler file. */
 export function withTestBinding(text: string, call: string): string | undefined {
   const program = programOf(text);
   const last = program && importsOf(program).at(-1);
@@ -196,7 +207,7 @@ function firstEntry(node: Node | null | undefined): Node | undefined {
   return firstEntry(first) ?? first;
 }
 
-/** Has an ESLint configuration skip a folder. Nothing where that is not safe. */
+/** Makes an ESLint configuration ignore a folder. */
 export function withIgnored(text: string, dir: string): string | undefined {
   const body = programOf(text)?.body ?? [];
   const exported = body.find((node) => node.type === 'ExportDefaultDeclaration')?.declaration;

@@ -1,13 +1,14 @@
-// The wrangler.toml of a new project. tests/e2e/init.test.mjs compares it with the repository's.
+// Generates the wrangler.toml that `sealpost init` writes, from the user's choices of database and provider.
+// tests/e2e/init.test.mjs compares the result with the repository's own wrangler.toml.
 import { crc32 } from 'node:zlib';
 
 export type Choices = Partial<Record<'database' | 'provider' | 'from' | 'jurisdiction' | 'region', string>>;
 
 /** The names in one environment. */
 export interface Names {
-  /** Its name in the file; nothing for the top level. */
+  /** The NAME of `[env.NAME]`; undefined for the top level. */
   env?: string;
-  /** Its `ENVIRONMENT`. */
+  /** The value of the variable `ENVIRONMENT`. */
   title: string;
   worker: string;
   /** The apps that may send through a binding. */
@@ -20,7 +21,10 @@ export const HANDLER_CLASS = 'MailEvents';
 
 const eventsBinding = (service: string) => ({ binding: 'APP_EVENTS', service, entrypoint: HANDLER_CLASS });
 
-/** Workers of one account share the counts of a rate limit that has the same number. */
+/**
+ * Derives a rate limiter's `namespace_id` from the Worker's name, because Workers of one account would share their
+ * counters if they had the same id. The two default names have fixed ids.
+ */
 const limiterOf = (worker: string): number =>
   ({ sealpost: 1001, 'sealpost-staging': 1002 })[worker] ?? crc32(worker) >>> 1;
 
@@ -73,7 +77,10 @@ type Line = string | false | undefined;
 
 const lines = (...all: Line[]): string => all.filter(Boolean).join('\n');
 
-/** A string of TOML. JSON leaves these three as they are: TOML forbids the first, and the others end a line for JavaScript. */
+/**
+ * Formats a TOML string. JSON leaves three characters unescaped that need escaping here: TOML forbids U+007F, and
+ * JavaScript treats U+2028 and U+2029 as line ends.
+ */
 const quoted = (text: string): string =>
   JSON.stringify(text).replace(
     /[\x7f\u2028\u2029]/g,
@@ -84,7 +91,7 @@ export function wranglerToml(choices: Choices, names: Names = { title: 'producti
   return `${head(names.worker)}\n${environmentToml(choices, names, true)}\n`;
 }
 
-/** The tables of one environment. With `declaresObject`, it does not inherit the Durable Object's migration. */
+/** Generates one environment's tables. `declaresObject` adds the Durable Object's migration, if none is inherited. */
 export function environmentToml(
   { database, provider = 'resend', from, jurisdiction, region }: Choices,
   { env, title, worker, apps, appWorker }: Names,

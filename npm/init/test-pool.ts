@@ -1,11 +1,13 @@
-// Cloudflare's Vitest integration starts no test while a binding names a Worker that it lacks, so it gets a stand-in.
+// Adds `testBinding()`, an in-memory Sealpost, to an app's Vitest configuration during `sealpost init --in-app`.
+// Without it the new binding SEALPOST would break the app's tests: Cloudflare's Vitest integration does not start if a
+// service binding names a Worker that it does not run.
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { MAIL_FOLDER } from '../lib/folders.mjs';
 import { type Changes, textOf } from './changes.ts';
 import { TEST_IMPORT, withTestBinding } from './source.ts';
 
-/** The package has been renamed. */
+/** The old and the new package name of Cloudflare's Vitest integration. */
 export const TEST_POOLS = ['@cloudflare/vitest-pool-workers', '@cloudflare/vitest-plugin'];
 
 const CONFIGS = '{,!(node_modules)/,test*/*/}vite*.{js,mjs,ts,mts}';
@@ -16,7 +18,7 @@ export function poolConfigsIn(app: string): string[] {
   return paths.filter((path) => TEST_POOLS.some((name) => textOf(path).includes(name)));
 }
 
-/** `dir` is the project's folder, from the app's. */
+/** `dir` is the Sealpost project's folder, relative to the app's. */
 export function bindInTests(app: string, dir: string, changes: Changes): void {
   const call = `testBinding(${dir === MAIL_FOLDER ? '' : `{ project: '${dir}' }`})`;
   const lines = `${TEST_IMPORT}\nminiflare: { serviceBindings: { SEALPOST: ${call} } }, // Beside \`wrangler\`.`;

@@ -1,7 +1,7 @@
-// Inserts into the text of somebody else's file.
+// Text helpers with which `sealpost init` inserts lines into a user's files, keeping their line ends and indentation.
 import { relative, sep } from 'node:path';
 
-/** A path as a configuration has it on every system. */
+/** Returns a relative path with forward slashes, as configuration files use on every system. */
 export const pathFrom = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, '/');
 
 /** Puts each piece at its offset, with the line ends that the text has. Pieces at one offset keep their order. */
@@ -17,7 +17,7 @@ export function append(text: string, lines: string): string {
   return insert(text, [[text.length, `${/[\r\n]$/.test(text) ? '' : '\n'}\n${lines}\n`]]);
 }
 
-/** The indentation before an offset; nothing where that is not the first thing in its line. */
+/** Returns the indentation before an offset, or undefined if other text precedes the offset in its line. */
 export function indentAt(text: string, offset: number): string | undefined {
   return /[\r\n]([ \t]*)$/.exec(text.slice(0, offset))?.[1];
 }

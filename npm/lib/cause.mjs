@@ -1,5 +1,5 @@
 // @ts-check
-// Finds in a program's output why it has failed.
+// Extracts the error message from the output of a failed child process, such as wrangler, to show it in one line.
 import { stripVTControlCharacters } from 'node:util';
 
 const CAUSE_CHARS_MAX = 600;

@@ -1,16 +1,18 @@
 // @ts-check
-// A clone's wrangler.toml binds no app, because it is deployed without one. So its local stack binds the example app by itself.
+// Connects the example app to the local Sealpost in a clone of this repository. The repository's wrangler.toml binds no
+// app, because it is deployed without one. So the bindings are added only to the copy that the local stack runs.
 
 const EVENTS = { binding: 'APP_EVENTS', service: 'sealpost-example', entrypoint: 'MailEvents' };
 
 /**
- * A configuration with the example app bound, unless it binds apps of its own. `added` is what the stack's copy of the file lacks.
+ * Returns the configuration with the example app bound, unless it already binds apps. The result's `added` holds the
+ * variables and TOML tables that the caller must add to the local copy of wrangler.toml.
  * @param {{ vars: Record<string, unknown>, services?: { binding: string }[] }} config
- * @param {boolean} getsEvents Whether the app takes the place of every webhook.
+ * @param {boolean} getsEvents Whether events go to the example app instead of the configured webhooks.
  */
 export function withExample(config, getsEvents) {
   if (config.vars.BINDING_APPS) return config;
-  // The name of the local token, so the app also sees what is sent with that.
+  // `app` is also the local token's name, so the example app sees the mails that are sent with that token too.
   const bound = { BINDING_APPS: 'app' };
   if (!getsEvents || config.services?.some(({ binding }) => binding === EVENTS.binding)) {
     return { ...config, vars: { ...config.vars, ...bound }, added: { vars: bound } };

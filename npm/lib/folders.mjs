@@ -1,5 +1,6 @@
 // @ts-check
-// Finds the project from its app's folder, and the app from the project's. Importing this reads nothing.
+// Locates a Sealpost project (a folder with families.toml) from the app that contains it, and the app from the project.
+// Importing this module does not access the file system.
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
@@ -32,7 +33,10 @@ export function isApp(folder) {
   return Boolean(viteConfigIn(folder) || (firstIn(folder, WRANGLER_CONFIGS) && !isProject(folder)));
 }
 
-/** The project that a command in `folder` means: that folder, its `mail`, or the only project directly below an app. Else `folder`. */
+/**
+ * Finds the project for a command that runs in `folder`. The candidates are, in order: the folder itself,
+ * `SEALPOST_PROJECT`, the subfolder `mail`, and the only project directly below an app. Falls back to `folder`.
+ */
 export function findProject(folder = process.cwd()) {
   if (isProject(folder)) return folder;
   if (process.env.SEALPOST_PROJECT) return resolve(folder, process.env.SEALPOST_PROJECT);

@@ -1,5 +1,5 @@
 // @ts-check
-// The first lines of the files that `sealpost build` writes into an app, which keep the app's own checks out of them.
+// Adds a header to the files that `sealpost build` generates, so that the app's linters and formatters skip them.
 
 /** These rules forbid a blanket `eslint-disable`, and are not silenced by it. */
 const RULES_AGAINST_DISABLING = [
@@ -11,8 +11,8 @@ const RULES_AGAINST_DISABLING = [
 ];
 
 /**
- * ESLint would warn of an `eslint-disable` that silences nothing. Here it always silences the report that one of the
- * named rules is not installed. oxlint obeys it too.
+ * ESLint warns about an `eslint-disable` that suppresses nothing. This one is always in use, because it suppresses the
+ * report that one of the rules above is not installed. oxlint obeys `eslint-disable` too.
  */
 const HEADER = `// Written by \`sealpost build\`. Do not edit it by hand.
 /* oxlint-disable unicorn/no-abusive-eslint-disable */
@@ -33,7 +33,7 @@ export function generatedTypes(code) {
 }
 
 /**
- * Marks a script. Its text stays as it is, since a line may begin inside a string.
+ * Marks a script. No comments are inserted between its statements, because a line may begin inside a string.
  * @param {string} code
  * @returns {string}
  */

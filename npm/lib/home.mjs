@@ -1,12 +1,16 @@
 // @ts-check
-// A project's home: the folder with its secrets, local mails and logs. A dev server may serve any file in its app or
-// workspace, so a project that Sealpost's Vite plugin does not guard has its home elsewhere.
+// Locates a project's "home": the folder with its secrets, local mails and logs. By default this is `.sealpost` in the
+// project. But a dev server may serve any file in its app or workspace, so a project that Sealpost's Vite plugin does
+// not protect gets an "outer home" under ~/.local/state/sealpost/.
 import { hash, randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 
-/** Marks such a project. With its random id, a new project inherits nothing from a deleted one in the same place. */
+/**
+ * Marks a project that has an outer home. The file holds a random id, so that a new project does not inherit the
+ * secrets of a deleted one at the same path.
+ */
 const ID_FILE = '.sealpost-id';
 
 const HASH_CHARS = 8;
@@ -24,7 +28,10 @@ export function giveOuterHome(project) {
     writeFileSync(join(project, ID_FILE), `${comment}\n${randomUUID().slice(0, HASH_CHARS)}\n`);
 }
 
-/** Each checkout has its own, unless `SEALPOST_HOME` names one. @param {string} project */
+/**
+ * Returns the default home, which differs for each checkout. Callers let `SEALPOST_HOME` override it.
+ * @param {string} project
+ */
 export function homeOf(project) {
   if (!hasOuterHome(project)) return join(project, '.sealpost');
   const id = readFileSync(join(project, ID_FILE), 'utf8').replace(/#.*|\W/g, '') || 'project';

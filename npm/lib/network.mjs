@@ -1,9 +1,10 @@
 // @ts-check
-// What can stand between the command and a server: a proxy, or a bot challenge of Cloudflare.
+// Routes the `sealpost` command's HTTP requests through a proxy, if one is configured, and gives advice when a proxy or
+// Cloudflare's bot challenge makes a request fail.
 import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 
-/** The `code` of a request that Cloudflare has answered with a page for browsers, in the server's place. */
+/** The error `code` of a request that got Cloudflare's challenge page instead of the server's response. */
 export const BOT_CHALLENGE = 'a bot challenge of Cloudflare';
 
 const THROUGH_PROXY = ' through the proxy in ';
@@ -11,8 +12,9 @@ const THROUGH_PROXY = ' through the proxy in ';
 const THIS_MACHINE = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|(.+\.)?localhost\.?)$/;
 
 /**
- * The name of the variable whose proxy a request takes, if any. The rules are wrangler's, so that both take the same
- * route. Node's own differ: they send requests for this machine to the proxy, and exempt no subdomains of a name.
+ * Returns the name of the environment variable that holds the proxy for this URL, if any. The rules are wrangler's, so
+ * that both programs use the same route. Node's own rules differ: they send requests for this machine to the proxy, and
+ * do not exempt the subdomains of a name in `NO_PROXY`.
  * @param {string} url @param {NodeJS.ProcessEnv} variables
  */
 export function proxyVariable(url, variables = process.env) {
@@ -47,7 +49,7 @@ export async function withAgent(url, send) {
   }
 }
 
-/** What to do about a request to the Worker that failed with this code, if a proxy or a challenge was in its way. */
+/** Returns advice for the user if this error code points to a proxy or a bot challenge. */
 export function networkAdvice(code = '') {
   if (code.includes(THROUGH_PROXY))
     return 'Check that the proxy works and reaches this host, or add the host to NO_PROXY';

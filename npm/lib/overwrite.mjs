@@ -3,8 +3,9 @@
 import { statSync, writeFileSync } from 'node:fs';
 
 /**
- * A plain write empties the file first, and wrangler ends if it reads it then. Renaming can fail on Windows while the
- * file is being read. So this writes over the old text, and fills what is left of it with line breaks.
+ * Replaces a file's text without ever leaving it empty. A plain write truncates first, and wrangler exits if it reads
+ * the file at that moment. Renaming can fail on Windows while the file is being read. So this writes over the old text
+ * in place, and pads the new text with line breaks.
  * @param {string} path
  * @param {string} text
  */

@@ -1,28 +1,32 @@
 // @ts-check
-// The Worker's own parser of settings; `src/config/inspect.rs` says what each function does.
+// Calls the Worker's Rust parser of settings, compiled to Wasm, so that the `sealpost` command interprets settings
+// exactly as the Worker does. `src/config/inspect.rs` documents each function.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { programDir } from './paths.mjs';
 
 /**
- * @typedef {Record<string, unknown>} Given Settings by name; null is one whose value only Cloudflare knows.
+ * @typedef {Record<string, unknown>} Given Settings by name; null means that only Cloudflare has the value.
  * @typedef {{ setting: string, code: string, rule: string | null, message: string }} Fault
  * @typedef {object} Parsed
- * @property {{ name: string, rules: string, families: string[] | null, resend: string[] }[]} apps Those of `PRODUCER_RULES`.
- * @property {{ name: string, role: string, rank: number, isToken: boolean }[]} operators Those of `OPERATOR_RULES`.
+ * @property {{ name: string, rules: string, families: string[] | null, resend: string[] }[]} apps From `PRODUCER_RULES`.
+ * @property {{ name: string, role: string, rank: number, isToken: boolean }[]} operators From `OPERATOR_RULES`.
  * @property {{ name: string, url?: string, types: string[] }[]} endpoints
- * @property {{ name: string, binding: string }[]} handlers The endpoints that `APP_EVENTS` and its like serve.
- * @property {string[]} boundApps Those of `BINDING_APPS`.
+ * @property {{ name: string, binding: string }[]} handlers The endpoints that `APP_EVENTS` and similar bindings serve.
+ * @property {string[]} boundApps From `BINDING_APPS`.
  * @property {string[]} signed The names of the endpoints that have a secret.
- * @property {unknown} tokens The answer of `GET /v1/tokens`, if there are no `faults`.
+ * @property {unknown} tokens The response of `GET /v1/tokens`, if there are no `faults`.
  * @property {{ addresses: string[], domains: string[], redirectTo: string | null } | null} allowed
- * @property {string[]} providers Those in use.
+ * @property {string[]} providers The providers in use.
  * @property {Fault[]} faults
  */
 
 const program = () => createRequire(import.meta.url)(join(programDir, 'index.js'));
 
-/** The Worker takes any value as its text. @param {Given} given */
+/**
+ * Serialises the settings with every value as a string, which is how the Worker reads them.
+ * @param {Given} given
+ */
 const asTexts = (given) =>
   JSON.stringify(given, (_, value) =>
     value === given || value === null || value === undefined ? value : String(value),

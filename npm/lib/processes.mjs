@@ -1,13 +1,14 @@
 // @ts-check
-// Starts programs so that they end with this process, even if it is killed. No later run then has to end a process by a
-// recorded id, which the system may have given to another program.
+// Starts child processes that exit with this process, even if it is killed. A later run therefore never has to kill
+// leftovers by a recorded process id, which the system may have reused for another program.
 import { spawn } from 'node:child_process';
 
 export const isWindows = process.platform === 'win32';
 
 /**
- * Leaves a shell in the program's process group, and then becomes the program. That shell kills its own group when
- * its input closes, which happens when this process or the program ends.
+ * A shell script that starts a background watchdog in its process group, and then replaces itself with the program. The
+ * watchdog reads the stdin pipe (as descriptor 3), which closes when this process or the program exits. It then kills
+ * the whole group.
  */
 const WATCHDOG = 'exec 3<&0 </dev/null; ( (read -r _ <&3; kill -s KILL 0) >/dev/null 2>&1 & ); exec "$@" 3<&-';
 
@@ -24,9 +25,10 @@ export function spawnGroup(program, args, options) {
 }
 
 /**
- * Sends a signal to a process, or with a negative id to a group. Returns whether one of this user's was there.
+ * Sends a signal to a process, or with a negative id to a group. Returns whether the target exists and belongs to this
+ * user.
  * @param {number} pid
- * @param {NodeJS.Signals | 0} signal 0 only asks.
+ * @param {NodeJS.Signals | 0} signal 0 only checks that the target exists.
  * @returns {boolean}
  */
 export function sendSignal(pid, signal) {

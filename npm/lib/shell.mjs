@@ -1,11 +1,11 @@
 // @ts-check
-// Commands that are printed for a person to paste.
+// Formats commands for the user to paste, in the syntax of a POSIX shell or of PowerShell.
 
 /** Git Bash sets MSYSTEM, and reads commands as on Linux. */
 const IS_POWERSHELL = process.platform === 'win32' && !process.env.MSYSTEM;
 
 /**
- * A command with environment variables that hold for it alone.
+ * Formats a command with environment variables that apply only to that command.
  * @param {Record<string, string>} variables
  * @param {string} command
  * @returns {string}
@@ -15,7 +15,7 @@ export function withVariables(variables, command, isPowerShell = IS_POWERSHELL) 
   if (!isPowerShell) return [...entries.map(([name, value]) => `${name}=${posixWord(value)}`), command].join(' ');
   // PowerShell also ends a string at a typographic quote.
   const set = entries.map(([name, value]) => `$env:${name}='${value.replace(/['\u2018-\u201b]/g, '$&$&')}'`);
-  // It would keep the variables for the next command, which may deploy another environment.
+  // Unset the variables, or PowerShell would keep them for the next command, which may deploy another environment.
   return [...set, command, ...entries.map(([name]) => `$env:${name}=$null`)].join('; ');
 }
 

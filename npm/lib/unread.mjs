@@ -1,12 +1,16 @@
 // @ts-check
-// What a project sets and nothing reads: a misspelt name, a setting in the wrong table or in the wrong file. No value is shown.
+// Warns about settings that have no effect, because their name is misspelt or they are in the wrong table or file. The
+// warnings never show a value, which could be a secret.
 import { settingName } from './parser.mjs';
 import { codeOf, envFiles, otherConfigs, readEnvFiles, readRawConfig } from './wrangler.mjs';
 
-/** The variables that wrangler takes from env files for itself. */
+/** The variables that wrangler itself reads from env files. */
 export const OF_WRANGLER = /^(CLOUDFLARE|CF|WRANGLER)_/;
 
-/** Warnings about an environment of wrangler.toml, and the names of its deployed `secrets`. @param {string} env @param {string[]} [secrets] */
+/**
+ * Checks the variables of one environment of wrangler.toml, and the names of its deployed `secrets`.
+ * @param {string} env @param {string[]} [secrets]
+ */
 export function unreadSettings(env, secrets = []) {
   const { env: environments, ...top } = readRawConfig();
   const { vars = {} } = env ? environments[env] : top;
@@ -14,7 +18,7 @@ export function unreadSettings(env, secrets = []) {
   return [
     ...Object.keys(vars).flatMap((name) => unknown(name, `under ${table}`)),
     ...secrets.flatMap((name) => unknown(name, "among the Worker's secrets")),
-    // Of all environments: a line that was added at the end of the file is in a table of the last one.
+    // Check all environments, because a line that was appended to the file lands in a table of the last one.
     ...misplaced({ ...top, env: environments }, []).map(
       (what) => `${what} of wrangler.toml has no effect: settings belong under ${table}`,
     ),
@@ -30,7 +34,10 @@ function unknown(name, where) {
     : `${shown} ${where} is no setting of Sealpost, and has no effect${nearest ? `. Did you mean ${nearest}?` : ''}`;
 }
 
-/** wrangler's own keys are in lower case. @param {object} table @param {string[]} path @returns {string[]} */
+/**
+ * Finds settings outside a `vars` table. They are recognised by their upper case, which wrangler's own keys lack.
+ * @param {object} table @param {string[]} path @returns {string[]}
+ */
 function misplaced(table, path) {
   return Object.entries(table).flatMap(([key, value]) => {
     if (key === 'vars' && (path.length === 0 || (path.length === 2 && path[0] === 'env'))) return [];

@@ -1,15 +1,17 @@
-// The endpoints at which apps take events: those of a project, their secrets, and what stands for them on this machine.
+// Reads from wrangler.toml the endpoints at which apps receive Sealpost's events, creates their signing secrets, and
+// redirects them to localhost for `sealpost dev`. An endpoint is named after its app; the common endpoint has the name
+// ''. Settings list them as `value,name:value,…`.
 import { parseSettings } from './parser.mjs';
 import { Failure } from './say.mjs';
 import { newSigningSecret } from './secrets.mjs';
 
-/** An endpoint that has only its binding is called at its root. */
+/** The URL for an endpoint that has a service binding, but no URL of its own. */
 const BOUND_URL = 'https://app/';
 
-/** @typedef {{ name: string, url?: string }} Endpoint The common one has the name '', and no `url` where only its binding is set. */
+/** @typedef {{ name: string, url?: string }} Endpoint It has no `url` if only its service binding is set. */
 
 /**
- * The endpoints of one environment of wrangler.toml. Whether they are valid is for the Worker's code to say.
+ * Returns the webhook endpoints of one environment of wrangler.toml. Validation is left to the Worker's code.
  * @param {{ vars: Record<string, unknown>, services?: { binding: string }[] }} config
  * @returns {Endpoint[]}
  */
@@ -39,8 +41,9 @@ export function withSecrets(endpoints, known = '') {
 }
 
 /**
- * Where a local stack posts events. It never calls a real host: the app's endpoint becomes the `given` address, or else keeps its
- * path and moves to `appPort` of this machine. Those of apps that have no token here are left out; `app` and the other `apps` have one.
+ * Returns the endpoints for the local stack, which must never call a real host. Each URL is replaced by `given`
+ * (`SEALPOST_WEBHOOK_URL`), or else keeps its path and moves to `appPort` on localhost. Only the common endpoint and
+ * the endpoints of apps with a local token are kept: `app`, and the names in `apps`.
  * @returns {Endpoint[]}
  */
 export function localEndpoints(config, appPort, given, apps = []) {
@@ -67,7 +70,7 @@ export function localEndpoints(config, appPort, given, apps = []) {
  * @param {Endpoint[]} endpoints
  * @param {string} secret
  * @param {unknown} [types] The project's `APP_WEBHOOK_EVENTS`, which may name further endpoints.
- * @param {Endpoint[]} [handlers] Those of them that stay.
+ * @param {Endpoint[]} [handlers] The `onEvent` endpoints, whose event types must be kept too.
  */
 export function webhookVariables(endpoints, secret, types, handlers = []) {
   const APP_WEBHOOK_URL = listOf([...endpoints, ...handlers].map(({ name, url = BOUND_URL }) => [name, url]));
@@ -75,7 +78,7 @@ export function webhookVariables(endpoints, secret, types, handlers = []) {
     one.types.map((type) => [one.name, type]),
   );
   return {
-    // Those of the common endpoint have no name, and so must come first.
+    // The common endpoint's event types have no name prefix, so they must come first in the list.
     ...(types && { APP_WEBHOOK_EVENTS: listOf(wanted.sort(([a], [b]) => a.localeCompare(b))) }),
     APP_WEBHOOK_URL: listOf(endpoints.flatMap(({ name, url }) => (url ? [[name, url]] : []))),
     APP_WEBHOOK_SECRETS: listOf(endpoints.map(({ name }) => [name, secret])),

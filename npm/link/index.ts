@@ -1,4 +1,6 @@
-// Connects the local stack with an app in any dev server. Whoever starts the stack does this: `sealpost dev`, or the Vite plugin.
+// Makes the service bindings between an app's dev server and the local Sealpost (the "stack") work, for both `sealpost
+// dev` and the Vite plugin. Local Workers find each other through a dev registry, a folder with one file for each
+// Worker. This file locates the registries that the app may use, and registry.ts keeps them in sync.
 import { existsSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -14,12 +16,13 @@ import { sayPart } from '../lib/say.mjs';
 import { registryOf } from '../lib/wrangler.mjs';
 import { Registries, workersOf } from './registry.ts';
 
-/** How often the registries are looked at. */
+/** How often the registries are synchronised. */
 export const POLL_MS = 100;
 
 /** Which of these a dev server reads depends on its tool and version. */
 const REGISTRY_VARIABLES = ['CLOUDFLARE_DEV_REGISTRY_PATH', 'WRANGLER_REGISTRY_PATH', 'MINIFLARE_REGISTRY_PATH'];
 
+/** Returns a string that changes whenever the file does. */
 export function stampOf(path: string): string {
   const stats = statSync(path, { throwIfNoEntry: false });
   return `${path} ${stats?.ctimeMs} ${stats?.size}`;
@@ -27,14 +30,14 @@ export function stampOf(path: string): string {
 
 let lastRead = { stamp: '', config: {} as Written };
 
-/** The project's wrangler.toml, or the stack's copy of it, with which its Worker runs. */
+/** Reads the wrangler.toml in `folder`: the project's own, or the copy with which the stack runs its Worker. */
 export function configIn(folder: string): Written {
   const path = join(folder, 'wrangler.toml');
   const stamp = stampOf(path);
   try {
     if (stamp !== lastRead.stamp) lastRead = { stamp, config: readWrangler(path) };
   } catch {
-    // The stack names the mistake, and its Worker stays as it is.
+    // Keep the last valid configuration, as the running Worker does. The stack reports the error.
   }
   return lastRead.config;
 }
@@ -50,7 +53,10 @@ function wranglerRegistry(): string {
   return join(existsSync(join(home, '.wrangler')) ? home : config, '.wrangler', 'registry');
 }
 
-/** The registries in which an app may look for Workers. Cloudflare's Vite plugin takes Miniflare's, which has moved between versions. */
+/**
+ * Returns the registries in which an app may look for Workers. Cloudflare's Vite plugin uses Miniflare's default, whose
+ * path differs between versions.
+ */
 export function registriesOf(app: string): Registries[] {
   const given = REGISTRY_VARIABLES.flatMap((name) => process.env[name] || []);
   const ofMiniflare = (from: string): string[] =>
@@ -59,7 +65,7 @@ export function registriesOf(app: string): Registries[] {
   return [...new Set(paths.map((path) => resolve(path)))].map((path) => new Registries(path));
 }
 
-/** An app's bindings to the project in all environments, since a preview runs whichever was built. */
+/** Returns the app's bindings to Sealpost in all environments, since `vite preview` runs whichever was built. */
 function bindingsTo(project: string, app: string): (Service & { file: string })[] {
   const path = readApp(app)?.wranglerConfig ?? firstIn(app, WRANGLER_CONFIGS);
   if (!path) return [];
@@ -70,7 +76,7 @@ function bindingsTo(project: string, app: string): (Service & { file: string })[
     .map((service) => ({ ...service, file: relative('', path) }));
 }
 
-/** Says what to do where the app would call the deployed Sealpost. */
+/** Returns an error message if a binding has `remote`, with which the local app would call the deployed Sealpost. */
 export function remoteBinding(project: string, app: string): string | undefined {
   const found = bindingsTo(project, app).find(({ remote }) => remote);
   return (
@@ -79,7 +85,10 @@ export function remoteBinding(project: string, app: string): string | undefined 
   );
 }
 
-/** The last words of a start. They say "ready" only if nothing is known to keep the app's binding from this stack. */
+/**
+ * Returns the final message of the start-up: "sealpost ready", or the reasons why the app's binding cannot reach this
+ * stack. `conflicts` are the warnings of `Registries.join`.
+ */
 export function readiness(project: string, app: string, taken: string[] = []): string {
   const isBound = bindingsTo(project, app).length > 0;
   const obstacles = new Set(

@@ -1,12 +1,16 @@
-// Local Workers find each other in a dev registry: a folder with a file for each Worker's name. The stack has its own, because its
-// one Worker stands for all environments, and entries are copied between that and the machine's. The Vite plugin gives the app a
-// third, so that two checkouts can run at once.
+// Lets an app's dev server and the local Sealpost (the "stack") call each other through service bindings. Local Workers
+// find each other in a dev registry: a folder with one file, or entry, for each Worker's name. This file copies entries
+// between up to three registries:
+//
+// - The machine's registry, which dev servers use by default.
+// - The stack's registry. Its one Worker serves all environments, so that entry is copied under each one's name.
+// - A private registry that the Vite plugin gives the app, so that two checkouts can run at once.
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Written } from '../init/config.ts';
 import { bindingIn, environmentsOf, workerOf } from '../init/connect.ts';
 
-/** Miniflare touches its entries, and drops those that nobody has touched for this long. */
+/** Miniflare regularly updates the modification time of its entries, and drops entries that are older than this. */
 const STALE_MS = 90_000;
 
 interface Entry {
@@ -16,17 +20,17 @@ interface Entry {
   owner?: { stack: string; pid: number };
 }
 
-/** The names of a project's Workers. The local stack stands for all of them. */
+/** The names of a project's Workers in all environments. */
 export const workersOf = (project: Written): string[] => environmentsOf(project).map(([env]) => workerOf(project, env));
 
 export class Registries {
   readonly #app: string | undefined;
   readonly #machine: string;
-  /** What was written last, by path. */
+  /** The copies that this instance has written, by path. */
   readonly #copies = new Map<string, Entry>();
-  /** The app's Workers. Their names stay theirs while they restart. */
+  /** The names of the app's Workers. They stay reserved while a restarting Worker has no entry. */
   readonly #appNames = new Set<string>();
-  /** The stack's Worker. It keeps its name while it restarts, or another checkout would take it. */
+  /** The last entry of the stack's Worker. It is kept during a restart, or another checkout would claim the name. */
   #worker: Entry | undefined;
 
   constructor(machine: string, app?: string) {
@@ -34,7 +38,10 @@ export class Registries {
     this.#machine = machine;
   }
 
-  /** Brings the copies up to date. `stack` is the registry of the stack that runs `project`. Returns a warning for each binding that misses its target. */
+  /**
+   * Brings the copies up to date. `stack` is the registry of the stack that runs `project`. Returns a warning for each
+   * binding that does not reach its target.
+   */
   join(stack: string, project: Written): string[] {
     const [own, machine, names] = [this.#originals(this.#app), this.#originals(this.#machine), workersOf(project)];
     const taken = names.find((name) => machine.has(name) && machine.get(name)?.owner?.stack !== stack);
@@ -46,6 +53,7 @@ export class Registries {
       ];
     }
     for (const name of own.keys()) this.#appNames.add(name);
+    // Until the app has registered, an entry on the machine could be the same app in another checkout.
     const knowsApp = !this.#app || this.#appNames.size > 0;
     const others = new Map(
       [...machine].filter(([name]) => knowsApp && !this.#appNames.has(name) && !names.includes(name)),
@@ -63,11 +71,13 @@ export class Registries {
 
     const warnings: string[] = [];
     const wanted = new Map<string, Entry>();
+    // The app gets unrelated Workers and Sealpost. The machine gets the app and Sealpost, where the names are free. The
+    // stack gets the targets of its own service bindings.
     if (this.#app) for (const [name, entry] of [...others, ...sealpost]) wanted.set(join(this.#app, name), entry);
     for (const [name, entry] of [...own, ...sealpost])
       if (!machine.has(name)) wanted.set(join(this.#machine, name), entry);
     for (const { binding, service } of project.services ?? []) {
-      // The stack runs the top level, and the app may run any environment.
+      // The stack runs the top level of wrangler.toml, but the app may run under any environment's name.
       const targets = environmentsOf(project).map(([, table]) => bindingIn(table, binding)?.service ?? '');
       const entry = [own, others].flatMap((entries) => targets.flatMap((name) => entries.get(name) ?? []))[0];
       if (entry) wanted.set(join(stack, String(service)), entry);
@@ -81,7 +91,7 @@ export class Registries {
     return warnings;
   }
 
-  /** Removes the copies. Those of a killed process go stale. */
+  /** Removes the copies. If the process is killed instead, they expire after `STALE_MS`. */
   part(): void {
     this.#keep(new Map());
   }
@@ -94,7 +104,8 @@ export class Registries {
     }
     for (const [path, entry] of wanted) {
       const [present, last] = [entryAt(path), this.#copies.get(path)];
-      // Of two dev servers on one stack, the later one keeps the events.
+      // Skip a copy that is current, or that another process has overwritten. So if two dev servers share a stack, the
+      // one that started later keeps receiving the events.
       if (present && last?.text === entry.text && (present.text !== entry.text || +last.touched === +entry.touched))
         continue;
       unlessGone(() => {
@@ -106,6 +117,7 @@ export class Registries {
     }
   }
 
+  /** Reads a registry's entries by name, except the copies that this instance has written. */
   #originals(folder: string | undefined): Map<string, Entry> {
     const entries = new Map<string, Entry>();
     if (!folder) return entries;
@@ -117,7 +129,7 @@ export class Registries {
   }
 }
 
-/** Nothing where it is stale, half written, or left by a stack that was killed. */
+/** Reads an entry. Returns undefined if it is stale, half written, or left by a stack that was killed. */
 function entryAt(path: string): Entry | undefined {
   const entry = unlessGone((): Entry => {
     const [touched, text] = [statSync(path).mtime, readFileSync(path, 'utf8')];
@@ -130,7 +142,7 @@ function entryAt(path: string): Entry | undefined {
 
 export const lives = (pid: number): boolean => unlessGone(() => process.kill(pid, 0)) ?? false;
 
-/** Other processes change these folders at any time. The next round sees what they did. */
+/** Ignores errors, because other processes change these folders at any time. The next `join` sees the new state. */
 function unlessGone<Value>(step: () => Value): Value | undefined {
   try {
     return step();

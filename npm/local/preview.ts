@@ -1,4 +1,5 @@
-// The preview: each template of a project with its samples, in each language, as the files are at this moment.
+// Serves `/preview` on the local stack: each mail template of a project, rendered with its sample data in each
+// language. The templates are recompiled whenever their files change.
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,10 +8,10 @@ import { type Content, changed, html, json, type Markup, type Reply } from './pa
 import { link, type Page } from './pages/shell.ts';
 import { choice, chosen, clipping, framed, linked, SANDBOX, schemeOf, switches } from './pages/viewer.ts';
 
-/** The page may measure its frames: they have the project's own HTML, and still run no script. */
+/** A sandbox that lets the page measure a frame's height. The HTML is the project's own, and still runs no script. */
 const MEASURED = `${SANDBOX} allow-same-origin`;
 
-/** Once remote pictures are asked for, every template has them. */
+/** All templates share one value of `?pictures=`, so allowing remote pictures once allows them for all. */
 const PICTURES = 'all';
 
 /** One sample of one family in one language. */
@@ -30,7 +31,7 @@ interface Rendered {
 export class Preview {
   readonly #folder: string;
   #stamp: string | undefined;
-  /** As they were when the project last had no mistake. */
+  /** The result of the last successful compilation. */
   #compiled: { previews: Rendered[]; warnings: string[] } = { previews: [], warnings: [] };
   #mistakes = '';
 
@@ -38,7 +39,7 @@ export class Preview {
     this.#folder = folder;
   }
 
-  /** Answers `/preview`, `/preview/{family}` and the frames' `/preview/{family}/html`. */
+  /** Handles `/preview`, `/preview/{family}`, and `/preview/{family}/html`, which the frames load. */
   answer(url: URL): Page | Reply {
     this.#compile();
     const { previews, warnings } = this.#compiled;
@@ -71,7 +72,7 @@ ${mail && 'Below is the last version that did.'}</p><pre>${this.#mistakes}</pre>
     };
   }
 
-  /** Compiles where a file has changed. An open page asks again and again, so no watcher is needed. */
+  /** Recompiles if a file has changed. An open page polls the server, so no file watcher is needed. */
   #compile(): void {
     const stamp = stampOf(this.#folder);
     if (stamp === this.#stamp) return;
@@ -85,7 +86,7 @@ ${mail && 'Below is the last version that did.'}</p><pre>${this.#mistakes}</pre>
   }
 }
 
-/** A text that is another after each change of the project's files. */
+/** Returns a string that changes whenever families.toml or a template does. */
 function stampOf(folder: string): string {
   try {
     const paths = [
@@ -98,12 +99,12 @@ function stampOf(folder: string): string {
     });
     return JSON.stringify(stamps);
   } catch (error) {
-    // The compiler says what is wrong.
+    // The compiler will report the same problem to the user.
     return (error as Error).message;
   }
 }
 
-/** The sample and the language that the address names, as far as the family has them. */
+/** Selects the sample and the language that the URL names, or else the family's first. */
 function pick(url: URL, all: Rendered[]): Rendered | undefined {
   const [sample, lang] = (['sample', 'lang'] as const).map((name) => chosen(url, name, values(all, name)));
   return all.find((each) => each.sample === sample && each.lang === lang);
@@ -127,7 +128,7 @@ ${mail.text && html`<section class="part"><h2>Text</h2>${linked(mail.text)}</sec
 }
 
 function frames(url: URL, mail: Rendered): Content {
-  // With another HTML the page is another, and its frames are loaded anew.
+  // The hash changes the page's markup whenever the mail's HTML changes, which makes the frames reload.
   const version = createHash('sha256').update(mail.html).digest('base64url');
   const source = changed(url, { version }, `/preview/${mail.family}/html`);
   const frame = (width: string, style: string) =>

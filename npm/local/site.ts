@@ -1,4 +1,5 @@
-// What the provider's port has besides the model: the inbox and the preview.
+// Routes requests for the local inbox and the template preview. They share a port with the provider model, the server
+// that imitates a mail provider during development.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Failure } from '../lib/say.mjs';
 import type { Inbox } from './inbox/index.ts';
@@ -34,7 +35,8 @@ async function reply(inbox: Inbox, preview: Preview | undefined, request: Incomi
   if (url.pathname === SCRIPT_PATH) return script;
   const method = request.method === 'HEAD' ? 'GET' : (request.method ?? '');
   const isPreview = url.pathname.startsWith('/preview');
-  // As under the model's own `/_/`: any site in the same browser could send this, or lead a name of its own here.
+  // Protect changes, previews and the JSON API from other sites in the developer's browser, which could send a
+  // cross-site request or use DNS rebinding. The provider model protects its own `/_/` routes in the same way.
   const isOurs =
     ['127.0.0.1', 'localhost', '[::1]'].includes(url.hostname) && (origin === undefined || origin === url.origin);
   if (!isOurs && (method !== 'GET' || isPreview || url.pathname.startsWith('/_/'))) {

@@ -1,4 +1,6 @@
-// `sealpost suppress --file`, and its undo. Each request is one transaction that may be repeated, so after a death the command is run again.
+// `sealpost suppress --file` imports a list of addresses that must not get mail, and `lift-suppression --file` undoes
+// the import. The addresses go to the Worker in batches. Each batch is one idempotent transaction, so after a crash the
+// user simply runs the command again.
 import { hash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -10,9 +12,9 @@ import type { LeftOut } from './rows.ts';
 import { REASONS, type Reason } from './words.ts';
 
 const FILE_BYTES_MAX = 200_000_000;
-/** The Worker takes a body of 64 KiB, which also holds the note. */
+/** The Worker accepts a body of 64 KiB, which must also hold the text of `--note`. */
 const ADDRESSES_BYTES_MAX = 56_000;
-/** Each imported suppression stores the id. */
+/** The length of an import's id. It is short because each imported suppression stores it. */
 const ID_CHARS = 16;
 const ONE_BY_ONE =
   'For such an import, check each address with `recipient`, and lift only those that it alone has suppressed.';
@@ -29,7 +31,7 @@ interface Job {
   dryRun: boolean;
 }
 
-/** What is printed with and without `--json`, and the exit code. */
+/** A command's result: `report` is printed with `--json`, `lines` without it, and `code` is the exit code. */
 interface Outcome {
   report: object;
   lines: string[];
@@ -42,6 +44,7 @@ interface Counts {
   unchanged: number;
 }
 
+/** The Worker's response to one batch. `lifted` and `invalid` are indexes into the batch's addresses. */
 interface Answer extends Counts {
   lifted: number[];
   invalid: number[];
@@ -81,7 +84,7 @@ async function run(options: Options, send: (job: Job) => Promise<Outcome>): Prom
   return code;
 }
 
-/** An import is named by what it does, so its file may be sorted or saved in another way before the undo. */
+/** Hashes the parsed entries, so that the undo finds the import even if the file has been sorted or reformatted. */
 function idOf({ entries }: List, { family = '' }: Options): string {
   const lines = entries.map(({ reason, address }) => `${reason} ${address}`).sort();
   return hash('sha256', `${family}\n${lines.join('\n')}`).slice(0, ID_CHARS);
@@ -203,7 +206,7 @@ async function sendImport(job: Job): Promise<Outcome> {
   };
 }
 
-/** As many of the first addresses as one request holds. */
+/** Returns the first addresses, halving their number until they fit into one request. */
 function fitting(entries: Entry[]): string[] {
   const addresses = entries.map(({ address }) => address);
   return Buffer.byteLength(JSON.stringify(addresses)) <= ADDRESSES_BYTES_MAX

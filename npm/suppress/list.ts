@@ -1,4 +1,6 @@
-// Decides whom a file suppresses, and why. A wrong suppression loses mail, so a row in doubt is left out and named.
+// Interprets a file for `sealpost suppress --file`: which addresses it suppresses, and for which reason. The file may
+// be any provider's export or a hand-written list, so columns and values are recognised by the patterns in words.ts. A
+// wrong suppression loses mail, so an ambiguous row is left out and reported.
 import { WrongArguments } from '../lib/say.mjs';
 import { decoded, type LeftOut, type Row, refuseTooMany, rowsOf } from './rows.ts';
 import {
@@ -17,7 +19,7 @@ const NO_REASON = 'it gives no reason that Sealpost knows: say which with --reas
 const NOT_SUPPRESSED = 'it does not say that the address is suppressed';
 const REACTIVATED = 'the file says that the address was reactivated';
 
-/** `Name <a@b>` or `a@b`, up to the next one. The Worker checks the address itself. */
+/** These patterns match `Name <a@b>` or `a@b` and the separator after it. The Worker validates the address. */
 const EMAIL = String.raw`(?:mailto:)?([^\s<>@,;:"]{1,254}@[^\s<>@,;"'’”]{1,254})`;
 const MAILBOX = new RegExp(
   String.raw`(?:(?:"[^"]*" *|(?!\d{3})[^<>@:;"]{0,256})<${EMAIL}>|["'‘“]?${EMAIL}["'’”]?)(?:[\s,;]+|$)`,
@@ -25,6 +27,7 @@ const MAILBOX = new RegExp(
 );
 
 export interface Entry {
+  /** The number of the line or JSON entry, from 1. `List.unit` says which. */
   at: number;
   address: string;
   reason: Reason;
@@ -38,7 +41,7 @@ export interface List {
   leftOut: LeftOut[];
 }
 
-/** `given` is the reason of rows that have none. */
+/** `given` is the value of `--reason`, which applies to rows without a reason of their own. */
 export function readList(bytes: Buffer, fileName: string, given?: Reason): List {
   const text = decoded(bytes);
   const { unit, rows } = rowsOf(text);
@@ -81,12 +84,13 @@ export function readList(bytes: Buffer, fileName: string, given?: Reason): List 
   return list;
 }
 
-/** What the header and the file's name say. */
+/** The information that the header and the file's name give about all rows. */
 interface Layout {
   names: string[];
+  /** For each column, the key of `COLUMNS` that its name matches. */
   roles: (string | undefined)[];
   reason?: Reason;
-  /** Whether no name, column, heading or note suggests another reason than `manual`. */
+  /** Whether this is a plain list of addresses, in which nothing suggests a reason other than `manual`. */
   isPlain: boolean;
 }
 
@@ -103,7 +107,7 @@ function layoutOf(names: string[], fileName: string, mentionsReason: boolean): L
   return { names, roles, isPlain, reason: REASONS.find((reason) => kinds.length === 1 && kinds[0] === reason) };
 }
 
-/** The row's recipients, or why it has none. */
+/** Returns the row's addresses, or a string that explains why the row is left out. */
 function addressesOf({ cells }: Row, { roles }: Layout): string[] | string {
   const hasHeader = roles.length > 0;
   if (hasHeader && !roles.includes('address')) return 'no column is known as that of the recipients: name it "email"';
@@ -119,8 +123,9 @@ function addressesOf({ cells }: Row, { roles }: Layout): string[] | string {
   return lists.flat();
 }
 
-/** The addresses of a cell that holds nothing else. An address within a sentence is nobody's entry. */
+/** Returns the addresses of a cell that holds nothing else. An address inside a sentence is ignored. */
 function mailboxes(cell: string): string[] {
+  // Remove invisible characters, a list bullet and a trailing comment.
   const text = cell.replace(/[\u200b\u200e\u200f\u202a-\u202e\ufeff]|^([-*•]|\d+[.)]) |\s#[^@]*$/g, '').trim();
   const matches = [...text.matchAll(MAILBOX)];
   if (matches.map(([whole]) => whole).join('') !== text || REPLIES.noSuchAddress.test(text)) return [];
@@ -131,6 +136,7 @@ function mailboxes(cell: string): string[] {
 
 const reasonNamed = (word: string): Reason | undefined => REASONS.find((reason) => REASON_WORDS[reason].test(word));
 
+/** Returns the reason for suppressing a row's addresses, or why the row is left out. */
 function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { why: string } {
   const fields = layout.names.length
     ? layout.names.map((name, column) => ({ name, role: layout.roles[column], text: cells[column] ?? '' }))
@@ -141,6 +147,7 @@ function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { wh
   const mayBeYes = ({ word }: { word: string }): boolean => word !== '' && !WORDS.no.test(word);
   const told = [...of('state'), ...of('reason')];
 
+  // First look for any sign that the address must not be suppressed. `SuppressSending` is Postmark's column.
   const isSwitchedOff = of('inForce').some((field) => field.name === 'suppresssending' && !isYes(field));
   if (isSwitchedOff || of('ended').some(mayBeYes) || told.some(({ word }) => WORDS.ended.test(word)))
     return { why: REACTIVATED };
@@ -152,8 +159,10 @@ function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { wh
   if (unknown) return { why: `its column "${unknown.name}" names no hard bounce, complaint or unsubscription` };
   if (!of('inForce').every(isYes) || of('reachable').some(mayBeYes)) return { why: NOT_SUPPRESSED };
 
+  // Then use the most specific evidence: a named reason, a yes/no column, a mail server's reply, the default.
   const named = REASONS.find((reason) => told.some(({ word }) => REASON_WORDS[reason].test(word)));
-  // An unsubscription may be entered by hand, and Postmark writes each as a manual suppression by the recipient.
+  // "Manual" can describe an unsubscription: one may be entered by hand, and Postmark exports each as a manual
+  // suppression whose origin is the recipient.
   if (
     named === 'manual' &&
     ((given ?? layout.reason) === 'unsubscribed' || told.some(({ word }) => word === 'recipient'))

@@ -1,4 +1,5 @@
-// Turns the bytes of a CSV, JSON or text file into rows, each with its place in the file.
+// Parses the CSV, JSON or text file of `sealpost suppress --file` into rows of cells, which list.ts interprets.
+// Encoding, delimiter and header are detected. A row that cannot be parsed is reported as `LeftOut`, with its position.
 import { isUtf8 } from 'node:buffer';
 import { type CsvError, parse } from 'csv-parse/sync';
 import { WrongArguments } from '../lib/say.mjs';
@@ -17,7 +18,7 @@ export function refuseTooMany(addresses: number): void {
 
 export interface Row {
   at: number;
-  /** Folded; none without a header. */
+  /** The column names, in lower case and without punctuation. Empty if the file has no header. */
   names: string[];
   cells: string[];
 }
@@ -27,12 +28,13 @@ export interface LeftOut {
   why: string;
 }
 
-/** `unit` is what `at` counts, from 1. */
+/** `unit` says whether each row's `at` is the number of a line or of a JSON entry. Both count from 1. */
 export function rowsOf(text: string): { unit: 'line' | 'entry'; rows: Iterable<Row | LeftOut> } {
   if (/^\s*(\{|\[\s*[[\]{"])/.test(text)) return { unit: 'entry', rows: jsonRows(text) };
   return { unit: 'line', rows: textRows(text.split(/\r{0,2}\n|\r/)) };
 }
 
+/** Decodes the file. UTF-16 is recognised by its byte order mark, or by a zero byte in the first character. */
 export function decoded(bytes: Buffer): string {
   const [first, second] = bytes;
   let encoding = isUtf8(bytes) || first === 0xef ? 'utf-8' : 'windows-1252';
@@ -92,6 +94,7 @@ function recordsWithAddress(lines: string[]): number {
   for (const [index, line] of lines.entries()) {
     const isQuoted = index <= quotedUntil;
     if (!isQuoted && line.includes('@')) records += 1;
+    // An odd number of quotation marks opens or closes a field that spans lines.
     if (line.split('"').length % 2 === 0) quotedUntil = isQuoted ? index : index + RECORD_LINES_MAX;
   }
   return records;
@@ -99,6 +102,7 @@ function recordsWithAddress(lines: string[]): number {
 
 function* textRows(lines: string[]): Iterable<Row | LeftOut> {
   refuseTooMany(recordsWithAddress(lines));
+  // Excel lets a first line such as `sep=;` declare the delimiter.
   const declared = lines[0]?.match(/^"?sep=([^"])/i)?.[1];
   const any = declared ? [declared] : DELIMITERS;
   const start = lines.findIndex((line) => headerOf(line, any));
@@ -107,7 +111,8 @@ function* textRows(lines: string[]): Iterable<Row | LeftOut> {
     const [line = '', at] = [lines[index], index + 1];
     if (!/[\p{L}\d@]/u.test(line)) continue;
     const header = headerOf(line, any);
-    // Exports may follow each other in one file, but a broken row with the word "Recipient" begins none.
+    // A file may hold several exports, each with a header. But a broken row with a word such as "Recipient" also looks
+    // like one, so a later header must mostly consist of known names, or repeat the current header.
     if (header && (!hasRows || header.isCertain || String(header.names) === String(names))) {
       [names, delimiters] =
         header.names.length === 1 && COLUMNS.address.test(String(header.names))
@@ -119,7 +124,7 @@ function* textRows(lines: string[]): Iterable<Row | LeftOut> {
       hasRows = true;
       const { cells, further } = recordAt(lines, index, delimiters);
       yield cells ? { at, names, cells } : { at, why: 'a quotation mark is not closed' };
-      // Two stray quotation marks make valid CSV of all that is between them.
+      // Two stray quotation marks turn all lines between them into one field. Report the rows that this swallows.
       for (const inner of further) {
         index += 1;
         const own = cellsOf(inner.replaceAll('"', ''), delimiters) ?? [];
@@ -147,7 +152,10 @@ function headerOf(
   return isHeader ? { names, delimiter, isCertain: known.length > Math.max(1, names.length / 2) } : undefined;
 }
 
-/** Each line is parsed alone, so that a fault stays in its line. Only flawless CSV may go on in `further` lines. */
+/**
+ * Parses the record at `index`. Each line is parsed alone, so that an error cannot affect the next. Only strictly valid
+ * CSV may continue on later lines, which are returned as `further`.
+ */
 function recordAt(lines: string[], index: number, delimiter: string[]): { cells?: string[]; further: string[] } {
   const cells = cellsOf(lines[index] ?? '', delimiter);
   for (let last = index + 1; !cells && last < index + RECORD_LINES_MAX; last += 1) {
@@ -164,7 +172,7 @@ function recordAt(lines: string[], index: number, delimiter: string[]): { cells?
 
 function cellsOf(line: string, delimiter: string[]): string[] | undefined {
   try {
-    // Starting the parser takes most of its time, and a line without quotation marks needs none.
+    // The CSV parser is slow to start, and a line without quotation marks does not need it.
     const [cells] = line.includes('"')
       ? parse(line, { delimiter, relax_quotes: true, ltrim: true })
       : [delimiter.reduce((parts, one) => parts.flatMap((part) => part.split(one)), [line])];

@@ -1,28 +1,31 @@
-// What providers and people call columns, reasons and files. Names and words are compared as `folded` leaves them.
+// The patterns by which `sealpost suppress --file` recognises columns, values and file names in providers' exports and
+// hand-written lists. Column names and values are normalised first, so "Hard Bounce" is matched as "hardbounce".
 
-/** In the order of an import: a complaint comes before a bounce, so that somebody with both keeps it as the reason. */
+/** In the order in which they are imported. An address with both a complaint and a bounce keeps the complaint. */
 export const REASONS = ['unsubscribed', 'complained', 'bounced', 'manual'] as const;
 export type Reason = (typeof REASONS)[number];
 
 export const folded = (text: string): string => text.toLowerCase().replace(/[^\p{L}\d]/gu, '');
 
+/** Builds a pattern that matches any one of these space-separated patterns in full. */
 const oneOf = (words: string): RegExp => new RegExp(`^(${words.trim().split(/\s+/).join('|')})$`);
 
+/** The names of columns, by their role. */
 export const COLUMNS = {
   address:
     oneOf(`(to|recipient|destination|suppressed|bounced|blocked|customer|user|contact|subscriber)?(e?mails?|(e?mail)?add?ress(e[sn]?)?)
     to rcpt recipients? destination empfänger adressee?mail courriel correo(electrónico)?`),
   sender: oneOf('((ab)?sender|(mail)?from|replyto)(email)?(address)?'),
-  /** One of a few words, so that an unknown one may mean "in good standing". */
+  /** Holds one of a fixed set of values. An unknown value may mean that the address is fine, so its row is skipped. */
   state: oneOf('.*status state (last)?event (bounce|event|record|suppression|notification)?type severity kind result'),
-  /** A word, or any text. */
+  /** Holds a keyword or free text. */
   reason: oneOf('.*reason origin source cause category grund error (error|diagnostic|smtp)?code'),
-  /** Yes or no, or a time for yes. */
+  /** This role and the next three hold yes or no. A date counts as yes. */
   happened: oneOf('(is|has)?(unsubscribed|opt(ed)?out|(hard)?bounced|complained)(at|on)?'),
   inForce: oneOf('(is)?(suppressed|inactive|blocked) suppresssending'),
   ended: oneOf('(is)?(reactivated|resubscribed|lifted|removed|deleted)(at|on)?'),
   reachable: oneOf('(is)?(subscribed|active)'),
-  /** What people add to a list of their own. */
+  /** Columns that people add to a hand-written list. */
   remark: oneOf('(first|last|full|vor|nach)?name notes? comments? date added datum no nr'),
   detail: oneOf('created(at)? lastupdatetime id ip tags? domain'),
 };
@@ -40,16 +43,19 @@ export const MENTIONED_REASON = /(unsub|opt(ed)?.?out|complain|spam|bounce)(?![\
 export const WORDS = {
   no: oneOf('false no n f 0 null none'),
   yes: oneOf('true yes y t x 1 .*\\d{4}.*'),
-  /** A state that gives no reason, and does not speak against a suppression. */
+  /** States that give no reason, but do not contradict a suppression. */
   neutral: oneOf('suppress(ed|ion) inactive subscriptionchange null 0?[56]\\d*'),
   ended: oneOf('reactivated resubscribed unsuppressed lifted'),
-  /** These leave a line out even where any text may stand. */
+  /** Values that do not justify a suppression. They exclude a row even if they are in a free-text column. */
   harmless:
     oneOf(`(soft|transient|temporary)(bounce[ds]?|failure)? undetermined block(s|ed)? deferred delayed mailboxfull autoresponder
     deliver(y|ed) sent open(ed)? click(ed)? subscribed? active`),
 };
 
-/** Replies of mail servers (RFC 3463): a passing failure, a full mailbox or a refusal of the sender; an address that does not exist. */
+/**
+ * Replies of mail servers (RFC 3463). `passing` is a temporary failure, a full mailbox or a refusal of the sender,
+ * after which the address may still be good. `noSuchAddress` is a hard bounce.
+ */
 export const REPLIES = {
   passing:
     /^(smtp; *)?(4\d\d\b|(5\d\d[ -]+#?)?(4\.\d\.\d{1,3}|5\.7\.\d{1,3}|5\.2\.[23]|5\.1\.[78])\b)|mailbox (is )?full|over quota|\bsender (address|verif|rejected|domain)|mail from/i,
@@ -57,7 +63,10 @@ export const REPLIES = {
     /^(smtp; *)?(5\d\d[ -]+#?)?5\.(1\.([1236]|10)|2\.1)\b|user unknown|unknown user|no such (user|mailbox)|(mailbox|user) (not found|does not exist)/i,
 };
 
-/** Exports without a reason in their rows, by the file's name and by their sorted columns. */
+/**
+ * Classifies exports whose rows give no reason, by the file's name or by its sorted column names. `unproven` files,
+ * such as contacts or soft bounces, do not show that their addresses should be suppressed.
+ */
 export const FILES: { kind: Reason | 'allowlist' | 'unproven'; name: RegExp; columns?: RegExp }[] = [
   { kind: 'allowlist', name: /(allow|white).?list/, columns: /^address domain$|type value$/ },
   { kind: 'unproven', name: /\b(blocks|soft|contacts|subscribers|audience)\b/ },

@@ -1,4 +1,5 @@
-// Serves test clients to workerd, through a function that Miniflare takes as a service binding.
+// Implements `testBinding`, for an app's tests that run inside workerd. The in-memory Sealpost runs in Node.js, and
+// Miniflare calls the function below as a service binding. It serves the app's requests and those of `testInbox`.
 import { type EventDetails, verifyEvent } from 'sealpost';
 import { INBOX_URL } from './inbox.ts';
 import type { ReportType, TestClient } from './index.ts';

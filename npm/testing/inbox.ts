@@ -1,4 +1,5 @@
-// `sealpost/testing/inbox`: the part of `sealpost/testing` that runs inside workerd, and so imports nothing of Node.js.
+// `sealpost/testing/inbox` lets a test inside workerd read and control the in-memory Sealpost, which runs in Node.js
+// behind a service binding. This file must therefore not import any Node.js module.
 import type { EventDetails, MailEvent } from 'sealpost';
 import type { ReportType, TestMail } from './index.js';
 
@@ -7,9 +8,9 @@ export interface TestInbox {
   mails(): Promise<TestMail[]>;
   /** Starts over with an empty Sealpost, which knows no keys and no suppressions. */
   reset(): Promise<void>;
-  /** Moves Sealpost's clock on, and sends what is due then. */
+  /** Advances Sealpost's clock, and sends the mails that become due. */
   advance(ms: number): Promise<void>;
-  /** Lets the provider report on a mail. Returns the event, for the test to pass to the app's handler. */
+  /** Simulates a provider event. Returns Sealpost's event, for the test to pass to the app's handler. */
   report<Type extends ReportType>(mail: { id: string }, type: Type, details?: EventDetails[Type]): Promise<MailEvent>;
 }
 

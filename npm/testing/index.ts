@@ -1,4 +1,5 @@
-// `sealpost/testing`: a Sealpost in memory, for an app's own tests.
+// `sealpost/testing`: an in-memory Sealpost for an app's own tests. A test sends through the ordinary client, inspects
+// the mails that went out, advances the clock, and simulates provider events such as bounces.
 import { createHmac, randomUUID } from 'node:crypto';
 import {
   type Client,
@@ -17,19 +18,22 @@ import { type Accepted, oneAtATime, openMemory } from './memory.ts';
 export interface TestSettings {
   /** The folder with wrangler.toml, families.toml and templates/; by default the current one, or its mail/. */
   project?: string;
-  /** Laid over the `[vars]` of wrangler.toml. */
+  /** Overrides the `[vars]` of wrangler.toml. */
   vars?: Record<string, string>;
-  /** The time at which Sealpost's clock stands until `advance` moves it; by default the present. */
+  /** The initial time of Sealpost's clock, which stands still until `advance` moves it. The default is the present. */
   now?: Date;
-  /** What signs events; by default a random one. */
+  /** The secret that signs events; by default a random one. */
   secret?: string;
-  /** Gets each event before the call that caused it returns. What it throws rejects that `report` or `advance`, or else the next. */
+  /**
+   * Receives each event before the call that caused it returns. If it throws, the current or else the next call of
+   * `report` or `advance` rejects with that error.
+   */
   onEvent?(event: MailEvent): unknown;
 }
 
 /** A mail as its recipient gets it. */
 export interface TestMail {
-  /** The id of its receipt. */
+  /** The id that `send` returned. */
   id: string;
   family: FamilyName;
   from: string;
@@ -46,29 +50,29 @@ export interface TestMail {
   links: string[];
 }
 
-/** What a provider tells of a mail that it has taken. */
+/** The events that a provider can report about a mail that it has accepted. */
 export type ReportType = Exclude<Extract<EventType, `email.${string}`>, 'email.sent'>;
 
 export interface TestClient extends Client {
-  /** The mails that have gone out, the oldest first. One that is due is here when the call that owed it returns. */
+  /** The mails that have gone out, oldest first. A mail that is due is here as soon as `send` returns. */
   readonly mails: readonly TestMail[];
   /** For `verifyEvent`. */
   readonly secret: string;
-  /** The producer token, for an app that makes its own client. */
+  /** The app token, for an app that creates its own client. */
   readonly token: string;
-  /** Stands for `env.SEALPOST`: a binding to `SealpostBinding` that names the first app of `BINDING_APPS`. */
+  /** Replaces `env.SEALPOST`: a binding to `SealpostBinding` that names the first app of `BINDING_APPS`. */
   readonly binding: Pick<TestClient, 'fetch'>;
-  /** Answers as the Worker does, whatever the host: it takes `token`, and follows unsubscribe links. */
+  /** Responds as the Worker does, for any host. It accepts `token`, and serves unsubscribe links. */
   fetch(input: string | URL | Request, init?: RequestInit): Promise<Response>;
-  /** Moves Sealpost's clock on, and sends what is due then. */
+  /** Advances Sealpost's clock, and sends the mails that become due. */
   advance(ms: number): Promise<void>;
-  /** Lets the provider report on a mail, with all that follows from it. Returns the request that the app's webhook would get. */
+  /** Simulates a provider event with all its effects. Returns the request that the app's webhook would get. */
   report<Type extends ReportType>(mail: { id: string }, type: Type, details?: EventDetails[Type]): Promise<Request>;
-  /** The request that brings an event, such as one of `events()`, to the app's webhook. */
+  /** Builds the signed webhook request for an event, such as one from `events()`. */
   sign(event: MailEvent): Request;
 }
 
-/** Where a signed event is addressed to; a handler that is called directly does not mind. */
+/** The URL of signed requests. It is arbitrary, because tests call their handler directly. */
 const WEBHOOK_URL = 'http://localhost/webhooks/sealpost';
 
 /** Makes a client whose Sealpost is new, empty and in memory. It runs the Worker's own code, and uses no port and no file of its own. */
@@ -83,7 +87,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   const mails: TestMail[] = [];
   const inTurn = oneAtATime();
   const [boundApp] = parseSettings({ BINDING_APPS: host.setting('BINDING_APPS') }).boundApps;
-  // It is used where a turn has come already, so it must not wait for one.
+  // This client bypasses the lock, because `deliver` uses it while the lock is already held.
   const direct = createClient({ token, fetcher: { fetch: (url, init) => answer(new Request(url, init), boundApp) } });
   const handlersFeed = settings.onEvent ? direct.events() : [];
   const unhandled: MailEvent[] = [];
@@ -112,7 +116,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     for await (const event of handlersFeed) unhandled.push(event);
   }
 
-  /** Runs between turns, because a handler may send a mail. As in the Worker, its failure fails no request. */
+  /** Runs outside the lock, because a handler may send a mail. As in the Worker, its errors fail no request. */
   async function handleEvents(): Promise<void> {
     for (const event of unhandled.splice(0)) {
       try {
@@ -137,7 +141,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   }
 
   const fetch = fetchAs(undefined);
-  // Without BINDING_APPS it is refused, as a real one is.
+  // Without BINDING_APPS, requests through this binding are refused, as they are in production.
   const binding = { fetch: fetchAs(boundApp ?? 'app') };
   const client = createClient(boundApp ? { fetcher: binding } : { token, fetcher: { fetch } });
   const sign = (event: MailEvent): Request => signed(WEBHOOK_URL, event.id, asPosted(event), secret, Date.now());
@@ -148,7 +152,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
       throw new Error(
         `No mail with the id ${id} has gone out, so no provider can report on it. \`status\` says where it stands.`,
       );
-    // Of two reports at one time, neither would be the later one.
+    // Give each provider event its own timestamp, so that their order is defined.
     host.pass(1);
     const at = new Date(host.nowMs()).toISOString();
     const usual = {
@@ -158,6 +162,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     const tags = Object.fromEntries(mail.tags.map(({ name, value }) => [name, value]));
     const data = { email_id: mail.messageId, to: [mail.to].flat(), tags, ...usual, ...(details as object) };
     const feed = client.events();
+    // Skip the existing events, so that the loop below sees only new ones.
     for await (const _ of feed);
     const response = await fetch(
       signed(
@@ -191,11 +196,12 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
 export type TestBinding = (request: object, miniflare: object) => Promise<never>;
 
 /**
- * Stands for Sealpost in tests that run inside workerd: `miniflare: { serviceBindings: { SEALPOST: testBinding() } }`.
- * They read their mails with `testInbox` from `sealpost/testing/inbox`.
+ * Replaces Sealpost in tests that run inside workerd: `miniflare: { serviceBindings: { SEALPOST: testBinding() } }`.
+ * Such tests read their mails with `testInbox` from `sealpost/testing/inbox`.
  */
 export function testBinding(settings: TestSettings = {}): TestBinding {
-  // Loading the Wasm and the templates must not count towards a test's timeout. The first request reports a failure.
+  // Preload the Wasm and the templates, so that this does not count towards a test's timeout. If loading fails, the
+  // first request reports the error.
   if (process.env.VITEST) createTestClient(settings).catch(() => {});
   return serveClients(() => createTestClient(settings)) as TestBinding;
 }
@@ -232,7 +238,7 @@ function testMail(mail: Accepted, family: FamilyName): TestMail {
   };
 }
 
-/** The webhook's body for an event. That of a mail with a UUID has no `id`. */
+/** Returns an event's webhook body. If the mail's id is a UUID, the body imitates Resend's and has no `id`. */
 function asPosted({ id, ...rest }: MailEvent): object {
   return /^[\da-f-]{36}$/.test(rest.data.email_id) ? rest : { id, ...rest };
 }

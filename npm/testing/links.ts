@@ -1,11 +1,11 @@
-// The links of a mail.
+// Extracts the links from a mail, for `sealpost/testing` and the local inbox.
 
 const NAMED: Record<string, string> = { amp: '&', quot: '"', apos: "'", lt: '<', gt: '>' };
 
 /** The highest code point. */
 const CODE_POINT_MAX = 0x10ffff;
 
-/** The web addresses that a reader can follow, each once: those of the HTML's anchors, and then those of the text. */
+/** Returns the distinct http and https URLs: first from the HTML's anchors, and then from the plain text. */
 export function linksOf(html = '', text = ''): string[] {
   const anchors = html
     .replace(/<!--.*?-->/gs, '')
@@ -18,7 +18,7 @@ export function linksOf(html = '', text = ''): string[] {
   return [...new Set([...inHtml, ...inText])].filter((link) => /^https?:/i.test(link));
 }
 
-/** A text of HTML with its character references read. */
+/** Decodes numeric character references in HTML, and the five named ones in `NAMED`. */
 export function unescaped(text: string): string {
   return text.replace(/&(?:#(x[\da-f]+|\d+)|(amp|quot|apos|lt|gt));/gi, (whole, number?: string, name = '') => {
     const point = Number(`0${number}`);

@@ -1,4 +1,5 @@
-// The Worker's core in this process: its Wasm, with a database, a clock and an inbox in memory.
+// Runs the Worker's Rust core as Wasm in this process, for `sealpost/testing`. `Host` supplies it with an in-memory
+// database, a manual clock, and a fake Resend that accepts every mail.
 import { createHash, randomFillSync, randomUUID } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -42,7 +43,7 @@ interface Program {
   Memory: { open(host: Host): Promise<Core> };
 }
 
-/** Settings with which no test waits, and none needs a service. An empty value counts as not set. */
+/** These settings keep tests from waiting for rate limits or needing a service. An empty value counts as not set. */
 const IN_MEMORY = {
   SUBREQUEST_BUDGET: '1000',
   CALLS_AT_ONCE: '100',
@@ -54,16 +55,16 @@ const IN_MEMORY = {
   EMAIL: 'binding',
 };
 
-/** A hash of the project that the Wasm has taken; it takes one. */
+/** The hash of the families and templates that are loaded into the Wasm, which accepts only one project. */
 let installed: string | undefined;
 
-/** What the Wasm asks of this process. */
+/** The functions that the Wasm calls in place of Cloudflare's platform. */
 export class Host {
   readonly secrets = newSecrets();
-  /** What the provider took, each with the message id that it answered. */
+  /** The mails that the fake provider has accepted, each with the message id that it returned. */
   readonly accepted: (Accepted & { messageId: string })[] = [];
   readonly #database = new Hrana(':memory:');
-  /** A second connection would be another database. */
+  /** Requests run one at a time, because a second connection to `:memory:` would open another database. */
   readonly #inTurn = oneAtATime();
   readonly #settings: Record<string, unknown>;
   #nowMs: number;
@@ -90,7 +91,7 @@ export class Host {
     randomFillSync(buffer);
   }
 
-  /** Seconds that a zone is ahead of UTC at a time; nothing where there is no such zone. */
+  /** Returns how many seconds a time zone is ahead of UTC at `atMs`, or undefined for an unknown zone. */
   zoneOffset(timeZone: string, atMs: number): number | undefined {
     try {
       const text = new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' }).format(atMs);
@@ -101,12 +102,12 @@ export class Host {
     }
   }
 
-  /** Answers one request to the database. */
+  /** Handles one request to the database. */
   pipeline(body: string): Promise<string> {
     return this.#inTurn(async () => JSON.stringify(await this.#database.pipeline(JSON.parse(body) as Pipeline)));
   }
 
-  /** Answers one request to Resend, of one mail or a batch. */
+  /** Handles one request to Resend, with one mail or a batch. */
   accept(body: string): string {
     const sent = JSON.parse(body) as Accepted | Accepted[];
     const mails = [sent].flat().map((mail) => ({ ...mail, messageId: randomUUID() }));
@@ -116,7 +117,7 @@ export class Host {
   }
 }
 
-/** Starts the core with the project of a folder; `vars` are laid over those of its wrangler.toml. */
+/** Starts the core with the project in `folder`. `vars` override the variables of its wrangler.toml. */
 export async function openMemory(
   folder: string,
   vars: Record<string, string>,
@@ -153,7 +154,7 @@ export async function openMemory(
   }
 }
 
-/** A function that runs the work it is given in turn. */
+/** Returns a lock: a function that runs each piece of work only after the previous one has finished. */
 export function oneAtATime(): <Result>(work: () => Promise<Result>) => Promise<Result> {
   let last: Promise<unknown> = Promise.resolve();
   return (work) => {

@@ -1,5 +1,6 @@
-// Keeps secrets and backups from being served or bundled. Vite's `server.fs.deny` would not do: it knows only names, is off without
-// `fs.strict`, and holds neither for public/ nor for imports.
+// Keeps Vite from serving or bundling Sealpost's secrets and backups, which may lie inside the app's folder. Vite's own
+// `server.fs.deny` is not enough: it matches only names, is off without `fs.strict`, and applies neither to public/ nor
+// to imports.
 import { closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
 import { join, posix, relative, resolve, sep } from 'node:path';
 import { unescape as decode } from 'node:querystring';
@@ -7,10 +8,10 @@ import { constants, gunzipSync } from 'node:zlib';
 import type { Folders } from './stack.ts';
 import type { Config, Middleware, Output } from './vite.ts';
 
-/** In any folder: a stack's home, and a backup that is being written. */
+/** Private in any folder: `.sealpost`, which holds secrets and local mails, and a backup that is being written. */
 const PRIVATE_NAME = /[\\/]\.sealpost([\\/]|$)|\.bkp_[^\\/]*\.part$/i;
 
-/** In the project: databases, also packed ones, and the secrets of a plain `wrangler dev`. */
+/** Private in the project's folder: databases, also compressed ones, and the secrets of a plain `wrangler dev`. */
 const PRIVATE_IN_PROJECT = /\.db(\.(gz|zip|zst|xz|bz2))?$|[\\/]\.(dev\.vars|env)(\.[^\\/]*)?$/i;
 
 /** The endings of the files that SQLite keeps beside a database. */
@@ -19,7 +20,7 @@ const BESIDE_DATABASE = /-(wal|shm|journal)$/i;
 const SQLITE_HEADER = Buffer.from('SQLite format 3\0');
 const GZIP_HEADER = Buffer.of(0x1f, 0x8b);
 
-/** A column of the first table that Sealpost makes, and how far into a file it is looked for. */
+/** A Sealpost database is recognised by this column of its first table, within the following numbers of bytes. */
 const OWN_COLUMN = 'serves_from';
 const SCHEMA_BYTES = 2 ** 20;
 const PACKED_SCHEMA_BYTES = 2 ** 17;
@@ -41,12 +42,12 @@ export class Guard {
     };
   }
 
-  /** Every module is loaded through this, whether a page, a Worker or the socket asks for it. */
+  /** Throws if a module is private. Vite calls this for every module, whether for a page, a Worker or its WebSocket. */
   checkModule(id: string): void {
     refuse(this.#privateAmong(filesOf(id, [this.#root])), 'Remove its import.');
   }
 
-  /** A build copies this folder as it is, and follows its links. */
+  /** Throws if the public folder holds a private file. A build copies that folder, and follows its symbolic links. */
   checkFolder(folder: string, seen = new Set<string>()): void {
     if (seen.has(real(folder)) || !statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return;
     seen.add(real(folder));
@@ -55,7 +56,10 @@ export class Guard {
     for (const path of paths) this.checkFolder(path, seen);
   }
 
-  /** What `url()` or `new URL()` names is no module. It becomes a file of its own, or a data URL. */
+  /**
+   * Throws if the output contains a private file. Files in `url()` or `new URL()` bypass `checkModule`, and become
+   * assets or data URLs, so they are recognised by their bytes.
+   */
   checkBundle(bundle: Record<string, Output>): void {
     const secrets = [this.#folders.home, this.#folders.project]
       .flatMap((folder) => (existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : []))
@@ -77,7 +81,7 @@ export class Guard {
     }
   }
 
-  /** Links are followed, and letter case does not count. */
+  /** Returns the first private path. Symbolic links are followed, and case is ignored. */
   #privateAmong(paths: string[]): string | undefined {
     const [home, project] = [real(this.#folders.home), real(this.#folders.project)];
     const isIn = (folder: string, path: string): boolean =>
@@ -101,7 +105,10 @@ function refuse(path: string | undefined, cure: string): void {
     );
 }
 
-/** Every file that a URL or a module's id may stand for. Vite's handlers differ in how often they decode it, and in when they drop `..`. */
+/**
+ * Returns every file to which a URL or a module id could resolve. All variants are needed, because Vite's handlers
+ * differ in how often they decode a URL, and in when they resolve `..`.
+ */
 function filesOf(url: string, folders: string[]): string[] {
   const parsed = URL.parse(url, 'http://localhost')?.pathname ?? url;
   const decoded = [url, parsed].flatMap((each) => [
@@ -125,7 +132,7 @@ const withoutQuery = (url: string): string => url.replace(/[?#].*/s, '');
 
 const real = (path: string): string => (existsSync(path) ? realpathSync.native(path) : path);
 
-/** A backup may have any name. An app's own SQLite files stay its own. */
+/** Recognises a Sealpost database by its bytes, since a backup may have any name. Other SQLite files do not match. */
 function isDatabase(bytes: Buffer): boolean {
   try {
     const plain = begins(bytes, GZIP_HEADER)
@@ -145,7 +152,7 @@ function isDatabaseFile(path: string): boolean {
     const head = headOf(path, SQLITE_HEADER.length);
     return (begins(head, SQLITE_HEADER) || begins(head, GZIP_HEADER)) && isDatabase(headOf(path, SCHEMA_BYTES));
   } catch {
-    // Then Vite cannot read it either.
+    // Vite cannot serve an unreadable file either.
     return false;
   }
 }

@@ -1,4 +1,5 @@
-// `sealpost/vite`: runs the local stack with an app's dev server, and keeps its secrets out of what Vite serves and bundles.
+// The Vite plugin `sealpost/vite`. It runs a local Sealpost together with an app's dev server (stack.ts), and keeps
+// Vite from serving or bundling Sealpost's secrets and backups (guard.ts).
 import { join, resolve, sep } from 'node:path';
 import { isProject, MAIL_FOLDER } from '../lib/folders.mjs';
 import { homeOf } from '../lib/home.mjs';
@@ -7,18 +8,18 @@ import { type Folders, SOURCES, Stack } from './stack.ts';
 import type { Config, Output, Server } from './vite.ts';
 
 export interface Options {
-  /** The folder of the Sealpost project, from Vite's root or else from the current folder. The default is `mail`. */
+  /** The Sealpost project's folder, relative to Vite's root or else to the current folder. The default is `mail`. */
   dir?: string;
 }
 
-/** What Sealpost writes into its project, besides the stack's home. */
+/** The files that Sealpost generates in its project, apart from the folder of secrets and local data (`home`). */
 const WRITTEN = ['build', 'sealpost.d.ts', '.wrangler', '.dev.vars'];
 
-/** Vite runs its configuration again for each restart, and may bundle this module into it. */
+/** The state is global so that it survives Vite's restarts, each of which may load this module again. */
 const state: { stack?: Stack; hasBuilt?: boolean } = Reflect.get(globalThis, Symbol.for('sealpost/vite')) ?? {};
 Reflect.set(globalThis, Symbol.for('sealpost/vite'), state);
 
-/** The plugin, for any place in `plugins`. Its type names none of Vite's, and so fits each version. */
+/** The plugin, for any position in `plugins`. Its type uses none of Vite's types, so it fits every version. */
 export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } {
   let folders: Folders;
   let guard: Guard;
@@ -38,12 +39,12 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
     },
   };
 
-  // Before Cloudflare's hook, which opens the registry and takes requests.
+  // This hook must run before that of Cloudflare's plugin, which opens the dev registry and handles requests.
   const serving = (isPreview: boolean) =>
     first((server: Server) => {
       server.middlewares.use(guard.middleware(server.config));
       const isTest = server.config.plugins.some(({ name }) => /^vitest\b/.test(name));
-      // A build prerenders its pages in a preview server.
+      // Do not start Sealpost in middleware mode, in tests, or for the preview server in which a build prerenders.
       if (!server.httpServer || isTest || (isPreview && state.hasBuilt)) return;
       state.stack ??= new Stack(server.config);
       state.stack.follow(server, folders);
@@ -55,7 +56,7 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
       const project = [resolve(root, dir), resolve(dir)].find(isProject) ?? resolve(root, dir);
       folders = { project, home: resolve(process.env.SEALPOST_HOME || homeOf(project)) };
       guard = new Guard(resolve(root), folders);
-      // Tailwind reads every file of an app, and reloads the page when one changes.
+      // Hide Sealpost's files from the watcher. Tailwind scans every file, and would reload the page on each change.
       const own = [folders.home, ...[...SOURCES, ...WRITTEN].map((name) => join(project, name))];
       const isOwn = (path: string): boolean => own.some((each) => (resolve(path) + sep).startsWith(each + sep));
       return {

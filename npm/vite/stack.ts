@@ -1,4 +1,6 @@
-// The local stack beside a Vite server: `sealpost dev` as a child, unless one runs already. It outlasts Vite's restarts.
+// Keeps a local Sealpost (the "stack") running while Vite's server listens, also across Vite's restarts. It starts
+// `sealpost dev` as a child process, unless one is running already. It also synchronises the dev registries, through
+// which the app's service binding finds the stack (see link/registry.ts).
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
@@ -21,25 +23,26 @@ import type { Config, Server } from './vite.ts';
 
 export interface Folders {
   project: string;
+  /** The folder with the stack's secrets and data. While the stack runs, its record (dev.json) is there too. */
   home: string;
 }
 
-/** What a stack is started with. */
+/** The options with which a stack is started. */
 interface Order extends Folders {
   appPort: number;
 }
 
-/** What a person edits in a project. */
+/** The files of a project that its user edits. */
 export const SOURCES = ['wrangler.toml', 'families.toml', 'templates'];
 
-/** How long Vite's exit waits for the stack's. */
+/** How long an exiting Vite waits for the stack to stop. */
 const END_MS = 10_000;
 
 export class Stack {
   readonly #registries: Registries[];
   readonly #root: string;
   #logger: Config['logger'];
-  /** Vite configures a new server before it closes the old one. */
+  /** On a restart, Vite configures the new server before it closes the old one, which must not stop the stack. */
   #newest: Server['httpServer'] = null;
   #order: Order | undefined;
   #child: (ChildProcess & { home: string }) | undefined;
@@ -60,7 +63,7 @@ export class Stack {
     });
   }
 
-  /** Runs while this server listens. Tools that only compile with Vite make servers that never do. */
+  /** Runs the stack while this server listens. Tools that only compile with Vite create servers that never listen. */
   follow({ config, httpServer, middlewares }: Server, folders: Folders): void {
     if (!isProject(folders.project)) {
       throw new Error(
@@ -78,6 +81,7 @@ export class Stack {
     });
   }
 
+  /** Starts or restarts the stack with these options, or stops it if they are undefined. */
   #want(order: Order | undefined): void {
     if (this.#child?.connected && isDeepStrictEqual(order, this.#order)) return;
     [this.#order, this.#isStarting] = [order, Boolean(order)];
@@ -88,7 +92,7 @@ export class Stack {
       .catch((error) => this.#giveUp(`${error.message} Restart Vite.`));
   }
 
-  /** Keeps a stack up for as long as this order holds. */
+  /** Keeps a stack running until `#setTarget` replaces this target. */
   async #run(order: Order): Promise<void> {
     const { project, home } = order;
     const isOver = (): boolean => this.#order !== order;
@@ -102,7 +106,7 @@ export class Stack {
       } else if (!isOver()) {
         const sources = await this.#runChild(order);
         if (isOver()) return;
-        // Another one may have started at the same time.
+        // The child may have exited because another stack started at the same time.
         if (await isUp(home)) continue;
         await clearStaleRecord(home);
         this.#giveUp(
@@ -113,7 +117,10 @@ export class Stack {
     }
   }
 
-  /** Resolves when the child has ended, with the stamp of the last sources that it can have read. */
+  /**
+   * Runs `sealpost dev` until it exits. Returns the `sourcesStamp` of the last sources that it can have read, so that
+   * the caller can wait for an edit before it retries.
+   */
   async #runChild({ project, home, appPort }: Order): Promise<string> {
     const sources = sourcesStamp(project);
     this.#logger.info('Sealpost is starting; requests wait for it.');
@@ -124,7 +131,8 @@ export class Stack {
       SEALPOST_IN_VITE: 'true',
       CLOUDFLARE_ENV: undefined,
     };
-    // It ends its parts when the channel closes. In a group of its own, it can still do so when Vite's whole group is killed.
+    // The child stops its servers when the IPC channel closes. It is detached, so that it can still do so if Vite's
+    // whole process group is killed.
     const child = spawn(pinnedNode, [sealpostCommand, 'dev'], {
       cwd: project,
       env,
@@ -156,7 +164,7 @@ export class Stack {
 
   async #announce(home: string): Promise<void> {
     for (const warning of this.#join()) this.#logger.warn(warning);
-    // The app's Miniflare reads its registry meanwhile. The client would try again, but a plain `fetch` does not.
+    // Give the app's Miniflare time to read its registry. Sealpost's client would retry, but a plain `fetch` does not.
     await sleep(POLL_MS);
     const record = readRecord(home);
     if (record) this.#logger.info([...addressLines(record, record), readiness(home, this.#root)].join('\n'));
@@ -175,11 +183,15 @@ export class Stack {
     return [];
   }
 
-  /** Blocks, so that the ports are free when the prompt is back. The stack removes its record last. */
+  /**
+   * Stops the child, and blocks until it has removed its record, which it does last. The ports are then free when the
+   * shell's prompt returns.
+   */
   #endNow(): void {
     const [child, deadline] = [this.#child, Date.now() + END_MS];
-    // On Windows a signal would leave it no time for its parts.
+    // On Windows, a signal would kill the child before it could stop its servers.
     if (process.platform === 'win32' || !child?.kill()) return;
+    // `Atomics.wait` sleeps synchronously, since an exit handler cannot await.
     while (supervisorOf(child.home) === child.pid && Date.now() < deadline)
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_MS);
   }

@@ -1,4 +1,4 @@
-// What the plugin uses of Vite, which is the app's dependency and not ours.
+// The subset of Vite's types that Sealpost's plugin uses. They are declared here because only the app depends on Vite.
 import type { Server as HttpServer, IncomingMessage, ServerResponse } from 'node:http';
 
 export type Middleware = (request: IncomingMessage, response: ServerResponse, next: () => void) => void;
@@ -7,7 +7,7 @@ export interface Config {
   command: 'serve' | 'build';
   root: string;
   base: string;
-  /** Empty where there is none. */
+  /** Empty if the app has no public folder. */
   publicDir: string;
   plugins: { name: string }[];
   logger: Record<'info' | 'warn' | 'error', (text: string) => void>;
@@ -16,7 +16,7 @@ export interface Config {
 /** A dev server or a preview server. */
 export interface Server {
   config: Config;
-  /** Nothing in middleware mode. */
+  /** Null in middleware mode. */
   httpServer: HttpServer | null;
   middlewares: { use(middleware: Middleware): void };
 }

@@ -1,4 +1,5 @@
-// Tells whether files have changed. It is no TypeScript, because it runs before the pinned Node is installed.
+// Hashes the inputs of a build step, so that the step can be skipped if they have not changed. This is JavaScript,
+// because it runs before npm has installed the pinned Node.js, which can run TypeScript.
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,6 @@
 // @ts-check
-// The stages of `npm run lint`. It is no TypeScript, because it is loaded before the pinned Node is installed.
+// The stages of `npm run lint`. This is JavaScript, because it is loaded before npm has installed the pinned Node.js,
+// which can run TypeScript. `piece` runs one command of a stage, and throws if the command fails.
 import { nodeModule, pinnedNode, wasmTargetDir } from '../../npm/lib/paths.mjs';
 import { run } from '../../npm/lib/run.mjs';
 import { piece } from './gate.mjs';
@@ -12,7 +13,7 @@ const STRICT = ['--', '-D', 'warnings'];
 /** The folders with a tsconfig.json. */
 const TYPED = ['npm', 'benches', 'scripts', 'crates/worker'];
 
-/** Lanes and `fast` mean the same as in stages.mjs. */
+/** Stages of one `lane` run in order, and lanes run in parallel. `fast` stages are part of `--fast`; see stages.mjs. */
 export const lintStages = [
   { name: 'lints', run: () => cargo('lints', ['clippy', '--locked', '--all-targets', ...STRICT]) },
   {
@@ -36,7 +37,9 @@ async function cargo(name, args, env = {}) {
   await piece(name, 'cargo', args, { env });
 }
 
-/** Lints all crates that the Wasm build compiles. With that build's profiles, their macros and build scripts are compiled already. */
+/**
+ * Lints the crates of the Wasm build. It uses that build's profiles, to reuse its compiled macros and build scripts.
+ */
 async function lintWasm() {
   const folder = { CARGO_TARGET_DIR: wasmTargetDir };
   await cargo(

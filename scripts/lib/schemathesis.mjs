@@ -1,4 +1,4 @@
-// Requests that schemathesis makes up from docs/openapi.json, and its checks of the Worker's answers.
+// The test stage that runs schemathesis, which generates requests from docs/openapi.json and validates the responses.
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pinnedNode, toolsCache } from '../../npm/lib/paths.mjs';
@@ -7,11 +7,11 @@ import { piece } from './gate.mjs';
 
 const VERSION = '4.32.5';
 
-/** Installs schemathesis where it is missing, and runs it against a stack of its own. */
+/** Installs schemathesis if necessary, and runs it against a separate local Sealpost. */
 export async function schemathesisStage() {
   const folder = join(toolsCache, `schemathesis-${VERSION}`);
   const python = join(folder, 'bin', 'python');
-  // Written last: a broken installation is made again.
+  // This marker is written last, so that an interrupted installation is repeated.
   const stamp = join(folder, 'installed');
   if (!existsSync(stamp)) {
     if (!which('python3') || (await run('python3', ['-m', 'venv', '--clear', folder])).code !== 0) {

@@ -1,5 +1,6 @@
 // @ts-check
-// Compiles Rust to Wasm. It is no TypeScript, because it runs while the pinned Node is being installed.
+// Compiles Rust to two Wasm files: the Worker, and the program that the npm package runs in Node.js. This is
+// JavaScript, because it runs while npm installs the pinned Node.js, which can run TypeScript.
 import { dirname, join } from 'node:path';
 import { root, wasmTargetDir } from '../../npm/lib/paths.mjs';
 import { looksOffline, mustRun } from '../../npm/lib/run.mjs';
@@ -31,7 +32,7 @@ export async function compileWasm(isOptimised) {
   const compiler = await ensureWasmTarget();
   const profile = isOptimised ? 'release' : 'wasm-dev';
   const features = isOptimised ? [] : ['--no-default-features'];
-  // This takes the place of the builder's own flags, which must not change what is released.
+  // This variable overrides the developer's own RUSTFLAGS, which must not affect a release.
   const flags = isOptimised ? { CARGO_ENCODED_RUSTFLAGS: (await hidePaths(compiler)).join('\x1f') } : {};
   const env = { ...compiler, ...flags, CARGO_TARGET_DIR: wasmTargetDir };
   await cargo(['build', '--timings', '--profile', profile, ...WASM_PACKAGES, ...features], { label: 'cargo', env });

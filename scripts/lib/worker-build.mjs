@@ -1,6 +1,6 @@
 // @ts-check
-// Builds the Worker and the program for Node, and does nothing where nothing changed. What a family or a template says is no part
-// of them: that is compiled apart, in milliseconds.
+// Builds the Worker and the Wasm program for Node.js, unless their inputs are unchanged. A project's families and
+// templates are not part of either: they are compiled separately into project.js, in milliseconds.
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -14,11 +14,12 @@ import { ensureRust } from './rust.mjs';
 import { compileBindgen, compileWasm } from './wasm.mjs';
 
 /**
- * What a build is for. `development` is not optimised. `profiling` is `release` without wasm-opt, which drops the names of functions.
+ * What a build is for. `development` is not optimised. `profiling` is `release` without wasm-opt,
+ * which would drop the names of functions.
  * @typedef {'development' | 'profiling' | 'release'} Purpose
  */
 
-/** Wasm and JavaScript together, gzipped: every isolate that starts downloads them. The platform's own limit is far higher. */
+/** The budget for Wasm and JavaScript together, which every cold start loads. Cloudflare's own limit is far higher. */
 export const SIZE_GZIPPED_BYTES_MAX = 2_000_000;
 
 /** Everything that the compiled Worker depends on. */
@@ -30,15 +31,15 @@ const INPUTS = [
   ...['bindgen', 'lib/wasm.mjs', 'lib/worker-build.mjs'].map((name) => `scripts/${name}`),
 ];
 
-/** What is deployed, of the build folder. */
+/** The files of the build folder that are deployed. */
 const OUTPUTS = ['index.js', 'project.js', 'worker.js', 'index_bg.wasm'];
 
-/** The first module: the project is there when the Worker starts. */
+/** The entry module. It imports the project first, so that families and templates are loaded when the Worker starts. */
 const ENTRY = "import './project.js';\nexport { default, SealpostBinding, SealpostDatabase } from './worker.js';\n";
 
 /**
- * Largest function, in wasm-opt's unit, that it moves into the one place that calls it. Without a limit it makes
- * functions of 150 kB with thousands of locals, which are a little smaller and compress far worse: 37 kB gzipped.
+ * The largest function, in wasm-opt's unit, that is inlined into its only caller. Without a limit, wasm-opt creates
+ * functions of 150 kB with thousands of locals, which are slightly smaller but add 37 kB after gzip.
  */
 const ONE_CALLER_INLINE_SIZE_MAX = 15;
 
@@ -46,7 +47,7 @@ const ONE_CALLER_INLINE_SIZE_MAX = 15;
 const STAMP = join(buildDir, '.inputs');
 
 /**
- * Whether the build with this stamp will do. An optimised build also serves development, but never the other way round.
+ * Whether the build with this stamp can be reused. An optimised build also serves development, but not vice versa.
  * @param {string} stamp
  * @param {string} inputs
  * @param {Purpose} purpose
@@ -112,7 +113,7 @@ async function allEnded(steps) {
 }
 
 /**
- * Copies a finished build into place. A death in between leaves no stamp, so the next command builds again.
+ * Copies a finished build into place. A crash midway leaves no stamp, so the next command builds again.
  * @param {string} worker
  * @param {string} node
  * @param {string} stamp
@@ -120,7 +121,7 @@ async function allEnded(steps) {
 function replaceOutputs(worker, node, stamp) {
   rmSync(STAMP, { force: true });
   cpSync(node, programDir, { recursive: true });
-  // The folder above may say that its files are modules; this one is none.
+  // The bindings are CommonJS, whereas a package.json further up may declare ES modules.
   writeFileSync(join(programDir, 'package.json'), '{ "type": "commonjs" }\n');
   for (const name of ['worker.js', 'index_bg.wasm']) cpSync(join(worker, name), join(buildDir, name));
   writeFileSync(join(buildDir, 'index.js'), ENTRY);
@@ -135,7 +136,7 @@ function replaceOutputs(worker, node, stamp) {
  */
 async function bundleEntry(folder) {
   const [bindings, sources] = [join(folder, 'index.js'), join(root, 'crates', 'worker', 'src')];
-  // In a Worker, a plain import of a Wasm file gives what the standard calls its source: the compiled module.
+  // Replace the source phase import: in a Worker, a plain import of a Wasm file already gives the compiled module.
   writeFileSync(bindings, readFileSync(bindings, 'utf8').replace('import source ', 'import '));
   await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [
     ...[join(sources, 'entry.ts'), `--inject:${join(sources, 'recovery.ts')}`, `--alias:wasm-bindings=${bindings}`],
@@ -159,7 +160,7 @@ async function shrink(wasm) {
     'exception-handling',
   ];
   const inline = `--one-caller-inline-max-function-size=${ONE_CALLER_INLINE_SIZE_MAX}`;
-  // The copies of a generic function then lie side by side, where gzip finds what they share: about 100 kB.
+  // Sorting by name puts the copies of a generic function side by side, which saves about 100 kB after gzip.
   const flags = [
     '-Oz',
     inline,

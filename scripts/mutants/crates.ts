@@ -1,5 +1,6 @@
-// cargo-mutants compiles a crate once for each mutant, so it gets small ones: `sealpost` with the pure modules alone, and on top
-// of it `decisions` with nothing but the consumer's decisions, and `smtp` with nothing but that provider.
+// Generates a small Cargo workspace for mutation testing, because cargo-mutants recompiles a crate for each mutant. The
+// base crate `sealpost` has only the modules that need no database. Two crates depend on it: `decisions` with the queue
+// consumer's decision logic, and `smtp` with the SMTP provider. All are patched copies of src/.
 import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../npm/lib/paths.mjs';
@@ -7,10 +8,10 @@ import { root } from '../../npm/lib/paths.mjs';
 /** The modules of src/ that need no database. */
 export const PURE = ['config', 'mail', 'ports', 'provider', 'render'];
 
-/** The modules of src/pipeline/consume/ that use only those and each other. */
+/** The modules of src/pipeline/consume/ that depend only on `PURE` and on each other. */
 export const DECISIONS = ['breaker', 'decide'];
 
-/** What the pure modules and their tests read. */
+/** The other files that these modules and their tests need. */
 const INPUTS = [
   'crates/languages',
   'crates/templates',
@@ -25,7 +26,7 @@ const INPUTS = [
 
 const ALLOW = '#![allow(dead_code, unused_imports, missing_docs)]\n';
 
-/** The module `provider` of the crate `smtp`. The tests that hold for all providers run on this one alone. */
+/** The module `provider` of the crate `smtp`. `ALL` makes the tests for all providers run on SMTP alone. */
 const SMTP_ALONE = `mod provider {
     pub use sealpost::provider::*;
     static ALL: [&dyn Provider; 1] = [&smtp::Smtp];
@@ -48,16 +49,16 @@ export function writeCrates(folder: string): void {
   mkdirSync(folder, { recursive: true });
   for (const path of [...INPUTS, ...PURE.map((name) => `src/${name}`)]) copy(path, path);
   for (const name of DECISIONS) copy(`src/pipeline/consume/${name}`, `decisions/${name}`);
-  // The tests of `route` take their mails from those of `next_step`.
+  // The tests of `route` use the fixtures of `next_step`.
   for (const name of ['route', 'next_step']) copy(`src/mail/${name}`, `decisions/${name}`);
   replace('decisions/route/tests.rs', /mail::next_step/, 'next_step');
   replace('src/mail/facts.rs', /pub\(super\)/g, 'pub');
   for (const name of ['smtp', 'tests.rs']) copy(`src/provider/${name}`, `smtp/provider/${name}`);
-  // The upper crates must see what their code sees in the real one. A macro's `use` cannot be public.
+  // Make items public that are used across the new crate boundaries. A macro's `use` cannot be public.
   replace('src/**/*.rs', /pub\(crate\)(?! use )/g, 'pub');
   replace('src/provider/{words,mime/mod,smtp/server}.rs', /pub\(super\)/g, 'pub');
   replace('src/provider/mod.rs', /^(?=use |mod )/gm, 'pub ');
-  // `Call` belongs to the lower crate, and takes that one's `Server`.
+  // `Call` is defined in the base crate, so it needs that crate's `Server` and not the copy.
   replace('smtp/provider/smtp/mod.rs', /(?<=Call::Smtp\(\s*)Server/, 'sealpost::provider::smtp::Server');
 
   const sections = readFileSync(join(root, 'Cargo.toml'), 'utf8').split(/^(?=\[)/m);
@@ -88,6 +89,6 @@ export function writeCrates(folder: string): void {
     'decisions/Cargo.toml': upperManifest('decisions'),
     'smtp/Cargo.toml': upperManifest('smtp'),
   };
-  // Writing the roots anew also keeps cargo from taking the last run's last mutant for up to date.
+  // Rewriting each lib.rs also forces a rebuild, or cargo could reuse the previous run's last mutant.
   for (const [path, parts] of Object.entries(files)) writeFileSync(join(folder, path), `${parts.join('\n')}\n`);
 }

@@ -1,6 +1,6 @@
-// Changes what decides about mails, one place at a time, and looks whether the unit tests notice. With `decisions` it tries every
-// mutant of the consumer's decisions and of the SMTP client, and otherwise today's share of the other pure modules.
-// Its last line is the stage's result.
+// Mutation testing: cargo-mutants changes the code in one place at a time, and checks that a unit test fails. With the
+// argument `decisions`, this tests every mutant of the queue consumer's decisions and of the SMTP client. Otherwise it
+// tests today's shard of the other modules without IO. The last line of output is the result, as JSON.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { nativeTargetDir } from '../../npm/lib/paths.mjs';
@@ -12,24 +12,24 @@ import { faultsOf } from './survivors.ts';
 
 const VERSION = '27.1.0';
 
-/** Days after which every mutant of `SHARED` was tried. */
+/** The mutants of `SHARDED` are divided into this many shards, one for each day. */
 const DAYS = 14;
 const SHARED = ['src/mail/**', 'src/provider/**', 'src/render/**', 'src/config/policy.rs'];
 
-/** The crates, and what was found in them. */
+/** The folder for the generated crates and the results. */
 const FOLDER = join(nativeTargetDir, 'mutants');
 
-/** How cargo-mutants ends once it has tried all: without a survivor, with one, and with a test that never ended. */
+/** The exit codes of a complete run of cargo-mutants: all mutants caught, some missed, and some timed out. */
 const FINISHED = [0, 2, 3];
 
-/** Generated cases of a property: a change that matters shows in a few, and every change waits for all tests. */
+/** Cases for each property test. A few catch a relevant mutant, and more would slow the run of every mutant. */
 const CASES = 32;
 
 async function mutate(options: string[]): Promise<{ passed: number; survivors: string[] }> {
   const program = await ensureCargoTool('cargo-mutants', VERSION, 'cargo-mutants', '2 min');
   writeCrates(FOLDER);
   const args = ['mutants', '--dir', FOLDER, '--output', FOLDER, '--colors', 'never', '--cargo-arg=--lib', ...options];
-  // Most runs fail, and nobody reads why: a backtrace or a smallest case would only cost time.
+  // Most test runs are meant to fail, so backtraces and shrinking would only cost time.
   const env = {
     PROPTEST_CASES: CASES,
     PROPTEST_MAX_SHRINK_ITERS: '0',
@@ -60,7 +60,7 @@ async function share(): Promise<object> {
   const day = Math.floor(Date.now() / 86_400_000) % DAYS;
   const files = [...SHARED.flatMap((path) => ['--file', path]), '--exclude', 'src/{provider/smtp,mail/route}/**'];
   const { passed, survivors } = await mutate(['--shard', `${day}/${DAYS}`, '--jobs', '2', ...files]);
-  // Not every change makes a difference: a person looks at the rest.
+  // Some mutants do not change behaviour, so survivors are listed for review instead of failing the run.
   return {
     passed,
     skipped:

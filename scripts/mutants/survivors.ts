@@ -1,6 +1,7 @@
-// The mutants of the consumer's decisions and of the SMTP client that no test can notice.
+// Lists the mutants that may survive mutation testing (main.ts), because they do not change behaviour and so no test
+// can catch them. Any other survivor fails the run.
 
-/** Each as cargo-mutants names it, without line and column, and the reason. An entry excuses one mutant. */
+/** Each entry allows one mutant, named as cargo-mutants prints it but without line and column. */
 export const EXCUSED: [mutant: string, reason: string][] = [
   [
     'smtp/recipients.rs: replace > with >= in obstacle',
@@ -8,7 +9,7 @@ export const EXCUSED: [mutant: string, reason: string][] = [
   ],
 ];
 
-/** The survivors that have no entry, and the entries that have no survivor. */
+/** Returns an error message for each survivor that is not listed, and for each entry that matches no survivor. */
 export function faultsOf(survivors: string[], excused = EXCUSED): string[] {
   const unused = excused.map(([mutant]) => mutant);
   const faults = [];

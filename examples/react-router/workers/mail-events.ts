@@ -1,4 +1,5 @@
-// Where the outbox tells this app what became of each mail. Only a service binding reaches it, so there is nothing to verify.
+// Receives Sealpost's events about this app's mails, such as deliveries and bounces. Only a service binding can call
+// this class, so there is no signature to verify.
 import { WorkerEntrypoint } from 'cloudflare:workers';
 import type { MailEvent } from 'sealpost';
 import { news } from './news';

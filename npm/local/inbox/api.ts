@@ -1,4 +1,4 @@
-// `/_/mails`: the inbox as JSON, for an app's end-to-end tests.
+// Serves `/_/mails`: the local inbox as JSON, with which an app's end-to-end tests read, await and delete mails.
 import { linksOf } from '../../testing/links.ts';
 import { json, type Reply } from '../pages/html.ts';
 import { filesPath } from './files.ts';
@@ -13,10 +13,10 @@ const OF_A_LIST = ['before', 'limit', 'waitMs'];
 
 class Refusal extends Error {}
 
-/** Resolves when the inbox has changed, or when the signal says so. */
+/** Resolves when the inbox has changed, or when the signal is aborted. */
 export type UntilChanged = (signal: AbortSignal) => Promise<unknown>;
 
-/** Answers `GET` and `DELETE`, for the mails that the query names or for the one with this id. */
+/** Handles `GET` and `DELETE`, either for the mail with this `id` or for the mails that match the query. */
 export async function answerJson(
   store: Store,
   untilChanged: UntilChanged,
@@ -61,7 +61,7 @@ function whole(store: Store, { origin }: URL, mail: Mail) {
   };
 }
 
-/** A misspelt or empty filter would otherwise mean all mails. */
+/** Parses the query. A misspelt or empty parameter is refused, because ignoring it would match all mails. */
 function filterOf({ searchParams }: URL, known: string[]): Filter {
   if ([...searchParams].some(([name, value]) => !known.includes(name) || !value.trim())) {
     throw new Refusal(`the query takes ${known.join(', ')}, each with a value`);
@@ -69,7 +69,7 @@ function filterOf({ searchParams }: URL, known: string[]): Filter {
   const { to, subject, search, since, before } = Object.fromEntries(searchParams);
   const sinceMs = since === undefined ? undefined : /^\d+$/.test(since) ? Number(since) : Date.parse(since);
   if (Number.isNaN(sinceMs)) throw new Refusal('since is a time such as 2027-01-08T09:30:00Z, or Unix milliseconds');
-  // An address has no space: this is the plus of ada+one@example.com, which was not encoded.
+  // A bare address cannot contain a space, so a space is an unencoded plus, as in ada+one@example.com.
   return { to: to?.includes('<') ? to : to?.trim().replaceAll(' ', '+'), subject, search, sinceMs, before };
 }
 

@@ -1,4 +1,4 @@
-// A mail's files: opened in the browser, saved, and shown in its HTML.
+// Serves a mail's attachments in the local inbox: for viewing, for download, and as inline images of its HTML.
 
 import { unescaped } from '../../testing/links.ts';
 import type { Reply } from '../pages/html.ts';
@@ -7,7 +7,7 @@ import type { Attachment, Mail } from './store.ts';
 const PDF = 'application/pdf';
 const TEXT = 'text/plain; charset=utf-8';
 
-/** What a browser can show: the type that it is sent with, the types that a sender may name, and the endings of its name. */
+/** The formats that a browser can display: [the type to serve, the sender's content types, the file extensions]. */
 const SHOWN: [string, RegExp, RegExp][] = [
   [PDF, /^application\/pdf/, /\.pdf$/],
   ['image/png', /^image\/png/, /\.png$/],
@@ -20,7 +20,7 @@ const SHOWN: [string, RegExp, RegExp][] = [
   [TEXT, /^text\/|^application\/(json|xml)|^message\/rfc822/, /\.(txt|csv|tsv|ics|vcf|json|xml|md|log|eml)$/],
 ];
 
-/** The type with which a file opens, if it does. It is never the sender's own text. */
+/** Returns the content type with which a browser can display the file, if any. The sender's is never echoed. */
 export function shownAs({ contentType, filename }: Attachment): string | undefined {
   const named = SHOWN.find(([, types]) => types.test(contentType?.toLowerCase() ?? ''));
   return (named ?? SHOWN.find(([, , endings]) => endings.test(filename.toLowerCase())))?.[0];
@@ -37,7 +37,8 @@ export function fileReply(file: Attachment, content: Uint8Array, toSave: boolean
   const headers = {
     'content-type': type ?? 'application/octet-stream',
     'content-disposition': `${type && !toSave ? 'inline' : 'attachment'}; filename*=UTF-8''${name}`,
-    // No file becomes a page of this origin. A PDF is none, and browsers do not show it in a sandbox.
+    // The sandbox keeps an attachment from acting as a page of this origin. A PDF cannot do that anyway, and browsers
+    // refuse to display it in a sandbox.
     ...(type !== PDF && {
       'content-security-policy': "default-src 'none'; img-src data:; style-src 'unsafe-inline'; sandbox",
     }),
@@ -45,11 +46,11 @@ export function fileReply(file: Attachment, content: Uint8Array, toSave: boolean
   return { status: 200, headers, body: content };
 }
 
-/** The HTML with the address of its file for each `cid:` (RFC 2392), and the content ids that no file has. */
+/** Replaces each `cid:` reference (RFC 2392) with its attachment's URL. `missing` lists the ids without a file. */
 export function withImages(mail: Mail, html: string): { html: string; missing: string[] } {
   const ids = (mail.attachments ?? []).map(({ contentId }) => contentId?.replace(/^<|>$/g, ''));
   const missing = new Set<string>();
-  // Only where an attribute's value or a `url()` begins: elsewhere it is the mail's own text.
+  // Match only at the start of an attribute value or a `url()`. Elsewhere, "cid:" is ordinary text.
   const shown = html.replace(/((?:=|url\()\s?["']?)cid:([^\s"'()<>]+)/gi, (whole, before: string, written: string) => {
     const id = unescaped(written);
     const place = ids.findIndex((each) => each !== undefined && (each === id || encodeURIComponent(each) === id));

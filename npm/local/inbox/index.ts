@@ -1,4 +1,5 @@
-// The inbox: takes what the provider model accepted, and answers the requests of its pages and its JSON.
+// The local inbox, in which a developer reads the mails that Sealpost has sent. It collects them from the provider
+// model, the server that imitates a mail provider, and serves them as pages and as JSON.
 import { EventEmitter, once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -12,10 +13,10 @@ import { Limits } from './limits.ts';
 import { inboxPage } from './page.ts';
 import { type Change, type Filter, Store } from './store.ts';
 
-/** How often mails and events are collected that no answer of the model went with. */
+/** How often to poll for mails and events that arise between two responses of the provider model. */
 const COLLECT_MS = 250;
 
-/** What the inbox asks of the provider model. */
+/** The part of the provider model that the inbox uses. */
 export interface Model {
   takeChange(): Change | undefined;
   get(path: string): Promise<unknown>;
@@ -27,7 +28,7 @@ export class Inbox {
   readonly #limits: Limits | undefined;
   readonly #changes = new EventEmitter().setMaxListeners(0);
   readonly #timer = setInterval(() => this.keepUp(), COLLECT_MS).unref();
-  /** Without a file, the mails stay with the model until somebody looks: tests and the bench pay nothing for the inbox. */
+  /** An in-memory inbox collects nothing before its first request, so that it does not slow tests and benchmarks. */
   #isUsed: boolean;
 
   constructor(model: Model, file?: string, project?: string) {
@@ -44,7 +45,7 @@ export class Inbox {
     }
   }
 
-  /** Collects what is new. The model goes on answering where the disk is full. */
+  /** Stores new mails and events. Errors are only logged, so that the provider model works even on a full disk. */
   keepUp(): void {
     if (!this.#isUsed) return;
     try {
@@ -54,7 +55,10 @@ export class Inbox {
     }
   }
 
-  /** Returns how many mails it has deleted. Whoever loses all their mails starts anew with `max_per_recipient`. */
+  /**
+   * Deletes mails, and returns their number. Deleting all mails, or all mails to one address, also resets the matching
+   * counters of `max_per_recipient`.
+   */
   async delete(filter: Filter): Promise<number> {
     const { to, ...narrower } = filter;
     if (Object.values(narrower).every((value) => value === undefined)) await this.#limits?.reset(to);
@@ -67,7 +71,7 @@ export class Inbox {
     this.#store.close();
   }
 
-  /** Answers a request for `/`, or below `/inbox` or `/_/mails`. */
+  /** Handles a request for `/`, or below `/inbox` or `/_/mails`. */
   async answer(method: string, url: URL): Promise<Reply | Page> {
     this.#isUsed = true;
     this.keepUp();
@@ -84,6 +88,7 @@ export class Inbox {
         rest.length > 0 ? rest.join('/') : undefined,
       );
     }
+    // The remaining paths are /inbox/delete and /inbox/{id}, which /delete, /html or /files/{index} may follow.
     const below = rest.join('/');
     if (method === 'POST' && (below || second) === 'delete') {
       await this.delete(below ? { id: second } : { search: url.searchParams.get('search')?.trim() || undefined });
@@ -103,7 +108,7 @@ export class Inbox {
       : json({ error: 'the inbox has no such mail, or the mail no such part' }, 404);
   }
 
-  /** Why a mail may be missing, or its event. */
+  /** Returns notices about injected faults and undelivered events, which explain why something may be missing. */
   async #notes(): Promise<string[]> {
     const { rules } = (await this.#model.get('/_/faults')) as { rules: { count: number; hits: number }[] };
     const { news } = (await this.#model.get('/_/state')) as { news: { givenUp: number } };

@@ -1,4 +1,5 @@
-// `max_per_recipient` on the local stack. A mail over the limit never reaches the provider model, so this asks the stack's database.
+// Shows a developer which mails `max_per_recipient` has stopped on the local stack, and resets its counters. A mail
+// over that limit never reaches the provider model or its inbox, so this file queries the Worker's database.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { OBJECT_PATH } from '../../lib/binding.mjs';
@@ -11,10 +12,13 @@ import { counted } from '../pages/html.ts';
 
 const ANSWER_MS = 15_000;
 const NOTES_MAX = 5;
-/** How long a note stays, as the Worker's alarm does. */
+/** How long a stopped mail is reported. The Worker's alarm lasts equally long. */
 const NOTE_MS = 3_600_000;
 
-/** The newest mail that each family has kept from each person, and how many there are. */
+/**
+ * For each family and recipient: the newest mail stopped after the given time, and the number of stopped mails.
+ * `position` is the recipient's index among the addresses in the mail's content (`letters.body`).
+ */
 const STOPPED = `SELECT c.outbox_id, max(c.stopped_at), c.family, count(*), coalesce(r.position, 0), l.body
 FROM outbox_recipient_counts c JOIN letters l USING (outbox_id) LEFT JOIN outbox_recipients r USING (outbox_id, recipient_hash)
 WHERE c.stopped_at > CAST(? AS INTEGER) GROUP BY c.family, c.recipient_hash ORDER BY 2 DESC LIMIT ${NOTES_MAX}`;
@@ -28,7 +32,7 @@ interface Stack {
 }
 
 export class Limits {
-  /** Who has not got which mails, at the last look. */
+  /** One notice for each recipient and family with stopped mails, as of the last refresh. */
   notes: string[] = [];
   readonly #home: string;
   readonly #project: string;
@@ -38,7 +42,7 @@ export class Limits {
   constructor(home: string, project: string) {
     this.#home = home;
     this.#project = project;
-    // The stack's ticker reports a Worker that does not answer.
+    // Errors are ignored, because the stack's cron ticker already reports a Worker that does not respond.
     setInterval(() => this.#look().catch(() => {}), readSettings().tickMs).unref();
   }
 
@@ -54,7 +58,7 @@ export class Limits {
           stack.operatorToken,
           { address },
         );
-        // What is no address has no count.
+        // An invalid address has no counter to reset.
         if (status === 422) return;
         if (!recipientHash) throw new Error(`HTTP ${status}`);
         await this.#run(stack, 'DELETE FROM outbox_recipient_counts WHERE recipient_hash = ?', recipientHash);
@@ -81,7 +85,7 @@ export class Limits {
     });
   }
 
-  /** The stack that has started this process, while it is up and its project has a limit. */
+  /** Returns the running stack that started this process, unless its project does not use `max_per_recipient`. */
   #stack(): Stack | undefined {
     const record = readRecord(this.#home);
     if (record?.pids?.provider !== process.pid) return undefined;
@@ -90,7 +94,7 @@ export class Limits {
       : undefined;
   }
 
-  /** Runs a statement in the form of transaction that both databases take. */
+  /** Runs one statement. The Durable Object accepts only a transaction of this shape, which Turso accepts too. */
   async #run({ databaseUrl, workerUrl }: Stack, sql: string, ...texts: string[]): Promise<unknown[][]> {
     const statements = [
       { sql: 'BEGIN IMMEDIATE' },

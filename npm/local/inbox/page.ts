@@ -1,4 +1,4 @@
-// The inbox for a person: the list of mails, and one of them.
+// Renders the HTML page of the local inbox: the list of mails at the side, and the selected mail.
 import { linksOf } from '../../testing/links.ts';
 import { type Content, changed, counted, html, type Markup, size } from '../pages/html.ts';
 import { facts, link, type Page } from '../pages/shell.ts';
@@ -9,7 +9,7 @@ import type { Attachment, Mail, Store } from './store.ts';
 /** Mails on one page. */
 const PAGE_MAILS = 50;
 
-/** Events after which a mail has not arrived, or was not welcome. */
+/** The event types that the list highlights as problems. */
 const BAD_EVENTS = ['bounced', 'complained', 'failed', 'suppressed'];
 
 const SEARCH_HELP = 'Words, "a phrase", -without, to:, from:, subject:, tag:, file:, is:bounced';
@@ -18,7 +18,10 @@ const SEARCH_HELP = 'Words, "a phrase", -without, to:, from:, subject:, tag:, fi
 const TIME = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
 const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium' });
 
-/** Without an id it shows the newest mail of the list, whichever that is. `notes` are about the provider model, and `stopped` about limits. */
+/**
+ * Shows the mail with this `id`, or else the newest in the list. `notes` are notices about the provider model, and
+ * `stopped` are notices about mails that `max_per_recipient` has stopped.
+ */
 export function inboxPage(store: Store, url: URL, notes: string[], stopped: string[], id?: string): Page {
   const search = url.searchParams.get('search') ?? '';
   const before = url.searchParams.get('before') ?? undefined;
@@ -64,12 +67,12 @@ ${people.map(([name, list]) => html`<span class="who"><span class="soft">${name}
 <span class="chip${BAD_EVENTS.includes(lastEvent) && ' bad'}">${lastEvent}</span></span>`;
 }
 
-/** The provider's clock can be set beyond any calendar. */
+/** The date may be invalid, because tests can set the provider model's clock beyond the range of `Date`. */
 function written(at: Date, format: Intl.DateTimeFormat): string {
   return Number.isNaN(at.getTime()) ? '' : format.format(at);
 }
 
-/** A list of mailboxes in which no name reorders the address behind it. */
+/** Renders mailboxes. `<bdi>` keeps a right-to-left name from reordering the address after it. */
 function mailboxes(list: string[]): Content {
   const shown = list.map((mailbox, place) => {
     const [, name, address] = /^(.*) (<[^<>]*>)$/.exec(mailbox) ?? [];

@@ -1,4 +1,4 @@
-// The mails of the inbox, in a file or in memory, and the search in them.
+// Stores and searches the mails of the local development inbox, in a SQLite database on disk or in memory.
 import Database from 'libsql';
 import { unescaped } from '../../testing/links.ts';
 
@@ -6,13 +6,16 @@ import { unescaped } from '../../testing/links.ts';
 const MAILS_MAX = 10_000;
 const BYTES_MAX = 512 * 2 ** 20;
 
-/** Words of one search. */
+/** Search terms beyond this number are ignored. */
 const TERMS_MAX = 32;
 
-/** What the list shows of a mail's text, in characters. */
+/** The length of the excerpt that the list shows for each mail. */
 const SNIPPET_CHARS = 140;
 
-/** The columns from `sender` on are what is searched, in lower case. Bodies lie apart, so that a search does not read them. */
+/**
+ * The columns from `sender` to `words` hold lower-case text for searching. Bodies have their own table, so that a
+ * search does not read them.
+ */
 const SCHEMA = `
 PRAGMA journal_mode = WAL; PRAGMA synchronous = OFF; PRAGMA foreign_keys = ON;
 CREATE TABLE IF NOT EXISTS mails (
@@ -24,7 +27,7 @@ CREATE TABLE IF NOT EXISTS bodies (seq INTEGER PRIMARY KEY REFERENCES mails ON D
 CREATE TABLE IF NOT EXISTS files (seq INTEGER REFERENCES mails ON DELETE CASCADE, place INTEGER, base64 TEXT NOT NULL, PRIMARY KEY (seq, place));
 CREATE INDEX IF NOT EXISTS sizes ON mails (bytes);`;
 
-/** The prefixes of a search, and their columns. */
+/** Maps each search prefix, as in `from:ada`, to its column. */
 const FIELDS: Record<string, string> = {
   from: 'sender',
   to: 'recipients',
@@ -43,7 +46,7 @@ export interface Attachment {
   bytes: number | null;
 }
 
-/** A mail as `/_/accepted` lists it. */
+/** A mail without its body, as the provider model's `/_/accepted` lists it. */
 interface Head {
   id: string;
   idempotencyKey: string | null;
@@ -68,13 +71,13 @@ export interface Body {
 
 export type Mail = Head & { lastEvent: string; snippet: string };
 
-/** What `crates/provider-model/src/feed.rs` hands over. */
+/** A new mail, or a new event of a known mail, from `crates/provider-model/src/feed.rs`. */
 export type Change = { id: string; lastEvent: string } & (
   | { mail?: undefined }
   | (Body & { mail: Head; contents: (string | null)[] })
 );
 
-/** Which mails are meant; all that is given must hold. */
+/** Selects the mails that match all given fields. */
 export interface Filter {
   id?: string;
   /** A whole address in To, Cc or Bcc. */
@@ -83,7 +86,7 @@ export interface Filter {
   subject?: string;
   search?: string;
   sinceMs?: number;
-  /** Only mails older than the one with this id. One that is gone leaves out none. */
+  /** Only mails older than the one with this id. It has no effect if that mail has been deleted. */
   before?: string;
 }
 
@@ -97,7 +100,7 @@ export class Store {
     this.#limits = limits;
   }
 
-  /** Takes all changes that `next` has; returns whether there was one. */
+  /** Stores changes until `next` returns undefined. Returns whether there were any. */
   collect(next: () => Change | undefined): boolean {
     let change = next();
     if (!change) return false;
@@ -175,6 +178,7 @@ export class Store {
     const searched = [
       [mail.from],
       recipients,
+      // The empty strings put a line break on both sides of every address, so that whole addresses can be matched.
       ['', ...recipients.map(addressOf), ''],
       [mail.subject],
       tags,
@@ -192,7 +196,7 @@ export class Store {
       if (content) this.#run('INSERT INTO files VALUES (?, ?, ?)', [seq, place, content]);
   }
 
-  /** The newest mail stays, however large it is. */
+  /** Deletes the oldest mails until both limits are met. The newest mail stays, however large it is. */
   #prune(): void {
     for (;;) {
       const [[mails, bytes] = [0, 0]] = this.#rows<[number, number]>('SELECT count(*), total(bytes) FROM mails', []);
@@ -239,7 +243,7 @@ function visibleText(html: string): string {
   return plain(unescaped(shown.replace(/<[^<>]*>|&(?:nbsp|zwnj|shy);/g, ' ')));
 }
 
-/** On one line, and without the characters that nobody sees or types. */
+/** Collapses white space, and removes invisible characters. */
 function plain(text: string): string {
   return text
     .replace(/\p{Cf}|\u034f/gu, '')

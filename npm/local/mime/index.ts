@@ -1,5 +1,6 @@
-// SMTP and SES in front of the provider model. A mail's MIME becomes a request to Resend, and the answer to that becomes theirs: so
-// their mails are in the same inbox, and the same faults hit them. Only a stack that uses one of them loads this.
+// Imitates an SMTP server and Amazon SES for local development. Both are adapters in front of the provider model, which
+// speaks Resend's API: a MIME message is converted to a Resend request, and the response is converted back. So all
+// providers share one inbox and one set of injected faults. This module is loaded only if SMTP or SES is in use.
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Change } from '../inbox/store.ts';
@@ -10,13 +11,13 @@ import { answerSes, type SesCall } from './ses.ts';
 import { startSmtp } from './smtp.ts';
 import { type ResendEvent, Topic } from './sns.ts';
 
-/** The tag that says which way a mail came. */
+/** The tag that records whether a mail came by SMTP or by SES. */
 const TAG = 'sealpost_provider';
 /** The kinds of fault with which a server refuses before it has seen a mail. */
 const OUTAGE =
   /^(refuse_connection|service_unavailable|internal_error|bad_gateway_html|invalid_key.*|unverified_domain|rate_limit|.*_quota)$/;
 
-/** What is read of a fault rule. */
+/** The fields used here of a rule by which the provider model injects faults. A `count` of -1 means forever. */
 interface Rule {
   kind: string;
   count: number;
@@ -28,13 +29,14 @@ interface Rule {
 
 export class MimeProviders {
   readonly #ask: Ask;
-  /** The recipients of SES's mails by their keys, until the inbox has them. */
+  /** The original recipients of each SES mail, by idempotency key, until `restore` passes them to the inbox. */
   readonly #recipients = new Map<string | null, Recipients>();
   #topic: Topic | undefined;
 
   constructor(ask: Ask) {
     this.#ask = ask;
-    // The model posts Resend's events about every mail, with the global `fetch`.
+    // The model posts Resend events for every mail with the global `fetch`. Intercept them: an SES mail's events become
+    // SNS notifications, and an SMTP mail's are dropped, since SMTP has none.
     const post = fetch;
     globalThis.fetch = async (url, init) => {
       const event = JSON.parse(String(init?.body)) as Partial<ResendEvent>;
@@ -57,7 +59,7 @@ export class MimeProviders {
     );
   }
 
-  /** Answers a request below `/ses/`. */
+  /** Handles a request below `/ses/`. */
   async answer({ method, url, headers }: IncomingMessage, body: Buffer, response: ServerResponse): Promise<unknown> {
     if (method === 'GET' && this.#topic && url === new URL(this.#topic.certificateUrl).pathname)
       return response.end(this.#topic.certificate);
@@ -73,7 +75,7 @@ export class MimeProviders {
     );
   }
 
-  /** Gives a mail of SES its `to`, `cc` and `bcc` back. */
+  /** Restores the `to`, `cc` and `bcc` of an SES mail, which `#submit` merged into `to`. */
   restore({ mail }: Change): void {
     if (!mail) return;
     Object.assign(mail, this.#recipients.get(mail.idempotencyKey));
@@ -81,10 +83,10 @@ export class MimeProviders {
   }
 
   async #take(provider: string, mime: Buffer, envelope: string[], tags: object[] = []): Promise<Outcome> {
-    // A fault for one provider matches the key's beginning.
+    // The prefix lets a fault rule select one provider by matching the key.
     const key = `${provider}-${randomUUID()}`;
     const { to, cc, bcc, ...mail } = await requestOf(mime, envelope);
-    // SES names each recipient in an event. The model does so only for those in `to`.
+    // SES reports events for every recipient, but the model only for addresses in `to`, so merge them all into `to`.
     if (provider === 'ses') this.#recipients.set(key, { to, cc, bcc });
     const recipients = provider === 'ses' ? { to: [...to, ...cc, ...bcc] } : { to, cc, bcc };
     const body = JSON.stringify({ ...mail, ...recipients, tags: [...tags, { name: TAG, value: provider }] });
@@ -96,7 +98,7 @@ export class MimeProviders {
     return { status, isTaken, id, name, message };
   }
 
-  /** The model's answer to a mail for nobody, while a fault without an end refuses every mail by SMTP. */
+  /** If a permanent fault rule refuses all SMTP mail, returns its refusal, obtained by submitting an empty mail. */
   async #smtpOutage(): Promise<Outcome | undefined> {
     const { rules } = (await this.#ask('GET', '/_/faults')).json as { rules: Rule[] };
     const refusesAll = ({ kind, count, skip, skipped, accepts, match }: Rule): boolean =>

@@ -1,23 +1,24 @@
-// A mail's MIME as the body of Resend's `POST /emails`.
+// Converts a MIME message to the body of Resend's `POST /emails`. The local SMTP and SES servers use this to pass mails
+// to the provider model, which imitates Resend.
 import PostalMime, { type Address, decodeWords, type Mailbox } from 'postal-mime';
 
-/** Headers that the body has as members, or that describe the MIME itself. */
+/** Headers that are not copied, because the request has fields for them or they only describe the MIME encoding. */
 const OWN_HEADERS = /^(from|to|cc|reply-to|subject|date|mime-version|content-(type|transfer-encoding))$/;
 
 export type Recipients = Record<'to' | 'cc' | 'bcc', string[]>;
 
-/** What the model made of it, with Resend's `id`, or its error's `name` and `message`. */
+/** The provider model's response: the mail's `id`, or an error's `name` and `message`. */
 export interface Outcome {
-  /** Nothing where no whole answer came. */
+  /** Undefined if no complete response arrived. */
   status: number | undefined;
-  /** Whether the mail went out, whatever the answer says. */
+  /** Whether the model accepted the mail. With an injected fault, it can do so and still respond with an error. */
   isTaken: boolean;
   id?: string;
   name?: string;
   message?: string;
 }
 
-/** Whoever is in the `envelope` and in no header gets a blind copy. */
+/** Recipients who are in the `envelope`, but in neither To nor Cc, become `bcc`. */
 export async function requestOf(mime: Buffer, envelope: string[]): Promise<Recipients & Record<string, unknown>> {
   const {
     from,
@@ -53,7 +54,7 @@ export async function requestOf(mime: Buffer, envelope: string[]): Promise<Recip
   };
 }
 
-/** What stands in angle brackets, if there are any. */
+/** Returns the part in angle brackets, or the whole text if it has none. */
 export function bare(text: string): string {
   return text.replace(/^.*<|>$/g, '');
 }

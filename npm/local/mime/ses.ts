@@ -1,4 +1,4 @@
-// The provider model's answers in the words of Amazon SES.
+// Translates the responses of the local provider model, which imitates Resend, into those of Amazon SES.
 import type { ServerResponse } from 'node:http';
 import type { Outcome } from './request.ts';
 
@@ -10,13 +10,14 @@ export interface SesCall {
 }
 
 export function answerSes({ status, id, name, message = '' }: Outcome, response: ServerResponse): unknown {
+  // The model is simulating a lost response, so drop the connection.
   if (status === undefined) return response.destroy();
   const [code, type, text = message] = status < 300 ? [200] : errorOf(status, name, message);
   response.writeHead(code, { 'content-type': 'application/json', ...(type && { 'x-amzn-errortype': type }) });
   return response.end(JSON.stringify(type ? { message: text } : { MessageId: id }));
 }
 
-/** A status, the error's name, and its message where Resend's will not do. */
+/** Maps a Resend error to SES's [status, error type, message]. Without a message, Resend's is used. */
 function errorOf(status: number, name: string | undefined, message: string): [number, string, string?] {
   if (name?.endsWith('quota_exceeded')) return [429, 'TooManyRequestsException', 'Daily message quota exceeded.'];
   if (status === 429 || status === 409) return [429, 'TooManyRequestsException', 'Maximum sending rate exceeded.'];

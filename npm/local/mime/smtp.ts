@@ -1,4 +1,5 @@
-// A mail server on this machine, without TLS and without a password.
+// An SMTP server for local development, without TLS or a password. It passes each mail to the provider model, which
+// imitates Resend, and translates the model's HTTP response into an SMTP reply.
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { domainToASCII } from 'node:url';
@@ -6,11 +7,11 @@ import { SMTPServer } from 'smtp-server';
 import type { Running } from '../serve.ts';
 import type { Outcome } from './request.ts';
 
-/** The code for each status of the model. For any other, the server is down. */
+/** The SMTP code for each HTTP status of the model. Any other status becomes `DOWN`. */
 const CODES: Record<number, number> = { 400: 554, 401: 530, 403: 530, 409: 451, 422: 554 };
 const DOWN = 421;
 
-/** A refusal of the model in the words of a mail server. */
+/** Translates a refusal of the model into an SMTP code and text. */
 function replyTo({ status = 0, name, message = 'Service not available' }: Outcome): [number, string] {
   if (name?.endsWith('quota_exceeded')) return [550, 'Daily sending quota exceeded'];
   if (status === 429) return [454, 'Maximum sending rate exceeded'];
@@ -26,7 +27,10 @@ function refusal(outcome: Outcome): Error {
   return Object.assign(new Error(text), { responseCode });
 }
 
-/** Listens at a port of 127.0.0.1; 0 takes a free one. An `outage` is told at MAIL FROM, where a health check meets it too. */
+/**
+ * Listens on 127.0.0.1; port 0 picks a free port. If `outage` returns a refusal, the server already fails MAIL FROM, so
+ * that a health check, which sends no mail, sees the outage too.
+ */
 export async function startSmtp(
   port: number,
   take: (mime: Buffer, envelope: string[]) => Promise<Outcome>,
@@ -42,20 +46,21 @@ export async function startSmtp(
     },
     onData(stream, session, reply) {
       const answer = async (): Promise<void> => {
-        // The server has decoded the domains, which the headers have in Punycode.
+        // smtp-server decodes international domains. Encode them as Punycode again, so that they match the headers.
         const envelope = session.envelope.rcptTo.map(({ address }) =>
           address.replace(/[^@]+$/, (domain) => domainToASCII(domain)),
         );
         const outcome = await take(Buffer.concat(await stream.toArray()), envelope);
         if (outcome.id) return reply(null, `Queued as ${outcome.id}`);
         if (!outcome.isTaken) return reply(refusal(outcome));
-        // Any refusal would be a lie, so the reply is lost.
+        // The model accepted the mail, but simulates a failure. An SMTP refusal would mean that the mail was not
+        // accepted, so drop the connection without a reply.
         for (const connection of server.connections) if (connection.session === session) connection.close();
       };
       answer().catch((error: Error) => reply(Object.assign(error, { responseCode: 554 })));
     },
   });
-  // It tells of each client that hangs up.
+  // The server emits an error whenever a client disconnects abruptly, which is harmless here.
   server.on('error', () => {});
   const listener = server.listen(port, '127.0.0.1');
   await once(listener, 'listening');

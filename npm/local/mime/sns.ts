@@ -1,4 +1,5 @@
-// The provider model's events as SES tells them, in the signed messages of SNS.
+// Imitates Amazon SNS for local development: converts the provider model's Resend events into SES events, and wraps
+// them in signed SNS notifications.
 import { generateKeyPairSync, type KeyObject, randomUUID, sign, X509Certificate } from 'node:crypto';
 import { SES_EVENTS } from '../../lib/settings.mjs';
 import { bare } from './request.ts';
@@ -20,14 +21,14 @@ export interface ResendEvent {
 export class Topic {
   readonly #keys = generateKeyPairSync('rsa', { modulusLength: 2048 });
   readonly certificate = selfSigned(this.#keys);
-  /** Each key has its own: the Worker may remember a certificate. */
+  /** The URL is unique to the key pair, because the Worker may cache a certificate by its URL. */
   readonly certificateUrl: string;
 
   constructor(sesUrl: string) {
     this.certificateUrl = `${sesUrl}/${randomUUID()}.pem`;
   }
 
-  /** What SNS would post for an event; nothing for what SES does not tell. */
+  /** Returns the body that SNS would post for an event, or undefined if SES has no such event type. */
   notification({ type, created_at: timestamp, data }: ResendEvent, id: string): string | undefined {
     const recipients = data.to.map(bare);
     const named = recipients.map((emailAddress) => ({ emailAddress }));
@@ -77,8 +78,9 @@ export class Topic {
   }
 }
 
-/** A certificate (RFC 5280) in PEM that never ends. Node can read one, but not write one. */
+/** Builds a certificate (RFC 5280) in PEM that never expires. Node can parse certificates, but not create them. */
 function selfSigned({ publicKey, privateKey }: Record<'publicKey' | 'privateKey', KeyObject>): string {
+  // DER tags: 0x30 SEQUENCE, 0x31 SET, 0x0c UTF8String, 0x17 UTCTime, 0x18 GeneralizedTime, 0x03 BIT STRING.
   const hex = (text: string) => Buffer.from(text, 'hex');
   const sequence = (...parts: Buffer[]) => der(0x30, ...parts);
   const [version3, serial1, sha256WithRsa, commonName] = [
@@ -103,7 +105,7 @@ function selfSigned({ publicKey, privateKey }: Record<'publicKey' | 'privateKey'
   ).toString();
 }
 
-/** One value in DER. None here has 128 to 255 bytes, whose length has a form of its own. */
+/** Encodes one DER value. Lengths from 128 to 255 would need another form, but do not occur here. */
 function der(tag: number, ...parts: Buffer[]): Buffer {
   const body = Buffer.concat(parts);
   return Buffer.concat([

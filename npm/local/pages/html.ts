@@ -1,6 +1,6 @@
-// Markup in which every value stays text, and the answers that carry it.
+// Helpers for the pages of the local inbox and the template preview: escaped HTML, responses, URLs and numbers.
 
-/** HTML of our own. */
+/** Trusted HTML, which is not escaped again. */
 export class Markup {
   readonly text: string;
 
@@ -9,7 +9,7 @@ export class Markup {
   }
 }
 
-/** What may stand in markup; `false` and nothing leave nothing. */
+/** A value in an `html` template. `false`, null and undefined render as nothing. */
 export type Content = Markup | string | number | false | null | undefined | readonly Content[];
 
 /** A template tag that escapes each value, unless it is markup. Attributes must have quotes. */
@@ -33,7 +33,7 @@ export function json(value: unknown, status = 200): Reply {
   return { status, headers: { 'content-type': 'application/json' }, body: JSON.stringify(value) };
 }
 
-/** The address of a page with other parameters, without its origin; those without a value are removed. */
+/** Returns the URL's path and query with these parameters set. A parameter without a value is removed. */
 export function changed(url: URL, parameters: Record<string, string | undefined>, path = url.pathname): string {
   const query = new URLSearchParams(url.search);
   for (const [name, value] of Object.entries(parameters)) {

@@ -1,7 +1,8 @@
 /// <reference lib="dom" />
-// The script of the inbox and the preview. It is sent to the browser as its own source, so it can use nothing from outside its body.
+// The browser script of the local inbox and the template preview. The server sends the source text of `live`, so that
+// function cannot use anything outside its own body.
 
-/** Keeps a page up to date: asks for it again and again, and exchanges those parts with `data-live` that have changed. */
+/** Keeps a page up to date: polls its URL, and replaces each `data-live` element that has changed. */
 export function live(): void {
   const INTERVAL_MS = 700;
   const partsOf = (page: Document) => [...page.querySelectorAll('[data-live]')];
@@ -14,7 +15,7 @@ export function live(): void {
     try {
       text = await (await fetch(location.href)).text();
     } catch {
-      // The server is away; a later look may find it again.
+      // The server is down. The notice `#away` is shown until a later request succeeds.
     }
     if (mine !== asked) return;
     document.getElementById('away')?.toggleAttribute('hidden', text !== '');
@@ -24,7 +25,7 @@ export function live(): void {
       const old = document.getElementById(part.id);
       if (!old || drawn.get(part.id) === part.outerHTML) continue;
       drawn.set(part.id, part.outerHTML);
-      // Until they have loaded, the frames keep their heights, and so the reader keeps the place.
+      // The new frames keep the old heights until they have loaded, which preserves the scroll position.
       const heights = [...old.querySelectorAll('iframe')].map((frame) => frame.style.height);
       for (const [place, frame] of [...part.querySelectorAll('iframe')].entries())
         frame.style.height = heights[place] ?? '';
@@ -34,13 +35,13 @@ export function live(): void {
     if (fresh.title) document.title = fresh.title;
   }
 
-  /** Makes each frame that may be measured as high as its mail. */
+  /** Resizes each frame of the preview to the height of its mail. */
   function fit() {
     for (const frame of document.querySelectorAll<HTMLIFrameElement>('iframe.whole')) {
       if (frame.contentDocument?.readyState !== 'complete' || frame.contentDocument.URL === 'about:blank') continue;
       const mail = frame.contentDocument.documentElement;
       frame.style.height = `${Math.ceil(mail.getBoundingClientRect().height)}px`;
-      // What sticks out of the document, and a scroll bar of a mail that is too wide.
+      // Add space for overflowing content, and for the scroll bar of a mail that is too wide.
       frame.style.height = `${mail.scrollHeight + frame.clientHeight - mail.clientHeight}px`;
     }
   }

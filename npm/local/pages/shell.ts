@@ -1,9 +1,9 @@
-// What is around each page of the inbox and the preview.
+// The layout that the pages of the local inbox and the template preview share: head, navigation and security headers.
 import { type Content, html, Markup, type Reply } from './html.ts';
 import { live } from './live.ts';
 import { STYLE } from './style.ts';
 
-/** Nothing from elsewhere, and no script but our own. A mail's frame has a policy of its own. */
+/** The content security policy allows no external resources and only our script. A mail's frame has its own. */
 const POLICY =
   "default-src 'none'; style-src 'unsafe-inline'; script-src 'self'; connect-src 'self'; frame-src 'self'; img-src data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
@@ -50,7 +50,7 @@ export function page({ title, kind, side, main, status = 200 }: Page, hasPreview
 </body>
 </html>
 `;
-  // Under `no-referrer` a browser would not name our origin when it sends a form.
+  // With the policy `no-referrer`, a form would be sent with `Origin: null`, and the server would refuse it.
   return {
     status,
     headers: {
@@ -62,12 +62,12 @@ export function page({ title, kind, side, main, status = 200 }: Page, hasPreview
   };
 }
 
-/** One of several links, of which one leads to where the reader is. */
+/** Renders a navigation link, which is highlighted if `isCurrent`. */
 export function link(href: string, content: Content, isCurrent: boolean, id?: string): Markup {
   return html`<a${id && html` id="${id}"`} href="${href}"${isCurrent && html` aria-current="true"`}>${content}</a>`;
 }
 
-/** Names and values; those without a value are left out. */
+/** Renders a definition list, without the rows whose value is empty. */
 export function facts(rows: [string, Content][]): Markup {
   return html`<dl>${rows.map(([name, value]) => Boolean(value) && html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
 }

@@ -1,4 +1,4 @@
-// The look of the inbox and the preview: a list at the side, and the mail in all the room that is left.
+// The style sheet of the local inbox and the template preview: a list at the side, and the mail in the remaining space.
 
 export const STYLE = `
 :root { --ground: #f2f3f5; --sheet: #fff; --ink: #1c1e21; --soft: #565c64; --line: #d9dbde; --accent: #1f5fa8; --chosen: #e8f0fb;

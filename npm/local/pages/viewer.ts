@@ -1,18 +1,19 @@
-// A mail's HTML in a frame, and the switches above it. Their state is in the page's address.
+// Displays a mail's HTML in a sandboxed frame, for the local inbox and the template preview. The switches above the
+// frame, such as dark mode, are links that keep their state in the URL's query.
 import { changed, html, type Markup, type Reply, size } from './html.ts';
 import { link } from './shell.ts';
 
 /** A mail may open windows, and nothing else. */
 export const SANDBOX = 'allow-popups allow-popups-to-escape-sandbox';
 
-/** Gmail cuts off what a mail's HTML has beyond this, in bytes. */
+/** Gmail truncates a mail whose HTML is larger than this. */
 const CLIPPED_BYTES = 102 * 1024;
 
 /** A picture, font or style sheet that is not in the mail itself. */
 const REMOTE =
   /(?:\s(?:src|srcset|background)\s*=|url\(|@import\s(?!\s*url))(?!(?:[\s"']|&[#\w]+;)*(?:cid:|data:|#))|<link\b[^<>]*stylesheet/i;
 
-/** Links that set a parameter to one of these values, by their labels. Without the parameter, the first one holds. */
+/** Renders one link for each value of the query parameter `name`. The first value is the default. */
 export function choice(url: URL, name: string, labels: [value: string, label: string][], style = 'choice'): Markup {
   const values = labels.map(([value]) => value);
   const current = chosen(url, name, values);
@@ -24,7 +25,10 @@ export function chosen<Value extends string>(url: URL, name: string, values: Val
   return values.find((value) => value === url.searchParams.get(name)) ?? values[0];
 }
 
-/** The switches for dark mode and for remote pictures. Pictures are loaded where the parameter is `key`, and so for no other mail. */
+/**
+ * Renders the switches for dark mode and remote pictures. Pictures load only if `?pictures=` equals `key`, such as a
+ * mail's id, so allowing them for one mail does not allow them for the next.
+ */
 export function switches(url: URL, body: string, key: string): Markup {
   const loads = url.searchParams.get('pictures') === key;
   const pictures = html`<a class="button" href="${changed(url, { pictures: loads ? undefined : key })}">${loads ? 'Block' : 'Load'} remote pictures</a>`;
@@ -43,7 +47,10 @@ export function schemeOf(url: URL): 'light' | 'dark' {
   return url.searchParams.get('scheme') === 'dark' ? 'dark' : 'light';
 }
 
-/** What a frame loads: a mail's HTML, which runs no script and loads only what `sources` and the reader allow. */
+/**
+ * Returns the response for a frame: the mail's HTML, which may run no script. It may load images from `sources`, and
+ * remote resources only if the reader has allowed them.
+ */
 export function framed(
   url: URL,
   body: string,
@@ -51,7 +58,8 @@ export function framed(
 ): Reply {
   const remote = url.searchParams.get('pictures') === key ? 'http: https:' : '';
   const loads = `img-src data: ${sources} ${remote}; font-src data: ${remote}; style-src 'unsafe-inline' ${remote}`;
-  // Not every browser hands a frame's `color-scheme` on to the media queries within it.
+  // Not every browser applies a frame's `color-scheme` to the media queries inside it. So each `prefers-color-scheme`
+  // is replaced by a condition that is always true or always false.
   const decided = (_: string, before: string, scheme: string) =>
     before + (scheme.toLowerCase() === schemeOf(url) ? '(min-width:0)' : '(max-width:0)');
   const shown = body.replace(/(@media[^{}<@]*)\(\s*prefers-color-scheme\s*:\s*(light|dark)\s*\)/gi, decided);
@@ -66,13 +74,13 @@ export function framed(
   };
 }
 
-/** A text part in which addresses can be followed. */
+/** Renders plain text with its URLs as links. */
 export function linked(text: string): Markup {
   const pieces = text.split(/(https?:\/\/[^\s<>"\p{Cf}]*[^\s<>"\p{Cf}.,;:!?)\]])/u);
   return html`<pre class="sheet">${pieces.map((piece, place) => (place % 2 ? outward(piece) : piece))}</pre>`;
 }
 
-/** A link to an address that begins with http. */
+/** Renders a link that opens in a new tab. The caller must ensure that the URL is http or https. */
 export function outward(address: string): Markup {
   return html`<a href="${address}" target="_blank" rel="noreferrer">${address}</a>`;
 }

@@ -1,17 +1,19 @@
-// Follows mails without polling: the page asks about a mail when the outbox has told the app of it.
+// Keeps the mails on a page up to date without polling. The app sends a mail's id over a WebSocket whenever Sealpost
+// reports an event, and the page then fetches that mail's status.
 import type { Mail } from '../mails';
 
-/** The pause before a lost connection is made again. It doubles. */
+/** The pause before reconnecting. It doubles after each failure. */
 const PAUSE_MS_MIN = 1_000;
 const PAUSE_MS_MAX = 30_000;
-/** Mails that one question can name. */
+/** The most mails in one status request. */
 const IDS_MAX = 100;
-/** The least time between two questions: a hundred mails bring their events in a burst. */
+/** The minimum time between two status requests, because the events of many mails arrive in a burst. */
 const GATHER_MS = 300;
 
 /**
- * Calls `show` with mails as they stand: with all of them whenever it has connected, since news may have been missed, and then
- * with those of which there is news. Events come in any order, so they only say when to ask. Returns what ends it.
+ * Calls `show` with the current state of all mails after each connect, since events may have been missed, and then with
+ * each mail that has a new event. Events arrive in any order, so they only trigger a status request. Returns a function
+ * that stops following.
  */
 export function follow(ids: string[], show: (mails: Mail[]) => void): () => void {
   const end = new AbortController();
@@ -35,7 +37,7 @@ export function follow(ids: string[], show: (mails: Mail[]) => void): () => void
         await new Promise((resolve) => setTimeout(resolve, GATHER_MS));
       }
     } catch {
-      // The next connection asks about all of them.
+      // Closing causes a reconnect, which fetches the status of all mails.
       socket.close();
     }
     isAsking = false;

@@ -1,4 +1,5 @@
-// The WebSocket on which a manager's page hears of mails.
+// The route `/news`: a WebSocket on which a manager's page receives the id of each mail that has a new event. The
+// connection is passed to the Durable Object that broadcasts these ids.
 import { news } from '../../workers/news';
 import type { Route } from './+types/news';
 
