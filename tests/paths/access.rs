@@ -1,10 +1,11 @@
-//! Who is let in: the dashboard's sessions, and how much of a body is read before its sender is known.
+//! Tests of access control: the dashboard's sessions, and how much of a request body is read for each kind of caller.
 
 use sha2::{Digest as _, Sha256};
 
 use sealpost_testkit::inside::{BodyReader, ConfirmedRequest, confirmation};
 use sealpost_testkit::{HOUR, OPERATOR, PRODUCER, Request, Response, TestWorld, config_with};
 
+/// Sends a `POST` if there is a form, and otherwise a `GET`.
 pub async fn send(world: &TestWorld, path: &str, cookie: Option<&str>, form: Option<&str>) -> Response {
     let request = Request {
         method: if form.is_some() { "POST" } else { "GET" },
@@ -38,7 +39,7 @@ async fn a_session_lasts_as_long_as_its_token_and_no_other_secret_makes_one() {
         async |world: &TestWorld, cookie: &str| send(world, "/dashboard/pauses", Some(cookie), None).await.status;
     assert_eq!(status(&world, &cookie).await, 200);
 
-    // Made with the secret of the recipients' hashes, and with the name that the operators' log shows.
+    // This cookie has the name that the operator log shows, but is signed with the secret for recipients' hashes.
     let name = &hash("operator")[..8];
     let session = ConfirmedRequest {
         operator: name,
@@ -48,7 +49,7 @@ async fn a_session_lasts_as_long_as_its_token_and_no_other_secret_makes_one() {
     let proof = confirmation(&world.config.recipient_secret, &session, world.clock.now().plus(HOUR));
     assert_eq!(status(&world, &format!("sealpost_operator={name}.{proof}")).await, 401);
 
-    // Another token with the same name in the log.
+    // Replace the token by one whose hash has the same first 8 digits, and so the same name in the log.
     let other = format!("{name}{}", "0".repeat(56));
     world.config = config_with(&[("OPERATOR_TOKENS", &other)]);
     assert_eq!(status(&world, &cookie).await, 401, "the token was withdrawn");
@@ -56,7 +57,7 @@ async fn a_session_lasts_as_long_as_its_token_and_no_other_secret_makes_one() {
     assert_eq!(status(&world, &cookie).await, 200);
 }
 
-/// Strangers cannot fill the Worker's memory.
+/// The limit keeps unauthenticated callers from filling the Worker's memory.
 #[tokio::test]
 async fn a_large_body_is_read_only_of_a_sender_who_may_send_it() {
     let world = TestWorld::new().await;

@@ -1,4 +1,5 @@
-//! Bulk mails: admitted as the pace drains them, the more urgent family first, and never in anybody's way.
+//! Tests of how bulk mails are admitted to the queue. Each run of the relay (a tick) queues only as many as the rate
+//! limit can send soon, by their family's priority, so that bulk mails never delay other mails.
 
 use std::time::Duration;
 
@@ -6,7 +7,7 @@ use sealpost_testkit::{
     MINUTE, TestWorld, bulk, config_with, copy_rows, look, notice_with_key, policy_with, without_quiet_hours,
 };
 
-/// A call a second; nobody keeps quiet.
+/// Returns a world that allows one provider call a second and has no quiet hours.
 async fn rate_limited() -> TestWorld {
     without_quiet_hours(&[("PACE_PER_SECOND", "1"), ("PACE_WAIT_MS", "30000")]).await
 }
@@ -16,10 +17,11 @@ async fn the_relay_admits_what_drains_before_its_next_two_ticks() {
     let world = rate_limited().await;
     let ids = bulk(&world, "announcement", "a", 300).await;
     assert_eq!(world.broker.len(), 0, "the intake publishes none of them");
+    // Two minutes at just under one call a second are 118 calls.
     assert_eq!(world.tick().await.published, 118);
     world.clock.advance(MINUTE);
     assert_eq!(world.tick().await.published, 0, "nothing of them has left yet");
-    // Others are not kept by them, and what is called off makes room.
+    // The backlog does not delay 3 ordinary mails, and canceling 50 queued mails frees their capacity.
     world.broker.refuse(true);
     world.notices(3).await;
     world.broker.refuse(false);
@@ -30,7 +32,7 @@ async fn the_relay_admits_what_drains_before_its_next_two_ticks() {
     assert_eq!(world.tick().await.published, 3 + 50);
     let health = look(&world, "/health").await.body;
     assert_eq!(health["bulk"]["waiting"], 132, "{health}");
-    // A hundred mails of a family that goes out in batches are one call.
+    // Campaigns go out in batches, so a hundred of their mails count as one call.
     for id in &ids[50..] {
         world.cancel(id).await;
     }
@@ -56,8 +58,9 @@ async fn the_more_urgent_family_goes_first_and_a_slow_one_takes_its_own_share_al
     assert_eq!(world.tick().await.published, 118);
     let messages = world.broker.take();
     let of = |prefix: &str| messages.iter().filter(|message| message.body.contains(prefix)).count();
+    // Count by the prefix of the ids: two minutes of renewal notices, all announcements, and campaigns for the rest.
     assert_eq!([of("rnw_"), of("ann_"), of("cmp_")], [20, 50, 48]);
-    // Their messages come in bursts, each of half of what a claimed mail may wait for its call.
+    // The queue messages are delayed into bursts, which are half of `PACE_WAIT_MS` apart.
     let mut delays: Vec<u64> = messages
         .iter()
         .map(|message| message.due_at.since(world.clock.now()).as_secs())
@@ -98,6 +101,7 @@ async fn a_tick_waits_for_room_where_more_could_go_than_may_be_admitted_at_once(
         0,
         "it ends before the next but one begins"
     );
+    // The 10,000 copied rows disappear while the next tick is waiting.
     let leave = async {
         world.clock.sleep(Duration::from_secs(5)).await;
         world

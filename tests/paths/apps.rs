@@ -1,4 +1,5 @@
-//! `PRODUCER_RULES`: apps that are kept apart, and bound to families and senders.
+//! Tests of `PRODUCER_RULES`, which restricts an app to certain families and senders, or isolates it (`mails=own`), so
+//! that it sees only its own mails and has its own idempotency keys.
 
 use sealpost::config::Config;
 use sealpost_testkit::{Response, TestWorld, config_with, notice_with_key, refusal, tokens_of};

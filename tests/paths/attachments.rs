@@ -1,4 +1,5 @@
-//! Attachments: they arrive as they were given, with their mail or not at all, and a large one waits for its turn.
+//! Tests of attachments that are stored in the database: they reach the provider unchanged, a mail is never sent
+//! without them, and very large mails are sent one at a time.
 
 use std::time::Duration;
 
@@ -34,6 +35,7 @@ async fn they_arrive_as_they_were_given_in_as_many_round_trips_as_any_mail() {
     assert_eq!(world.transport.take_requests(), 3);
     assert_eq!(world.statuses(&ids).await, ["sent"; 21]);
     let hash = |bytes: &[u8]| -> String { hex::encode(Sha256::digest(bytes)) };
+    // These are the bytes that `file` generates.
     let week: Vec<u8> = (0..1_000).map(|at| u8::try_from(at % 251).unwrap()).collect();
     let first = json!([
         { "filename": "week.pdf", "contentType": "application/pdf", "bytes": 1_000, "sha256": hash(&week) },

@@ -1,4 +1,7 @@
-//! Mails that go out together: one call, one key, and what is true stays true of each of them.
+//! Tests of batches: several mails that go to the provider in one call, under one idempotency key.
+//!
+//! If the response is lost, the batch is "in doubt": the provider may have accepted it, so it can only be repeated
+//! whole and unchanged. A batch that was certainly not accepted may be split up.
 
 use std::time::Duration;
 
@@ -26,7 +29,7 @@ async fn admitted(world: &TestWorld, mails: &[Json]) -> Vec<String> {
     ids
 }
 
-/// A campaign to so many people, in the queue.
+/// Queues a campaign to `count` recipients, named `c0`, `c1` and so on. Returns the mails' ids.
 pub async fn campaign(world: &TestWorld, count: usize) -> Vec<String> {
     let mails: Vec<Json> = (0..count).map(|number| mail(&format!("c{number}"))).collect();
     admitted(world, &mails).await
@@ -46,7 +49,8 @@ fn calls(world: &TestWorld) -> Vec<(String, Option<String>, Option<String>)> {
         .collect()
 }
 
-/// So many mails were accepted, and each that is sent has the message id of the mail that carries its own tag.
+/// Asserts that the provider accepted `accepted` mails, and that each sent mail has stored the right message id. The
+/// provider's copy is recognised by its tag.
 async fn each_has_its_own_id(world: &TestWorld, ids: &[String], accepted: usize) {
     assert_eq!(world.mailer.accepted(), accepted);
     for id in ids {
@@ -62,7 +66,7 @@ async fn each_has_its_own_id(world: &TestWorld, ids: &[String], accepted: usize)
 
 #[tokio::test]
 async fn a_hundred_mails_are_one_call_and_three_round_trips() {
-    // On the smallest plan, too, and with others beside them.
+    // This holds even with the free plan's 50 subrequests, and with five unbatched mails in the same delivery.
     let world = without_quiet_hours(&[("SUBREQUEST_BUDGET", "50")]).await;
     let mut mails: Vec<Json> = (0..95).map(|number| mail(&format!("c{number}"))).collect();
     mails.extend((0..5).map(|number| notice_with_key(&format!("n{number}"))));
@@ -108,7 +112,7 @@ async fn in_doubt() -> (TestWorld, Vec<String>) {
     (world, ids)
 }
 
-/// The provider says that the mail to this contact was delivered.
+/// Posts the provider event that reports the mail to `contact` as delivered.
 async fn delivered(world: &TestWorld, contact: &str) {
     let message_id = {
         let model = world.mailer.model.borrow();
@@ -131,7 +135,7 @@ async fn one_message_repeats_a_whole_batch_in_doubt_with_the_same_bytes() {
     for one_is_sent in [false, true] {
         let (world, ids) = in_doubt().await;
         if one_is_sent {
-            // Who has the mail stops nothing: the repetition sends nothing.
+            // Suppressing a recipient who already has the mail does not stop the retry, which sends nothing new.
             delivered(&world, "c2").await;
             world.suppress("c2@example.com").await;
         }
@@ -140,7 +144,7 @@ async fn one_message_repeats_a_whole_batch_in_doubt_with_the_same_bytes() {
             (409, "too_late"),
             "not one by itself"
         );
-        // At first the provider declines it.
+        // The provider declines the first retry and accepts the second.
         world.mailer.fault("security_error", 1);
         for _ in 0..2 {
             world.clock.advance(5 * MINUTE);
@@ -155,6 +159,7 @@ async fn one_message_repeats_a_whole_batch_in_doubt_with_the_same_bytes() {
 
 #[tokio::test]
 async fn a_batch_in_doubt_that_must_not_be_repeated_is_unknown_until_each_mail_is_heard_of() {
+    // Columns: the scenario, the expected cause (empty if not checked), and the total of provider calls.
     for (what, cause, calls) in [
         ("the provider forgets", "provider_window_closed", 1),
         ("one is suppressed", "batch_stopped", 1),
@@ -183,6 +188,7 @@ async fn a_batch_in_doubt_that_must_not_be_repeated_is_unknown_until_each_mail_i
 
 #[tokio::test]
 async fn a_response_proves_only_the_mails_to_which_it_gives_an_id_of_their_own() {
+    // The response for three mails has too few ids, a null id, or the same id twice.
     for (response, then) in [
         (json!([{ "id": "x1" }, { "id": "x2" }]), ["retry", "retry", "retry"]),
         (
@@ -208,7 +214,7 @@ async fn a_response_proves_only_the_mails_to_which_it_gives_an_id_of_their_own()
             "{response}"
         );
     }
-    // An id that a mail of another call has.
+    // The response contains an id that already belongs to a mail of an earlier call.
     let world = without_quiet_hours(&[]).await;
     let first = world.notices(1).await.remove(0);
     world.deliver().await;
@@ -245,7 +251,7 @@ async fn a_batch_that_was_never_accepted_loses_who_must_not_be_written_to_and_go
         ["suppressed", "retry", "retry", "retry", "retry"]
     );
     world.suppress("c1@example.com").await;
-    // By another account, which is as good as the old one then.
+    // Switching to another provider account is harmless, because the old one accepted nothing.
     world.config.provider_scope = config_with(&[("PROVIDER_SCOPE", "other")]).provider_scope;
     world.clock.advance(5 * MINUTE);
     deliver(&world, &ids).await;
@@ -271,7 +277,7 @@ async fn the_message_of_a_member_that_is_closed_sends_no_batch() {
     let ids = campaign(&world, 3).await;
     world.mailer.fault("rate_limit", 1);
     world.deliver().await;
-    // One of them unsubscribes, and their request stays until a claim gives it up.
+    // One recipient unsubscribes. The batch's stored request remains until a consumer discards it.
     click(&world, &ids[0]).await;
     assert_eq!(world.statuses(&ids).await, ["suppressed", "retry", "retry"]);
     world.clock.advance(5 * MINUTE);
@@ -313,7 +319,7 @@ async fn a_batch_waits_whole_for_the_key_the_limit_or_the_account_that_it_began_
     }
 }
 
-/// The pause lasts until the next day. Whoever is too late before that ends in time, and takes nobody along.
+/// The quota pauses sending until the next day. A mail whose deadline is earlier must still expire on time.
 #[tokio::test]
 async fn a_paused_batch_is_looked_at_as_soon_as_one_mail_is_too_late() {
     let world = without_quiet_hours(&[]).await;
@@ -387,7 +393,8 @@ async fn only_those_who_sleep_at_the_same_time_go_out_together() {
     assert_eq!((world.count("sent").await, world.mailer.calls()), (4, 2));
 }
 
-/// A batch to people who are never awake together can only come from a version that knew no quiet hours.
+/// The recipients' quiet hours cover the whole day between them. Only a deployment without quiet hours builds such a
+/// batch.
 #[tokio::test]
 async fn a_batch_to_people_who_are_never_awake_together_wakes_nobody() {
     for (fault, after_an_hour, in_the_end, accepted) in [
@@ -414,7 +421,7 @@ async fn batches_to_other_domains_do_not_wait_for_each_other() {
     let world = TestWorld::with(config_with(&settings)).await;
     world.clock.wake_in_order();
     world.clock.advance(12 * HOUR);
-    // Half of them live by another clock, so that there are two batches to each hundred mails.
+    // Half of the recipients are in another time zone, so each hundred mails make two batches.
     let mails: Vec<Json> = (0..PEOPLE)
         .map(|number| {
             let mut mail = mail(&format!("c{number}"));

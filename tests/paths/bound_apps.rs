@@ -1,4 +1,5 @@
-//! Apps that send through `SealpostBinding`, and get their events through `APP_EVENTS`.
+//! Tests of bound apps: Workers that call Sealpost through the service binding `SealpostBinding` instead of using a
+//! token, and receive their events through the binding `APP_EVENTS`.
 
 use sealpost::api::{Access, ROUTES};
 use sealpost::operate::catalogue::OPERATIONS;
@@ -10,7 +11,7 @@ use serde_json::{Value as Json, json};
 
 use crate::deployments::{ask_all, deployed, ids, mails, requests};
 
-/// It brings an admin's token, which must change nothing.
+/// Sends a request through the binding as `app`. The request also has an admin's token, which must be ignored.
 async fn bound(world: &TestWorld, app: &str, method: &str, path: &str, body: &Json) -> Response {
     let body = body.to_string();
     let request = Request {
@@ -116,6 +117,7 @@ async fn it_keeps_the_duplicates_of_its_removed_token() {
 
 #[tokio::test]
 async fn its_held_mails_go_out_when_the_limit_is_lifted_and_not_when_it_is_shut_out() {
+    // A placeholder keeps an app's name in `PRODUCER_TOKENS`, but matches no token.
     let placeholder = format!("shop:abcdef12{}", "0".repeat(56));
     for tokens in ["", &placeholder] {
         let config = |apps, rules| {

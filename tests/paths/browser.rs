@@ -32,6 +32,7 @@ impl<'a> Browser<'a> {
         browser
     }
 
+    /// Posts `form`, or sends a `GET` without one. Follows redirects and returns the final page.
     pub async fn send(&mut self, url: &str, mut form: Option<&str>) -> &str {
         self.url = url.to_owned();
         loop {
@@ -59,6 +60,7 @@ impl<'a> Browser<'a> {
                 (self.status, self.page) = (response.status, String::from_utf8(response.bytes()).unwrap());
                 return &self.page;
             };
+            // No URL may contain an email address.
             assert!(!location.contains("%40") && !location.contains('@'), "{location}");
             self.url = location.clone();
         }

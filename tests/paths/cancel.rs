@@ -1,4 +1,5 @@
-//! What is called off: whatever has not begun to leave stays, and nothing is claimed about what may have left.
+//! Tests of canceling mails, discarding dead letters and lifting suppressions. A waiting mail can be canceled, but a
+//! mail that the provider may have accepted is never reported as canceled.
 
 use serde_json::{Value as Json, json};
 
@@ -11,6 +12,7 @@ use sealpost_testkit::{
 async fn a_cancel_says_what_became_of_the_mail_and_nobody_sends_it_any_more() {
     let mut world = TestWorld::new().await;
     let dead = unreadable(&mut world, 1).await.remove(0);
+    // The five mails: a dead letter, one declined once, one whose response was lost, one sent, and one still queued.
     let mut ids = vec![dead];
     for (key, fault) in [
         ("refused", "security_error"),
@@ -99,7 +101,7 @@ async fn a_discarded_dead_letter_is_sent_by_no_later_version() {
     assert_eq!(order(&world, "/v1/parking/discard", &next).await.body["discarded"], 1);
     world.clock.advance(1_440 * MINUTE);
     world.run_for(10 * MINUTE, MINUTE).await;
-    // Those that came at the same moment have no order.
+    // The other two dead letters have the same timestamp, so either may have been discarded.
     let mut ends = world.statuses(&ids).await;
     assert_eq!(ends.remove(0), "canceled");
     ends.sort_unstable();
@@ -127,7 +129,7 @@ async fn a_lift_that_is_given_again_leaves_a_newer_complaint_in_force() {
         (409, "suppression_changed")
     );
     assert_eq!(list().await[0]["reason"], "complained");
-    // Who has seen the complaint may lift it.
+    // A request that names the complaint's own `createdAt` does lift it.
     assert_eq!(order(&world, LIFT, &lift(list().await)).await.status, 200);
     assert_eq!(list().await, json!([]));
 }

@@ -1,10 +1,10 @@
-//! Why mails do not go out, cause by cause: seen at once, and told apart.
+//! Tests of `GET /v1/causes`, which groups the mails that are not going out by the reason.
 
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{MINUTE, TestWorld, items, look, notice_with_key, order, refusal, unknown_row};
 
-/// Each cause with its class and its mails.
+/// Returns the class, the cause and the number of mails of each listed group.
 async fn causes(world: &TestWorld) -> Vec<(String, String, i64)> {
     let said = |item: &Json, name: &str| item[name].as_str().unwrap_or_default().to_owned();
     let items = items(world, "/v1/causes").await;
@@ -35,7 +35,7 @@ async fn an_outage_is_one_cause_from_its_first_error_to_the_next_response() {
     let outage = items(&world, "/v1/causes").await.remove(0);
     assert_eq!((&outage["since"], &outage["family"]), (&json!(since), &json!("notice")));
     assert!(ids.iter().any(|id| outage["example"] == json!(id)));
-    // On their way to the next try they are still about it.
+    // Mails that are queued for their next attempt still count towards the outage.
     world.clock.advance(MINUTE);
     world.tick().await;
     let listed = items(&world, "/v1/mails?cause=service_unavailable").await;
@@ -75,10 +75,10 @@ async fn a_wrong_key_a_pause_and_a_queue_that_stands_still_are_told_apart() {
         (&pause["pauseReason"], &pause["pausedFor"]),
         (&json!("invalid_api_key"), &json!("*"))
     );
-    // The mail that tries whether it is over changes nothing.
+    // The list stays the same when a probe, the mail that tests whether the pause can end, becomes due.
     world.clock.advance(3 * MINUTE);
     assert_eq!(causes(&world).await, [cause("paused", "paused", 3)]);
-    // Somebody wanted this one.
+    // An operator's pause is listed as intentional.
     world.pause("campaign", MINUTE).await;
     assert_eq!(causes(&world).await[1], cause("on_purpose", "paused", 0));
 }

@@ -1,5 +1,6 @@
-//! Claims: one worker has a mail, another takes it over when the first one is dead, and a late one proves only what it
-//! knows.
+//! Tests of claims. A claim is the lease that a queue consumer takes on mails before it sends them. If the consumer
+//! crashes, another takes over when the claim expires. A consumer that has lost its claim may still record that the
+//! provider accepted the mail, but must not otherwise change the mail's state.
 
 use std::time::Duration;
 
@@ -9,6 +10,7 @@ use sealpost_testkit::{
     AckOrRetry, SECOND, TestWorld, Wire, all_pages, config_with, die_when, envelope, notice_with_key,
 };
 
+/// Long enough for any claim in these tests to expire.
 const LEASE: Duration = Duration::from_secs(300);
 
 #[tokio::test]
@@ -53,7 +55,7 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
             assert_eq!(world.mailer.calls(), 1, "{name}, {wire:?}");
         }
     }
-    // The result, and every repetition of it.
+    // The first two transactions succeed, but all three attempts to write the result fail.
     for wire in [Wire::LoseResponse, Wire::Refuse] {
         let world = TestWorld::new().await;
         let id = world.notices(1).await.remove(0);
@@ -81,7 +83,7 @@ async fn a_message_that_cannot_be_read_is_kept_for_a_person_and_holds_nobody_bac
     let mut bodies = vec![envelope(&ids[0])];
     bodies.extend(strange.map(str::to_owned));
     bodies.extend([envelope("ntc_nobodyknowsthisone"), envelope(&ids[1])]);
-    // At first the database does not take them.
+    // On the first delivery, all three attempts to quarantine the messages fail.
     for _ in 0..3 {
         world.transport.next(Wire::Refuse);
     }
@@ -107,7 +109,7 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
     let ids = world.notices(100).await;
     world.suppress("n0@example.com").await;
     world.spoil_content(&ids[50], Some("{}")).await;
-    // Ten of them come twice, and ten not at all.
+    // Ten mails are delivered twice, and the last ten not at all.
     let mut list: Vec<&str> = ids.iter().map(String::as_str).collect();
     list.splice(90.., ids[10..20].iter().map(String::as_str));
     assert_eq!(world.deliver_ids(&list).await, [AckOrRetry::Acknowledge; 100]);
@@ -128,6 +130,7 @@ async fn an_invocation_makes_no_more_requests_than_the_plan_allows() {
             world.transport.next(Wire::LoseResponse);
         }
         assert_eq!(world.deliver_due().await, 100);
+        // Of the 50 subrequests, 8 are reserved, which leaves 42 for provider calls.
         assert_eq!((world.mailer.calls(), world.broker.len()), (42, 58));
         assert_eq!(world.transport.take_requests(), 3 + lost_responses);
         world.run_queue_for(10 * SECOND, 2 * SECOND).await;
@@ -200,7 +203,7 @@ async fn calls_run_side_by_side_up_to_the_limit_of_the_setting_or_of_the_platfor
 async fn a_slow_provider_does_not_make_two_workers_call_for_the_last_mails_of_a_batch() {
     let world = TestWorld::with(config_with(&[("CALLS_AT_ONCE", "1"), ("SUBREQUEST_BUDGET", "18")])).await;
     let ids = world.notices(10).await;
-    // Each call takes all the time that it may, and the claim has room for five such.
+    // Each call lasts its whole timeout, and at most five such calls fit into the claim.
     world.mailer.latency.set(10 * SECOND);
     world.deliver_due().await;
     let early = world.mailer.calls();
@@ -220,7 +223,8 @@ async fn a_slow_provider_does_not_make_two_workers_call_for_the_last_mails_of_a_
 
 #[tokio::test]
 async fn a_late_response_counts_where_it_proves_the_mail_and_changes_nothing_where_it_does_not() {
-    // What the first worker is answered, what the second one is answered meanwhile, and what is right in the end.
+    // Columns: the fault of the first consumer's delayed call, the fault of the second consumer's call, the final
+    // state, and how often `claim_lost` is logged.
     for (first, second, status, lost) in [
         ("slow", "in_progress", "sent", 0),
         ("refuse", "service_unavailable", "retry", 1),
@@ -258,7 +262,7 @@ async fn no_attempt_is_opened_for_a_slot_whose_call_would_end_after_the_claim() 
     .await;
     world.notices(8).await;
     world.deliver().await;
-    // Slots are 10 s apart, and the claim of 53 s has room for a call until 41 s.
+    // The rate limit spaces calls 10 s apart. The claim lasts 53 s, so the last call must start by 41 s.
     assert_eq!(world.sql("SELECT 1 FROM attempts", vec![]).await.len(), 5);
     assert_eq!((world.count("sent").await, world.count("retry").await), (5, 3));
 }

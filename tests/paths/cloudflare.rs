@@ -1,4 +1,7 @@
-//! Mails through Cloudflare Email Service: no keys, and events that name nothing but its own id.
+//! Tests of sending through Cloudflare Email Service, and of switching to it from Resend.
+//!
+//! This provider has no idempotency keys, so a call whose response is lost cannot be retried. Its events carry only its
+//! own message id. Without that id, they are matched to a mail by recipient and subject.
 
 use serde_json::{Value as Json, json};
 
@@ -26,7 +29,7 @@ async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_que
         AckOrRetry::Acknowledge
     );
     assert_eq!(delivery(&world, &id).await, "delivered");
-    // It is never asked about a mail, and says so.
+    // This provider has no API to look a mail up, and the operation reports that.
     world.mailer.fault("accept_then_drop", 1);
     let lost = world.record(&[notice_with_key("lost")]).await.remove(0);
     world.deliver().await;
@@ -47,7 +50,7 @@ async fn a_mail_whose_response_was_lost_is_unknown_at_once_until_an_event_proves
     world.mailer.fault("accept_then_drop", 1);
     world.deliver_ids(&[&ids[0]]).await;
     assert_eq!(world.status(&ids[0]).await, "unknown");
-    // The others wait for a moment: each of them could end like this one.
+    // Sending pauses briefly, because each further mail could become unknown too.
     world.deliver_ids(&[&ids[1]]).await;
     assert_eq!(
         (world.status(&ids[1]).await.as_str(), world.mailer.calls()),
@@ -56,7 +59,7 @@ async fn a_mail_whose_response_was_lost_is_unknown_at_once_until_an_event_proves
     world.clock.advance(10 * SECOND);
     world.deliver_ids(&[&ids[1]]).await;
     assert_eq!(world.status(&ids[1]).await, "sent");
-    // The second mail's event is its own, though recipient and subject are the same.
+    // The second mail's event must not be matched to the first, although recipient and subject are the same.
     let messages = message_ids(&world);
     queue_provider_event(&world, &messages[1], "email.delivered").await;
     assert_eq!(world.status(&ids[0]).await, "unknown");
@@ -84,7 +87,7 @@ async fn an_event_that_may_be_about_a_running_call_comes_again() {
     assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
 }
 
-/// A report and a notice, and the families' own providers.
+/// Reports go through Resend, and notices through Cloudflare.
 #[tokio::test]
 async fn a_family_may_have_a_provider_of_its_own_and_the_trouble_of_one_stops_no_other() {
     let world = with_provider("resend, notice:cloudflare").await;
@@ -151,6 +154,7 @@ async fn headers_that_pass_its_limits_together_are_refused_on_every_way_in() {
         }
         .to_owned()
     });
+    // The first set is too large and the second has too many headers. `name` is the first header over the limit.
     for (headers, name) in [(long, "X-25"), (listed, "Sensitivity")] {
         let world = with_provider("resend, announcement:cloudflare").await;
         let mut mail = notice_with_key("a");
@@ -255,7 +259,7 @@ async fn what_the_old_provider_certainly_did_not_take_goes_out_through_the_new_o
     world.mailer.fault("invalid_key", 1);
     world.deliver().await;
     assert_eq!(world.intent(&id).await["cause"], "paused");
-    // The old settings are still there.
+    // Resend's settings remain after the switch.
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
     let lifted = sealpost_testkit::order(&world, "/v1/pauses/*/lift", &json!({})).await;
     assert_eq!(lifted.status, 200);
@@ -299,7 +303,7 @@ async fn a_mail_of_the_old_provider_does_not_keep_the_pause_of_the_new_one() {
     let new = world.record(&[notice_with_key("new")]).await.remove(0);
     world.deliver_ids(&[&new]).await;
     assert_eq!(world.intent(&new).await["cause"], "paused");
-    // The old one refuses our key from now on, and its mail is the first to try whether the pause is over.
+    // Resend refuses the API key from here on, and its mail is first in line to test whether the pause can end.
     world
         .mailer
         .rule(&json!({ "kind": "invalid_key", "count": -1, "match": { "to": "n0@" } }));
@@ -321,7 +325,7 @@ async fn mails_to_a_recipient_that_is_not_allowed_are_kept_and_keep_no_other_bac
         let other = world.notices(1).await.remove(0);
         world.deliver().await;
         assert_eq!(world.status(&other).await, "sent", "{provider}");
-        // Longer than the tries of their family would last.
+        // Thirteen hours would normally use up the family's attempts.
         world.run_for(13 * 60 * MINUTE, 60 * MINUTE).await;
         assert_eq!(world.statuses(&barred).await, ["retry"; 12], "{provider}");
         assert_eq!(look(&world, "/v1/pauses").await.body["items"], json!([]));
@@ -363,6 +367,8 @@ async fn a_mail_that_the_testing_sender_could_not_send_goes_out_from_the_next_se
 
 #[tokio::test]
 async fn a_recipient_on_cloudflares_list_fails_no_mail_for_the_others() {
+    // Cloudflare refuses the whole call without naming the suppressed recipient, so the second call omits `cc` and
+    // `bcc`. `refusals` is the number of calls that it refuses.
     for (to, refusals, status, cause) in [
         (&["a@example.com"][..], 1, "sent", "accepted"),
         (&["a@example.com"], 2, "failed", "suppressed_by_provider"),
@@ -394,7 +400,7 @@ async fn a_recipient_on_cloudflares_list_fails_no_mail_for_the_others() {
             assert_eq!(world.intent(&id).await["recipientsLeftOut"], 2);
         } else if status == "dead_letter" {
             assert_eq!(world.notes.alarms(), ["dead_lettered", "alarm_raised"]);
-            // An operator has found out who it is.
+            // An operator has found out which recipient Cloudflare suppresses.
             world.suppress("b@example.com").await;
             sealpost_testkit::order(&world, "/v1/queues/main/retry-dead", &json!({ "class": "recipient" })).await;
             world.run_for(MINUTE, MINUTE).await;

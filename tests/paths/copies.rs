@@ -1,4 +1,7 @@
-//! Dead letters with several copies, and those that release 0.3.0 sent again without ending them.
+//! Tests of sending a dead letter (a mail that could not go out and waits for an operator) again, which creates a copy.
+//!
+//! They cover dead letters with several copies, and data from release 0.3.0, which left the original open after copying
+//! it. The app has only the original's id, so the status and events of that id must reflect the copies.
 
 use std::time::Duration;
 
@@ -26,7 +29,7 @@ async fn dead_letter_for_two() -> (TestWorld, String) {
     (world, id)
 }
 
-/// Makes dead letters of the notices that wait.
+/// Turns the queued notices into dead letters, by consuming them with settings that lack their family.
 async fn let_die(world: &mut TestWorld) {
     let known = world.config.clone();
     world.config = without("notice", &known);
@@ -34,6 +37,7 @@ async fn let_die(world: &mut TestWorld) {
     world.config = known;
 }
 
+/// Sends the mail again and makes the copy a dead letter. Returns the copy's id.
 async fn dead_copy(world: &mut TestWorld, id: &str, arguments: Json) -> String {
     let copy = again(world, id, arguments).await.body["id"].take();
     let_die(world).await;
@@ -42,6 +46,7 @@ async fn dead_copy(world: &mut TestWorld, id: &str, arguments: Json) -> String {
     copy.to_owned()
 }
 
+/// Sends the mail again and has the provider refuse the copy. Returns the copy's id.
 async fn failed_copy(world: &TestWorld, id: &str, arguments: Json) -> String {
     world.mailer.fault("refuse", 1);
     let copy = sent_again(world, id, arguments).await;
@@ -49,7 +54,7 @@ async fn failed_copy(world: &TestWorld, id: &str, arguments: Json) -> String {
     copy
 }
 
-/// Leaves the dead letter as release 0.3.0 did when it made a copy.
+/// Resets every original to `dead_letter`, the state in which release 0.3.0 left it after making a copy.
 pub async fn as_released(world: &TestWorld) {
     let undo = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
       settled_at = NULL, relay_at = NULL, next_attempt_at = NULL WHERE copy_of IS NULL";
@@ -116,7 +121,7 @@ async fn the_failure_of_a_copy_that_an_earlier_version_made_stays_in_the_feed() 
 async fn of_two_copies_that_an_earlier_version_made_for_one_person_one_goes_out() {
     let (mut world, id) = dead_letter().await;
     let first = dead_copy(&mut world, &id, json!({})).await;
-    // That version did not look for the first copy.
+    // Release 0.3.0 did not check for an existing copy. Imitate that by unlinking the first while making the second.
     let link = "UPDATE outbox SET copy_of = nullif(?2, '') WHERE id = ?1";
     world.sql(link, vec![first.clone().into(), "".into()]).await;
     sent_again(&world, &id, json!({})).await;
@@ -207,7 +212,7 @@ async fn a_copy_that_did_not_go_out_is_not_sent_to_somebody_who_has_another() {
         let sent = sent_again(&world, &id, json!({})).await;
         let second = again(&world, &mistyped, to("n0")).await;
         assert_eq!(refusal(&second), (409, "already_sent_again"));
-        // Whoever needs one more gets it from the copy that was sent.
+        // A deliberate second mail is still possible, by copying the copy that was sent.
         let more = dead_copy(&mut world, &sent, json!({})).await;
         sent_again(&world, &more, json!({})).await;
         assert_eq!(mentions(&world, "n0@example.com"), [true, true]);

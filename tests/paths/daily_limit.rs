@@ -1,4 +1,6 @@
-//! `per_day`, and the mails that a leaked token leaves. The simulation has the limit amid crashes and other faults.
+//! Tests of `per_day`, the rule that limits how many recipients an app may send to each day, and of purging the mails
+//! that a leaked token submitted. Mails over the limit are held, with the cause `app_limit`. The simulation tests the
+//! limit under crashes and other faults.
 
 use std::ops::Range;
 use std::time::Duration;
@@ -24,6 +26,7 @@ async fn record(world: &TestWorld, app: &str, intents: &[Json]) -> Vec<String> {
     Vec::from_iter(provider_events.iter().map(|one| one["id"].as_str().unwrap().to_owned()))
 }
 
+/// Submits one notice as `app` for each number in `keys`. Returns the mails' ids.
 pub async fn submit(world: &TestWorld, app: &str, keys: Range<u32>) -> Vec<String> {
     record(
         world,
@@ -40,7 +43,7 @@ async fn timed(world: &TestWorld, field: &str, time: Duration) -> String {
     record(world, "shop", &[mail]).await.remove(0)
 }
 
-/// Runs one tick after this time. Returns how many mails the provider has by then.
+/// Advances the clock, runs the relay and the queue once, and returns the total that the provider has accepted.
 async fn sent_after(world: &TestWorld, time: Duration) -> usize {
     world.run_queue_for(time, time).await;
     world.mailer.accepted()
@@ -50,6 +53,7 @@ async fn sent_after(world: &TestWorld, time: Duration) -> usize {
 async fn excess_mails_wait_outside_the_queue_and_everybody_is_told() {
     let mut world = TestWorld::with(config("shop: per_day=5")).await;
     submit(&world, "shop", 0..4).await;
+    // The transaction that counts the mails is repeated, and must not count them twice.
     world.transport.next_with("INSERT INTO attempts", Wire::LoseResponse);
     world.run_queue_for(2 * MINUTE, MINUTE).await;
     assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "app_limit_near");
@@ -127,6 +131,7 @@ async fn each_recipient_counts_on_the_day_of_sending_and_a_suppressed_one_never(
 
 #[tokio::test]
 async fn a_retry_counts_once_and_a_new_limit_splits_a_shared_call_unless_that_is_in_doubt() {
+    // Columns: the fault of the first call, the rules before and after it, and how many of the four mails are sent.
     for (fault, before, after, sent) in [
         ("rate_limit", "shop: per_day=3", "shop: per_day=3", 4),
         ("rate_limit", "shop: per_day=3", "shop: per_day=1", 2),
@@ -210,6 +215,7 @@ async fn the_mails_of_a_removed_token_stay_until_they_are_purged() {
     timed(&world, "notBefore", DAY).await;
     assert_eq!(sent_after(&world, MINUTE).await, 1);
     let blog = tokens_of(&["blog"]);
+    // A placeholder keeps the app's name and the first 8 digits of its hash, but matches no token.
     let placeholder = format!("{}{}{}", &tokens_of(&["shop"])[..13], "0".repeat(32), "a".repeat(24));
     let next = tokens_of(&["next"]).replace("next:", "shop:");
     for (tokens, rules) in [

@@ -1,4 +1,4 @@
-//! The dashboard, used as a browser without scripts uses it. `tests/browser/` looks at it in a real one.
+//! Tests of the dashboard through a simulated browser without JavaScript. `tests/browser/` uses a real browser.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,7 @@ pub async fn logged(world: &TestWorld) -> Vec<Json> {
     entries.map(|entry| json!([entry["action"], entry["note"]])).collect()
 }
 
-/// A world with something on every page.
+/// Returns a world with many kinds of problem, so that every page of the dashboard has something to show.
 pub async fn troubled() -> TestWorld {
     let mut world = TestWorld::with(crate::webhook::config()).await;
     world.run_webhook().await;
@@ -67,6 +67,7 @@ async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_do
     let mut browser = Browser::sign_in(&world).await;
     browser.open("/dashboard/mails").await;
     browser.submit("Show recipients and subjects", &[]).await;
+    // Crawl the whole dashboard. `offered` collects the operations whose confirmation form was reached.
     let (mut seen, mut offered) = (BTreeSet::new(), BTreeSet::new());
     let mut waiting = vec!["/dashboard".to_owned()];
     while let Some(url) = waiting.pop() {
@@ -90,6 +91,7 @@ async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_do
                 .filter(|url| !url.contains("after=")),
         );
     }
+    // The operations that change something are those with a `dryRun` argument.
     let changing = OPERATIONS
         .iter()
         .filter(|one| one.schema()["properties"]["dryRun"].is_object());
@@ -221,6 +223,7 @@ async fn a_bounced_mail_goes_to_a_corrected_address_once() {
         .to_owned();
     browser.submit("Send the mail to another address", &[]).await;
     assert!(browser.click("Open the new mail").await.contains(&id));
+    // Go back and submit the same form again.
     browser.page = preview;
     assert!(
         browser

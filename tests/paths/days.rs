@@ -1,4 +1,5 @@
-//! Each day is reckoned afterwards: what was lost, what is still owed, and what nobody heard of again.
+//! Tests the daily reconciliation report. It lists rows that have vanished, overdue mails (`owed`), sent mails without
+//! a provider event (`notHeardOf`), and provider events that match no mail (`newsWithoutMail`).
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! The dead-letter queue: the mail's own state decides, and a message that the queue gave up ends no mail.
+//! Tests Cloudflare's dead-letter queue, which receives the queue messages whose retries are used up. Such a message
+//! never ends a mail: a waiting mail is left for the relay to queue again, and any other mail is unchanged.
 
 use std::time::Duration;
 
@@ -11,6 +12,7 @@ async fn a_message_that_the_queue_gave_up_ends_no_mail_and_changes_none_that_doe
     let sent = world.record(&[notice_with_key("sent")]).await.remove(0);
     world.deliver().await;
     let held = world.record(&[notice_with_key("held")]).await.remove(0);
+    // The consumer crashes just after claiming this mail, which stays `processing`.
     let before = world.transport.executed();
     assert_eq!(
         die_when(|| world.transport.executed() > before, world.deliver()).await,
@@ -47,7 +49,7 @@ async fn a_message_that_the_queue_gave_up_ends_no_mail_and_changes_none_that_doe
             .count(),
         2
     );
-    // What waited goes out once, and so does the dead Worker's mail. What is for tomorrow does not.
+    // The waiting mail and the crashed consumer's mail go out. The mail scheduled for tomorrow does not.
     world.clock.advance(Duration::from_secs(60));
     assert_eq!(world.tick().await.published, 2);
     world.deliver().await;

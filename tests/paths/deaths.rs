@@ -1,5 +1,7 @@
-//! Workers that die with a mail in hand: the mail runs alone from then on, keeps no other one waiting, and comes to an end
-//! that people see.
+//! Tests of consumers that crash while they hold a claim (a lease) on mails.
+//!
+//! One of the mails may have caused the crash, so each is afterwards processed alone. A mail that keeps crashing its
+//! consumer ends as a dead letter or as `unknown`, and raises an alarm.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -11,8 +13,10 @@ use sealpost_testkit::{MINUTE, TestWorld, config_with, die_when, look, notice_wi
 /// Longer than a claim lasts.
 const CLAIM_OVER: Duration = Duration::from_secs(302);
 
-/// A worker gets these mails, and dies when the database has carried out so many of its requests. The first one claims
-/// them, the second one opens their attempts; for a mail that runs alone, one more comes before.
+/// Delivers these mails, and crashes the consumer after `requests` database requests.
+///
+/// The first request claims the mails, and the second opens their attempts. A mail that is processed alone needs one
+/// more request before those.
 async fn die_after(world: &TestWorld, ids: &[&str], requests: usize) {
     let before = world.transport.executed();
     let died = || world.transport.executed() >= before + requests;
@@ -21,6 +25,7 @@ async fn die_after(world: &TestWorld, ids: &[&str], requests: usize) {
 
 #[tokio::test]
 async fn a_mail_whose_worker_dies_each_time_comes_to_an_end_that_people_see() {
+    // `first` and `alone` are the database requests before the first crash and before each later one.
     for (case, first, alone, end, alarm) in [
         ("before its attempt", 1, 2, "dead_letter", "dead_lettered"),
         ("after its attempt was opened", 2, 3, "unknown", "outcome_unknown"),
@@ -45,7 +50,7 @@ async fn a_mail_that_kills_its_workers_takes_the_others_down_once() {
     let world = TestWorld::new().await;
     let ids = world.notices(11).await;
     let together = Cell::new(true);
-    // The worker dies with all of them at first, and then whenever it has written this one alone.
+    // The consumer crashes once with the whole batch, and then whenever it stores the provider request of `ids[4]`.
     let kills = || {
         let requests = world.transport.bodies();
         let is_written = |request: &&String| request.contains(&ids[4]) && request.contains("sha256\\\":");
@@ -97,7 +102,7 @@ async fn neither_full_batches_nor_a_small_budget_nor_a_pause_keep_back_a_mail_th
     }
 }
 
-/// Without keys each call has a round, and so a transaction, of its own.
+/// Without idempotency keys, calls are made in rounds of `CALLS_AT_ONCE`, and each round costs a transaction.
 #[tokio::test]
 async fn mails_that_run_alone_get_only_the_subrequests_that_the_rounds_have_left() {
     let settings = [
@@ -116,7 +121,7 @@ async fn mails_that_run_alone_get_only_the_subrequests_that_the_rounds_have_left
     assert!(used <= 50 && world.mailer.calls() > 19, "{used} requests");
 }
 
-/// The provider remembers no key here, so whatever was under way when the worker died stays unknown.
+/// The provider has no idempotency keys here, so the calls in flight during the crash cannot be retried.
 #[tokio::test]
 async fn without_keys_a_death_leaves_no_more_unknown_mails_than_are_called_at_once() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0"), ("CALLS_AT_ONCE", "5")])).await;

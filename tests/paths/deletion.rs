@@ -1,4 +1,5 @@
-//! `DELETE_AFTER_DAYS`: what goes, what stays, and what still works afterwards. Also how much one tick removes.
+//! Tests of `DELETE_AFTER_DAYS`: which finished mails the relay deletes, how many in one run, and that unsubscribe
+//! links and complaints still work afterwards. Pruning is the earlier step, which removes only a mail's personal data.
 
 use sealpost_testkit::{
     AckOrRetry, DAY, HOUR, MINUTE, PRODUCER, Request, TestWorld, config_with, integer, items, look, message_ids,
@@ -21,6 +22,7 @@ async fn mails(world: &TestWorld) -> i64 {
     number(world, "SELECT count(*) FROM outbox").await
 }
 
+/// Advances the clock by `days`, runs the relay once, and asserts that its clean-up succeeded.
 async fn after_days(world: &TestWorld, days: u32) {
     world.run_for(days * DAY, days * DAY).await;
     assert_eq!(world.notes.count("prune_failed"), 0);
@@ -147,6 +149,8 @@ async fn a_lost_row_is_still_told_from_a_deleted_one() {
 
 #[tokio::test]
 async fn a_link_works_after_the_deletion_whenever_it_was_sent() {
+    // A link whose query identifies the recipient (`has_subject`) needs no stored row. An older link has no query, so
+    // one row is kept for it in `outbox_links`.
     for (has_subject, kept) in [(true, 0), (false, 1)] {
         let mut world = TestWorld::new().await;
         let provider_event = |key| announcement(key, "ada@example.com");
@@ -158,7 +162,7 @@ async fn a_link_works_after_the_deletion_whenever_it_was_sent() {
             .split_once('?')
             .unwrap();
         if !has_subject {
-            // As an earlier release has sent it.
+            // Make the mail look as if an earlier release had sent it.
             world.sql("UPDATE outbox SET standalone_request = NULL", vec![]).await;
         }
         world.config = config_with(SETTINGS);
@@ -277,6 +281,7 @@ async fn a_mail_waits_for_the_webhook_its_last_receipt_and_a_backup() {
     post_provider_event(&world, "late", &message_ids(&world)[0], "email.opened", json!({})).await;
     assert_eq!(world.run_webhook().await.len(), 1);
     after_days(&world, 6).await;
+    // Pretend that a backup is reading the database. 9e12 is a time far in the future.
     world
         .sql("UPDATE outbox_backup SET reading = 'b', read_at = 9e12", vec![])
         .await;
@@ -287,7 +292,7 @@ async fn a_mail_waits_for_the_webhook_its_last_receipt_and_a_backup() {
     assert_eq!(mails(&world).await, 0);
 }
 
-/// The rows are as an earlier release leaves them.
+/// The test inserts 24,000 old sent mails, in the form in which an earlier release stored them.
 #[tokio::test]
 async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
     let mut world = TestWorld::new().await;
@@ -302,6 +307,7 @@ async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
             vec![],
         )
         .await;
+    // Each row is one run of the relay: `DELETE_AFTER_DAYS`, then the unpruned and the total mails left afterwards.
     for (days, not_pruned, left) in [
         ("", 2_900, 24_000),
         ("", 0, 24_000),

@@ -1,4 +1,7 @@
-//! A repeated request is the same mail, whatever was deployed in between.
+//! Tests that a repeated request never creates a second mail, even if a deployment changed the settings in between.
+//!
+//! The changes include renaming an app's token, removing a family, and isolating an app (`mails=own`), which gives it
+//! idempotency keys of its own.
 
 use sealpost::config::Config;
 use sealpost_testkit::{
@@ -15,7 +18,8 @@ pub const SHOP: &str = "Bearer shop";
 pub const BLOG: &str = "Bearer blog";
 const PERMISSIVE: [(&str, &str); 2] = [("idempotency-key", "k"), ("x-batch-validation", "permissive")];
 
-/// The name that the shop's token has, or none, and its rules. The blog has its own name and no rules.
+/// Returns settings in which the shop's token has this name (or none) and these rules. A second app, the blog, has no
+/// rules.
 pub fn deployed(name: Option<&str>, rules: &str) -> Config {
     let hash = tokens_of(&["shop"]).replace("shop:", "").replace(',', "");
     let token = name.map_or(hash.clone(), |name| format!("{name}:{hash}"));
@@ -38,7 +42,7 @@ pub fn invitation(revision: u32) -> Json {
     })
 }
 
-/// A request on each way in.
+/// Returns a path and a body for each way to submit mails. Together, the requests create 12 mails.
 pub fn requests() -> Vec<(&'static str, Json)> {
     let mut to_two = email("ada");
     to_two["reply_to"] = json!(["a@example.com", "b@example.com"]);
@@ -77,6 +81,7 @@ pub fn ids(body: &Json) -> Vec<String> {
     }
 }
 
+/// Posts a request that must succeed, with its path as the idempotency key. Returns the ids in the response.
 pub async fn ask(world: &TestWorld, token: &str, path: &str, body: &Json) -> Vec<String> {
     let response = world
         .call("POST", path, token, &[("idempotency-key", path)], body)
@@ -85,6 +90,7 @@ pub async fn ask(world: &TestWorld, token: &str, path: &str, body: &Json) -> Vec
     ids(&response.body)
 }
 
+/// Posts all of `requests()` as the shop, and returns the ids in each response.
 pub async fn ask_all(world: &TestWorld) -> Vec<Vec<String>> {
     let mut responses = Vec::new();
     for (path, body) in requests() {
@@ -103,7 +109,9 @@ pub async fn mails(world: &TestWorld) -> usize {
     world.sql("SELECT id FROM outbox", Vec::new()).await.len()
 }
 
-/// Each change of the shop's name or rule, on a database of its own, because a repetition stores keys that would help the next.
+/// Runs `test` for each change of the shop's name or rule, with the world before, the settings after, and a label.
+///
+/// Each case gets a new database, because a repeated request stores keys that would help the next case pass.
 async fn between_owners(test: impl AsyncFn(TestWorld, Config, String)) {
     let (shop, store, own) = (Some("shop"), Some("store"), "mails=own");
     for change in [
@@ -142,7 +150,7 @@ async fn a_correction_replaces_the_notice_and_repeats_its_secret_under_any_owner
         };
         owe(&world, 0, 3).await;
         world.run_for(2 * DAY, DAY / 2).await;
-        // The correction after it is too far for the keys of lower revisions.
+        // The next revision, 40, is too far above this one to find it through the keys of lower revisions.
         let waiting = owe(&world, 1, 20).await;
         world.config = after;
         assert_eq!(owe(&world, 40, 21).await["secret"], "reused", "{case}");
@@ -407,6 +415,7 @@ async fn a_permissive_batch_gets_its_first_response_whichever_senders_are_allowe
         let domains: Vec<_> = domains.chars().map(|domain| format!("{domain}.example")).collect();
         deployed(Some("shop"), &format!("senders={}", domains.join(",")))
     };
+    // A permissive batch accepts its valid mails and lists the others. Each letter stands for an allowed domain.
     for (before, refused) in [("bc", vec![0]), ("b", vec![0, 2]), ("ab", vec![2]), ("abc", vec![])] {
         let mut world = TestWorld::with(senders(before)).await;
         let first = world

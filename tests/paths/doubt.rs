@@ -1,5 +1,7 @@
-//! While an attempt may have been accepted, a mail ends as sent or as unknown and in no other way; and it is repeated only
-//! for as long as the provider knows its key.
+//! Tests of mails in doubt, which the provider may have accepted although no response confirmed it.
+//!
+//! Such a mail can only end as `sent` or `unknown`. It is retried only within the provider's window: the 24 hours for
+//! which the provider remembers an idempotency key, less a margin.
 
 use serde_json::json;
 
@@ -11,7 +13,7 @@ fn window_closed() -> (String, String) {
     state("unknown", "provider_window_closed")
 }
 
-/// So many mails that were accepted and whose responses were lost.
+/// Creates `count` mails that the provider accepted but whose responses were lost.
 async fn in_doubt(world: &TestWorld, count: usize) -> Vec<String> {
     let ids = world.notices(count).await;
     world.mailer.fault("accept_then_drop", i64::try_from(count).unwrap());
@@ -25,7 +27,8 @@ async fn after_the_providers_window_nothing_repeats_a_mail_by_itself() {
     let world = TestWorld::new().await;
     let ids = in_doubt(&world, 3).await;
     world.clock.advance(25 * HOUR);
-    // One by the queue, one by the dead-letter queue, one by the relay.
+    // The first mail comes back through the queue, the second through the dead-letter queue, the third through the
+    // relay.
     assert_eq!(world.deliver_ids(&[&ids[0]]).await, [AckOrRetry::Acknowledge]);
     assert_eq!(
         world.deliver_dead(&[envelope(&ids[1])]).await,
@@ -61,7 +64,7 @@ async fn a_mail_in_doubt_is_repeated_until_the_window_closes_however_many_tries_
 async fn the_window_counts_from_the_first_attempt_and_is_looked_at_just_before_the_call() {
     let world = TestWorld::with(config_with(&[("PACE_PER_SECOND", "1")])).await;
     let ids = in_doubt(&world, 2).await;
-    // A worker dies between the frozen request and the call: its attempt moves no window.
+    // A consumer crashes after opening an attempt and before the call. That attempt must not extend the window.
     world.clock.advance(22 * HOUR);
     let before = world.transport.executed();
     let died = die_when(
@@ -70,7 +73,7 @@ async fn the_window_counts_from_the_first_attempt_and_is_looked_at_just_before_t
     )
     .await;
     assert_eq!(died, None);
-    // This claim comes in time, and its place in the pace does not.
+    // The second mail is claimed 20 s before the window closes, but the rate limit delays its call by 25 s.
     world.clock.advance(HOUR - 20 * SECOND);
     world.rate_limit_is_taken_for(25 * SECOND).await;
     assert_eq!(world.deliver_ids(&[&ids[1]]).await, [AckOrRetry::Acknowledge]);
@@ -91,7 +94,7 @@ async fn with_a_provider_that_knows_no_keys_nothing_is_repeated() {
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!(world.status(&lost).await, "unknown");
     assert_eq!(world.notes.count("outcome_unknown"), 1);
-    // The others wait until a single mail has tried whether the provider answers again.
+    // The lost response paused sending. After 10 s, one mail may test whether the provider responds again.
     world.clock.advance(10 * SECOND);
     let dead = world.record(&[notice_with_key("dead")]).await.remove(0);
     assert_eq!(die_when(|| world.mailer.accepted() == 2, world.deliver()).await, None);

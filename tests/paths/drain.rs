@@ -1,5 +1,5 @@
-//! A release of many bulk mails at once: it leaves at the set pace, whatever comes meanwhile, each mail once, and the last
-//! ones cost what the first ones did.
+//! Load test of a large campaign: each mail is sent once, every rate limit is kept, urgent mails are not held up, and
+//! the last mails cost the database no more than the first. `release` runs the campaign and measures it.
 
 use std::time::Duration;
 
@@ -10,6 +10,7 @@ async fn two_thousand_bulk_mails_leave_at_the_rate_limit_and_urgent_ones_overtak
     let release = release(2_000).await;
     println!("{}", release.line());
     assert_eq!((release.unsent, release.twice), (0, 0));
+    // One urgent mail is submitted with each tick of the relay.
     assert_eq!(
         release.calls,
         release.rows + usize::try_from(release.ticks).expect("few"),
@@ -21,6 +22,7 @@ async fn two_thousand_bulk_mails_leave_at_the_rate_limit_and_urgent_ones_overtak
     assert!(release.family <= FAMILY_PER_MINUTE, "{} of the family", release.family);
     assert!(release.domain <= DOMAIN_PER_MINUTE, "{} of a domain", release.domain);
     assert!(release.urgent <= Duration::from_secs(20), "waited {:?}", release.urgent);
+    // The queue holds only about two minutes of mails.
     assert!(
         release.most_queued <= 2 * 60 * PER_SECOND + 20,
         "{} queued",

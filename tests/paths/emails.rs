@@ -1,4 +1,5 @@
-//! Resend's API, where it takes a clock or a count of calls to see. The official SDKs are in `tests/package/`.
+//! Tests of Sealpost's Resend-compatible API (`/emails`) that need to move the clock or count provider calls.
+//! `tests/package/` tests the same API with Resend's official SDKs.
 
 use std::time::Duration;
 
@@ -21,6 +22,7 @@ async fn with_key(world: &TestWorld, path: &str, body: &Json) -> Response {
         .await
 }
 
+/// Returns the status and the name of an error in Resend's format.
 fn error(response: &Response) -> (u16, &str) {
     assert_eq!(response.body["statusCode"], response.status, "{}", response.body);
     (response.status, response.body["name"].as_str().unwrap())
@@ -84,6 +86,7 @@ async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
     let response = world.post("/emails/batch", PRODUCER, &batch).await;
     let other = id_of(&world.post("/emails", PRODUCER, &email("other")).await);
     let bodies: Vec<String> = world.broker.take().into_iter().map(|message| message.body).collect();
+    // The queue message of any one member sends the whole batch.
     world.deliver_bodies(&[bodies[57].clone(), envelope(&other)]).await;
     assert_eq!((world.count("sent").await, world.mailer.calls()), (101, 2));
     world.deliver_bodies(&bodies[..100]).await;
@@ -201,6 +204,7 @@ async fn the_last_event_is_true() {
         (error(&cancel), last_event(&world, &lost).await),
         ((422, "validation_error"), json!("unknown"))
     );
+    // Resend's Rust SDK is given `queued` instead of `unknown`, which is not one of Resend's values.
     let in_rust = [("user-agent", "resend-rs/0.35.1")];
     let list = world.call("GET", "/emails", PRODUCER, &in_rust, &Json::Null).await.body;
     assert_eq!(list["data"][0]["last_event"], "queued");

@@ -1,4 +1,7 @@
-//! `FALLBACK_PROVIDER`: what moves to the other provider, what stays, and the way back.
+//! Tests of `FALLBACK_PROVIDER`, which sends mails while their own provider is paused because of errors.
+//!
+//! A mail moves only if its own provider cannot have accepted it, unless its family is `at_least_once` and so allows a
+//! second copy. The pause ends after a successful health check or probe (a single mail that is sent as a test).
 
 use std::collections::BTreeSet;
 
@@ -13,7 +16,7 @@ pub const SETTINGS: &[(&str, &str)] = &[
     ("EVENTS_QUEUE_NAME", "events"),
 ];
 
-/// Notices are urgent, and reports are not.
+/// Returns a world that falls back from Resend to Cloudflare. Notices are urgent in it, and reports are not.
 async fn world(settings: &[(&str, &str)]) -> TestWorld {
     world_with(settings, false).await
 }
@@ -30,10 +33,12 @@ async fn world_with(settings: &[(&str, &str)], at_least_once: bool) -> TestWorld
     .await
 }
 
+/// Makes every call to `provider` fail, until `world.mailer.outages` is cleared.
 fn fail(world: &TestWorld, provider: &'static str, fault: &'static str) {
     world.mailer.outages.borrow_mut().insert(provider, fault);
 }
 
+/// Submits an urgent mail, such as a sign-in code, whose first attempt is made at once. Returns its id.
 async fn code(world: &TestWorld, key: &str) -> String {
     world.record(&[notice_with_key(key)]).await.remove(0)
 }
@@ -51,6 +56,7 @@ fn sent_by(provider: &str) -> (Json, Json) {
     (json!("sent"), json!(provider))
 }
 
+/// Returns the field `name` of each item in the list at `path`.
 async fn column(world: &TestWorld, path: &str, name: &str) -> Vec<Json> {
     items(world, path).await.iter().map(|item| item[name].clone()).collect()
 }
@@ -110,6 +116,7 @@ async fn one_good_response_among_errors_ends_no_pause() {
     world.run_without_ticks(MINUTE).await;
     world.tick().await;
     world.clock.advance(MINUTE);
+    // A health check sends an invalid request, so 422 is a healthy response.
     world
         .mailer
         .responses
@@ -126,6 +133,7 @@ async fn one_good_response_among_errors_ends_no_pause() {
 
 #[tokio::test]
 async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later() {
+    // `minutes` is roughly how long it takes until an urgent mail may be the probe.
     for (fault, minutes) in [("daily_quota", 7), ("accept_then_drop", 30)] {
         let world = world_with(&[], true).await;
         world.mailer.fault(fault, 1);
@@ -189,7 +197,7 @@ async fn a_second_copy_is_the_last_and_its_mail_never_fails() {
     }
 }
 
-/// A quiet app: a code every three minutes. With `--nocapture` it prints when each went out.
+/// An app with little traffic sends an urgent mail every three minutes. `--nocapture` prints each mail's delay.
 #[tokio::test]
 async fn half_an_hour_of_an_outage() {
     for [own, fallback] in [["resend", "cloudflare"], ["cloudflare", "resend"]] {
@@ -212,6 +220,7 @@ async fn half_an_hour_of_an_outage() {
     }
 }
 
+/// Returns the milliseconds from recording each urgent mail to its outcome.
 async fn waits_of_codes(world: &TestWorld) -> Vec<i64> {
     let waits = "SELECT settled_at - created_at FROM outbox WHERE family = 'notice' ORDER BY seq";
     let rows = world.sql(waits, vec![]).await;
@@ -313,9 +322,11 @@ async fn a_probe_that_others_have_overtaken_goes_first_the_next_time() {
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "retry"]);
 }
 
-/// Resend fails for ten minutes, in which 1,000 mails and 100 codes come. With `--nocapture` it prints when the codes went out.
+/// Resend fails for ten minutes, during which 1,000 ordinary and 100 urgent mails (sign-in codes) arrive. `--nocapture`
+/// prints the delays of the codes.
 #[tokio::test]
 async fn ten_minutes_of_an_outage() {
+    // After a 503, Resend may have accepted the first code, so that code must wait for Resend.
     for (fault, codes_that_stay) in [("service_unavailable", 1), ("invalid_key", 0)] {
         let world = world(&[("PACE_PER_SECOND", "8")]).await;
         fail(&world, "resend", fault);

@@ -1,4 +1,5 @@
-//! The feed of events, and what an event says.
+//! Tests of the event feed, `GET /v1/events`, which an app polls to find out what happened to its mails: the events'
+//! format, paging, and which app may read which events.
 
 use std::time::Duration;
 
@@ -64,7 +65,7 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
         ("email.complained", json!({})),
     ];
     for (number, (kind, extra)) in provider_event.iter().enumerate() {
-        // The provider repeats each.
+        // The provider posts each event twice, but the feed must list it once.
         for _ in 0..2 {
             post_provider_event(&world, &format!("e{number}"), &message_id, kind, extra.clone()).await;
         }
@@ -241,7 +242,7 @@ async fn a_token_with_families_reads_only_their_events_whatever_lies_between() {
     let world = TestWorld::with(config_with(&settings)).await;
     let foreign = world.notices(3).await;
     world.deliver().await;
-    // More foreign events than one page looks through.
+    // Insert more events of another family than one request for a page examines.
     let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2100)
         INSERT INTO events (outbox_id, to_status, cause, at) SELECT id, 'sent', 'accepted', created_at
         FROM n, outbox WHERE id = ?1";

@@ -1,4 +1,5 @@
-//! Large files: they are in the store before their mail is recorded, go out with the same bytes, and leave nothing behind.
+//! Tests of large attachments, which are kept in the file store (R2) instead of the database. They are stored before
+//! their mail is recorded, sent unchanged, and deleted once no mail needs them.
 
 use sealpost::mail::message::attachment::Bytes;
 use sealpost::ports::file_store::FileStore as _;
@@ -7,13 +8,14 @@ use sealpost_testkit::{
 };
 use serde_json::json;
 
-/// Just too large for the database.
+/// The smallest size of an attachment that goes to the file store.
 const LARGE: usize = 64 * 1024 + 1;
 
 async fn world() -> TestWorld {
     TestWorld::new().await.with_file_store()
 }
 
+/// Submits a report with one attachment of each size. `run` is part of its idempotency key.
 async fn post(world: &TestWorld, run: &str, sizes: &[usize]) -> Response {
     let files = sizes.iter().map(|bytes| file("a.pdf", *bytes)).collect();
     world.submit(PRODUCER, &[report(run, files)]).await
@@ -203,6 +205,7 @@ async fn the_sweep_goes_through_every_page_and_spares_what_is_new_or_not_ours() 
     world.run_for(2 * HOUR, 20 * MINUTE).await;
     assert_eq!(world.files().keys(), ["production/em_1/0"]);
 
+    // Sweeping an empty store costs no database request.
     let plain = TestWorld::new().await;
     plain.transport.take_requests();
     plain.tick().await;

@@ -1,4 +1,5 @@
-//! The search by parts of an address, a name or a subject.
+//! Tests of `POST /v1/mails/find`, which searches mails by part of an address, a name or a subject. It uses each mail's
+//! `search_text` column, and fills that in where it is missing.
 
 use sealpost_testkit::{DAY, TestWorld, copy_rows, items, look, notice_to, ok, order, refusal};
 use serde_json::{Value as Json, json};
@@ -7,6 +8,7 @@ pub async fn find(world: &TestWorld, arguments: Json) -> Json {
     ok(order(world, "/v1/mails/find", &arguments).await)
 }
 
+/// Returns the ids on the first page of results for the query `q`.
 pub async fn found(world: &TestWorld, q: &str) -> Vec<String> {
     let page = find(world, json!({ "q": q })).await;
     let items = page["items"].as_array().unwrap().iter();
@@ -32,6 +34,7 @@ async fn a_part_in_any_case_and_script_finds_its_mail_also_without_a_stored_sear
             copied,
         ])
         .await;
+    // Each query, with the indexes in `ids` of the mails that it must find.
     let rows: [(&str, &[usize]); 19] = [
         ("lovelace", &[0]),
         ("VELA", &[0]),
@@ -156,6 +159,7 @@ async fn each_page_is_bounded_says_how_far_it_looked_and_the_pages_miss_nothing(
     }
     assert_eq!(seqs, Vec::from_iter((1..=1_201).rev()));
 
+    // Leave a gap in the sequence numbers that is wider than one page searches.
     world.lose_mails(150_000).await;
     world.record(&[mail("bo@example.com", "Later")]).await;
     let first = find(&world, json!({ "q": "hello" })).await;

@@ -1,4 +1,7 @@
-//! `forget` deletes the rows of the flows. A repeated request is still the same mail, whatever rule its app has.
+//! Tests that erasing a person's data (`forget`) does not turn a repeated request into a second mail.
+//!
+//! `forget` deletes the records of flows such as invitations and pledges. Duplicates must be recognised without those
+//! records, also if the app's rule `mails=own`, which isolates it from other apps, was added or removed meanwhile.
 
 use sealpost_testkit::{DAY, Request, TestWorld, order};
 use serde_json::{Value as Json, json};
@@ -11,6 +14,7 @@ const DEMO_REQUESTS: &str = "/v1/flows/demo-requests";
 const PLEDGES: &str = "/v1/flows/pledges";
 const OWN: &str = "mails=own";
 
+/// Lets an hour pass so that waiting mails go out, and then erases Ada's data.
 async fn forget_ada(world: &TestWorld) {
     world.run_for(DAY / 24, DAY / 48).await;
     let response = order(world, "/v1/recipients/forget", &json!({ "address": "ada@example.com" })).await;
@@ -21,7 +25,7 @@ fn demo_request(email: &str) -> Json {
     json!({ "id": "form-0002-0002", "name": "Ada", "email": email })
 }
 
-/// Posts a form with a token, or from a page.
+/// Posts a form with an app's token, or without one as a visitor's browser does.
 async fn post(world: &TestWorld, authorization: Option<&str>, path: &str, form: &Json) {
     let body = form.to_string();
     let request = Request {
@@ -59,6 +63,7 @@ async fn a_repetition_gets_the_first_ids_when_the_rule_comes_or_goes() {
 
 #[tokio::test]
 async fn a_reminder_under_the_rule_leads_to_no_second_invitation() {
+    // The numbers are revisions: 0 is the invitation and 1 its reminder.
     for (first, then) in [(0, 1), (1, 1)] {
         let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
         let ids = ask(&world, SHOP, INVITATIONS, &invitation(first)).await;

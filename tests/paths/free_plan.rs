@@ -1,17 +1,20 @@
-//! What watching Sealpost uses of a day on Cloudflare's free plan.
+//! Tests that monitoring stays cheap. A dashboard that is open all day and a scrape of `/metrics` each minute must
+//! together use at most a quarter of the daily quotas of Cloudflare's free plan.
 
 use sealpost_testkit::{MINUTE, TestWorld, copy_rows, look, notice_with_key, one_sent};
 use serde_json::json;
 
 use crate::browser::{Browser, attributes};
 
+// The free plan's daily quotas of rows read and of requests.
 const FREE_ROWS: u64 = 5_000_000;
 const FREE_REQUESTS: u64 = 100_000;
 const SCRAPES: u64 = 24 * 60;
-/// A day, and what live.js may use in advance.
+/// The dashboard's budget for refreshing itself: 24 hours, plus 3 that `live.js` may spend in advance. Each refresh
+/// spends the page's `data-cost-ms`.
 const BUDGET_MS: u64 = 27 * 3_600_000;
 
-/// The rows and the requests to the database that something takes.
+/// Returns how many rows `work` reads, and how many database requests it makes.
 async fn cost(world: &TestWorld, work: impl Future) -> [u64; 2] {
     let before = world.transport.rows_read();
     world.transport.take_requests();
@@ -50,6 +53,7 @@ async fn an_open_overview_and_a_scrape_each_minute_use_at_most_a_quarter() {
     assert_eq!(world.mailer.accepted(), 201);
     assert_within_a_quarter(&world).await;
 
+    // Measure again with 300 overdue mails, and then with 1,000 scheduled ones as well.
     for name in ["c", "d", "e"] {
         world.record(&hundred(name)).await;
     }

@@ -1,4 +1,5 @@
-//! The frozen request: one key and one body, whatever changes around it.
+//! Tests of frozen requests. Before the first attempt, the exact bytes of a mail's provider request are stored
+//! ("frozen"), so that every retry has the same idempotency key and body, even if settings or content change.
 
 use serde_json::json;
 
@@ -56,13 +57,13 @@ async fn a_deadline_that_passes_after_the_freeze_is_seen_before_the_call() {
         intent["notAfter"] = closes.into();
         intent
     };
-    // The mail's place in the pace lies after it.
+    // The rate limit delays the call until after the deadline.
     let world = TestWorld::with(config_with(&[("PACE_PER_SECOND", "1")])).await;
     let id = world.record(&[late("2026-01-01T00:00:10Z")]).await.remove(0);
     world.rate_limit_is_taken_for(15 * SECOND).await;
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!((world.state(&id).await, world.mailer.calls()), (expired.clone(), 0));
-    // It passes between two attempts.
+    // The deadline passes between two attempts.
     let world = TestWorld::new().await;
     let id = world.record(&[late("2026-01-01T00:01:00Z")]).await.remove(0);
     world.mailer.fault("rate_limit", -1);

@@ -1,4 +1,7 @@
-//! What concurrent requests share, and who waits for whom. The simulation has their conflicts and deaths amid other faults.
+//! Tests of group commit, by which concurrent requests share database transactions.
+//!
+//! The first request runs at once. Those that arrive meanwhile form a group, whose leader writes them all in one
+//! transaction. The simulation also covers conflicts and crashes within groups.
 
 use futures_util::future::{join, join_all};
 use sealpost::db::publish::InlineSend;
@@ -34,7 +37,8 @@ async fn one_request_after_the_other_waits_for_nothing() {
 async fn twenty_requests_share_the_transactions_of_each_step() {
     let world = TestWorld::new().await.with_groups();
     join_all(notices(20).map(async |intent| world.record(&[intent]).await)).await;
-    // The first publication of the nineteen finds its lane free again.
+    // Recording takes two transactions (1 + 19 mails). Marking them as queued takes three (1 + 1 + 18), because the
+    // first of the nineteen finds no transaction running.
     assert_eq!(world.transport.take_requests(), 2 + 3);
     assert_eq!(world.count("enqueued").await, 20);
     world.deliver().await;
@@ -56,6 +60,7 @@ async fn twenty_requests_share_the_transactions_of_each_step() {
 
 #[tokio::test]
 async fn a_group_is_bounded_and_a_large_request_runs_alone() {
+    // Nine requests of 200 kB need three transactions. At 300 kB, each is too large to join a group.
     for (bytes, transactions) in [(200_000, 3), (300_000, 9)] {
         let world = TestWorld::new().await.with_groups();
         let all = notices(9).map(|mut intent| {
@@ -74,6 +79,7 @@ async fn a_database_that_is_down_is_not_asked_by_each_caller() {
     for response in join_all(notices(20).map(|intent| record(&world, intent))).await {
         assert!(matches!(response, Err(IntakeError::Database(DatabaseError::Ambiguous))));
     }
+    // The first request and the group of the others make three attempts each.
     assert_eq!(world.transport.take_requests(), 2 * 3);
 }
 
@@ -117,6 +123,7 @@ async fn neither_an_urgent_mail_nor_another_app_waits_for_a_transaction() {
 
 #[tokio::test]
 async fn many_mails_of_resends_api_are_left_to_the_queue() {
+    // `at_once` counts the mails that may be sent inline, without waiting for the queue.
     for (mails, at_once) in [(5, 5), (6, 1)] {
         let world = TestWorld::new().await.with_groups();
         let all = (0..mails).map(async |number| world.post("/emails", PRODUCER, &email(&format!("p{number}"))).await);

@@ -1,4 +1,7 @@
-//! Each guard with the wanted mail beside what it stops, and what people are told. Notices are urgent here.
+//! Tests that protective limits (pauses, quotas and `per_day`) stop the mails that they should, let wanted mails
+//! through, and are reported to operators.
+//!
+//! The family `notice` is urgent here, and stands for sign-in codes. "Junk" is a code for an undeliverable address.
 
 use sealpost::config::Config;
 use sealpost_testkit::{
@@ -28,10 +31,12 @@ async fn world(settings: &[(&str, &str)]) -> TestWorld {
     TestWorld::with(config).await
 }
 
+/// Submits an urgent mail, whose first attempt is made at once. Returns its id.
 async fn code(world: &TestWorld, key: &str) -> String {
     world.record(&[notice_with_key(key)]).await.remove(0)
 }
 
+/// Sends a code to each of `people` addresses, all of which the SMTP server refuses.
 async fn junk(world: &TestWorld, people: usize) {
     for number in 0..people {
         refuses(world, 1);
@@ -108,7 +113,8 @@ async fn a_junk_code_is_not_late_between_its_deadline_and_the_next_tick() {
     mail["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
     refuses(&world, 1);
     world.record(&[mail]).await;
-    // If no consumer ends it, it is late after all.
+    // Just after its deadline the mail does not count as late. It does two minutes later, if no consumer has expired
+    // it.
     for (time, status, alarms) in [(11 * MINUTE, 200, 0), (2 * MINUTE, 503, 1)] {
         world.clock.advance(time);
         world.tick().await;
@@ -157,6 +163,7 @@ async fn shop(rules: &str) -> TestWorld {
 
 #[tokio::test]
 async fn a_mailing_leaves_room_under_per_day_also_the_next_morning() {
+    // Of the 20 mails a day, bulk mails may use 16 and ordinary mails 18. Urgent mails may use the rest.
     for (is_bulk, share) in [(true, 16), (false, 18)] {
         let mut world = shop("shop: per_day=20").await;
         world.config.policy = policy_with(|family| {
@@ -251,7 +258,7 @@ async fn explain_and_admission_see_the_pauses_of_providers() {
             json!(["paused", "provider:resend", ["lift_pause", "cancel"]])
         );
     }
-    // The fallback takes no batches, so it gets what it can send singly in two ticks. The code is woken too.
+    // The fallback has no batches, so only two minutes of single calls (118) are queued, plus the waiting code.
     world.lift("provider:cloudflare").await;
     world.tick().await;
     assert_eq!(world.count("enqueued").await, 1 + 118);
@@ -260,6 +267,7 @@ async fn explain_and_admission_see_the_pauses_of_providers() {
 #[tokio::test]
 async fn a_run_of_failures_is_an_alarm_until_its_family_sends_again() {
     let world = world(CLOUDFLARE).await;
+    // The tenth failure in a row raises the alarm, and the fifth success after it clears the alarm.
     for (number, (fails, alarms)) in [[(true, 0); 9].as_slice(), &[(true, 1)], &[(false, 1); 4], &[(false, 0)]]
         .concat()
         .into_iter()

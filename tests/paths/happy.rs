@@ -1,4 +1,5 @@
-//! The main job: an intent goes in, one mail comes out, in the round trips that the budget allows.
+//! Tests of the happy path: each intent (an app's request for a mail) becomes one sent mail, in a fixed number of
+//! database round trips.
 
 use std::time::Duration;
 

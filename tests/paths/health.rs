@@ -1,4 +1,4 @@
-//! `/health`: what it says as the pipeline stops and goes on, and when mails are late.
+//! Tests of `GET /health`: which problems (`troubles`) it reports, and that each disappears after recovery.
 
 use std::time::Duration;
 
@@ -41,7 +41,7 @@ async fn it_names_what_stops_the_pipeline_until_it_moves_again() {
     world.clock.advance(MINUTE);
     world.tick().await;
     assert_eq!(troubles(&world).await, one("queue_refuses"));
-    // The mail waits for its next publication, and this tick learns nothing about the queue.
+    // This run of the relay has no mail due and does not use the queue, so the problem stays reported.
     world.clock.advance(Duration::from_secs(1));
     world.tick().await;
     assert_eq!(troubles(&world).await, one("queue_refuses"));
@@ -70,7 +70,7 @@ async fn mails_are_late_once_nothing_keeps_them_back_and_nobody_takes_them() {
     assert_eq!(troubles(&world).await, WELL);
     world.lift("notice").await;
     for minute in 0..13 {
-        // They are published each time, and no consumer comes.
+        // The mails are in the queue, but the test runs no consumer.
         world.tick().await;
         let late = troubles(&world).await == one("rows_late");
         assert_eq!(late, minute > 10, "after {minute} minutes");

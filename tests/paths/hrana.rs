@@ -1,4 +1,8 @@
-//! The database client against a scripted wire: what is sent again, and what never is.
+//! Tests of the database client, which speaks Hrana, libSQL's HTTP protocol. Scripted responses show how the client
+//! classifies errors, and when it retries a transaction.
+//!
+//! A transaction with one statement is sent as four steps: 0 `BEGIN`, 1 the statement, 2 `COMMIT`, and 3 a `ROLLBACK`
+//! that runs only after a failure.
 
 use libsql::Value;
 use serde_json::{Value as Json, json};
@@ -15,6 +19,7 @@ fn http(status: u16, body: impl ToString) -> Result<Reply, TransportError> {
     })
 }
 
+/// Returns the result of a step that succeeded.
 fn done() -> Json {
     json!({ "cols": [], "rows": [], "affected_row_count": 0, "last_insert_rowid": null })
 }
@@ -60,7 +65,7 @@ async fn run(script: &Script, transaction: Transaction) -> Result<Vec<Rows>, Dat
     Hrana::new(script, HandClock::new()).run(transaction).await
 }
 
-/// Whatever leaves the outcome of a commit open.
+/// Returns the failures after which the client cannot determine whether the transaction was committed.
 fn lost_responses() -> Vec<Result<Reply, TransportError>> {
     vec![
         Err(TransportError::Disconnected),
@@ -108,13 +113,14 @@ async fn a_refusal_says_nothing_about_an_earlier_try_whose_response_was_lost() {
     }
 }
 
-/// Each response, what it means for a write that must not run twice, and after how many requests.
+/// The columns are the server's response to a write that must not run twice, the expected error, and the number of
+/// requests.
 #[tokio::test]
 async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
     let (busy, refused) = (DatabaseError::Busy, DatabaseError::Refused { status: 200 });
     for (response, error, requests) in [
         (http(200, failed_at(0, "SQLITE_BUSY")), busy.clone(), 5),
-        // A replica passes on what its primary says.
+        // A replica wraps its primary's error in `PROXY_ERROR`.
         (
             http(200, failed_with(0, "PROXY_ERROR", "SQLite error: database is locked")),
             busy.clone(),
@@ -135,7 +141,7 @@ async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
         (http(200, failed_at(1, "BLOCKED")), refused, 1),
         (http(200, refused_whole("SQLITE_FULL")), DatabaseError::Full, 1),
         (http(200, failed_at(1, "SQLITE_FULL")), DatabaseError::Full, 1),
-        // What COMMIT came to is another question.
+        // If `COMMIT` itself fails in this way, the outcome is ambiguous.
         (http(200, failed_at(2, "SQLITE_FULL")), DatabaseError::Ambiguous, 1),
     ] {
         let shown = format!("{response:?}");
@@ -215,7 +221,7 @@ async fn a_stream_that_the_server_kept_is_closed_at_the_address_it_named() {
         let mut response = kept_by;
         response["baton"] = json!("b1");
         response["base_url"] = base_url.clone();
-        // What the closing comes to does not change the response we have.
+        // A baton means that the server kept the stream open. The request that closes it may fail without harm.
         let script = Script::of(vec![http(200, response), http(400, "Received an invalid baton")]);
         let _ = run(&script, Transaction::write(one())).await;
         let seen = script.seen.borrow();

@@ -1,4 +1,5 @@
-//! Intake: one fact is recorded once or not at all, whatever the database does, and however often it is stated.
+//! Tests of the intake, `POST /v1/intents`. Each "fact" (a business event, identified by the intent's key) gets one
+//! mail, however often the app repeats its request and however the database fails.
 
 use std::time::Duration;
 
@@ -6,7 +7,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{PRODUCER, Response, TestWorld, Wire, config_with, file, notice_with_key, report};
 
-/// Status and code of the response, and whether it says that the first intent is a duplicate.
+/// Returns the response's status, its error code, and the `duplicate` flag of its first intent.
 fn told(response: &Response) -> (u16, Option<&str>, Option<bool>) {
     let duplicate = response.body["intents"][0]["duplicate"].as_bool();
     (response.status, response.body["code"].as_str(), duplicate)
@@ -58,7 +59,7 @@ async fn a_fact_is_one_mail_however_its_key_is_spelled() {
     // In one request, too.
     let both = world.submit(PRODUCER, &[with("C-1"), with("C-1 ")]).await;
     assert_eq!(both.body["intents"][0]["id"], both.body["intents"][1]["id"]);
-    // Recorded by a version that knew only the caller's own spelling: the second key of the row.
+    // Imitate an older release, which stored only the caller's spelling, by deleting the normalised key.
     let old = world.submit(PRODUCER, &[with("D-1 ")]).await;
     let id = old.body["intents"][0]["id"].as_str().unwrap();
     let usual = "DELETE FROM intent_keys WHERE outbox_id = ?1 AND 'sealpost-' || key || '-0' = (SELECT idempotency_key FROM outbox WHERE id = ?1)";
@@ -107,7 +108,7 @@ async fn a_mail_that_its_template_cannot_write_is_refused_with_the_place_of_the_
     }
     assert_eq!(world.count("pending").await, 0, "nothing was written");
 
-    // Its template may need more since it was recorded: that is no reason to say that there is no such mail.
+    // A known key outranks a validation error, because the template may have changed since the mail was recorded.
     let fact = with(json!({}));
     assert_eq!(told(&world.submit(PRODUCER, &[fact]).await), (202, None, Some(false)));
     let less = with(json!({ "amount": null }));
@@ -144,7 +145,7 @@ async fn a_response_says_whether_anything_may_have_been_written_and_a_repetition
             (202, None, Some(known))
         );
     }
-    // Nobody has published the first one: the relay does.
+    // The first mail was recorded but never queued, so the relay queues it.
     assert_eq!(world.broker.len(), 1);
     world.clock.advance(Duration::from_secs(31));
     assert_eq!(world.tick().await.published, 1);
@@ -172,7 +173,7 @@ async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
             world.config = config_with(&[("KEY_SECRETS", secrets)]);
             let response = world.submit(PRODUCER, std::slice::from_ref(&fact)).await;
             assert_eq!(told(&response), (202, None, Some(step > 0)), "{order:?}, step {step}");
-            // What a fact means is compared by the secret under which it was recorded.
+            // A changed content is detected only while the secret that made its fingerprint is still configured.
             let recorded_by = order[0].split(',').next().expect("a secret");
             if !secrets.contains(recorded_by) {
                 continue;
@@ -188,10 +189,12 @@ async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
     assert_eq!(world.mailer.accepted(), orders.len());
 }
 
-/// A change of an intent, and what the changed one is beside the first: a duplicate, another meaning, or another fact.
+/// A label, a change to an intent, and the status and `duplicate` flag expected when the changed intent follows the
+/// original.
 type Case = (&'static str, fn(&mut Json), (u16, Option<bool>));
 
 const DUPLICATE: (u16, Option<bool>) = (202, Some(true));
+/// The key is the same but the content differs, which is a conflict.
 const OTHER_FINGERPRINT: (u16, Option<bool>) = (409, None);
 const OTHER_FACT: (u16, Option<bool>) = (202, Some(false));
 

@@ -1,7 +1,8 @@
-//! Finds what a statement reads from JSON, and traces each read to a parameter or a stored column.
+//! A small SQL analyser for `plans.rs`. It finds each JSON member that a statement reads, and traces it to a parameter
+//! or a stored column. For example, `SELECT j.value ->> 'a' FROM json_each(:x) j` reads the path `:x/*/a`.
 //!
-//! SQL gives NULL for a member that is not there, so renaming a Rust field causes no error. `plans.rs` therefore looks for each
-//! read in the JSON that its tour has sent and stored.
+//! SQL returns NULL for a missing member, so renaming a serialised Rust field causes no error. `plans.rs` therefore
+//! checks that each path exists in JSON that the Worker really sent or stored.
 
 use std::ops::Range;
 
@@ -30,7 +31,7 @@ pub fn has(json: &Json, steps: &[&str]) -> bool {
     }
 }
 
-/// The path of each read. The error quotes a read that cannot be traced.
+/// Returns the path of each JSON read in `sql`. The error quotes a read that cannot be traced.
 pub fn reads(sql: &str) -> Result<Vec<Path>, String> {
     let sql = Tokens::of(sql);
     let mut paths = Vec::new();
@@ -98,9 +99,10 @@ impl<'a> Tokens<'a> {
         Some(arguments)
     }
 
-    /// What the operator or function at this position reads; nothing for any other token.
+    /// Returns the paths that the JSON operator or function at `at` reads, or an empty list for any other token.
     fn reads_at(&self, at: usize) -> Option<Vec<Path>> {
         let arguments_per_path = match self.get(at).to_lowercase().as_str() {
+            // The right side of an arrow is an expression in parentheses, a function call, or a single token.
             "->" | "->>" if self.get(at + 1) == "(" => return Some(vec![self.source(self.after(at + 1, &[")"])?)?]),
             "->" | "->>" if self.get(at + 2) == "(" => return Some(vec![self.source(self.after(at + 2, &[")"])?)?]),
             "->" | "->>" => return Some(vec![self.source(at + 1)?]),
@@ -142,7 +144,7 @@ impl<'a> Tokens<'a> {
         }
     }
 
-    /// Where the expression that ends here gets its JSON.
+    /// Returns the path of the JSON value of the expression whose last token is at `end`.
     fn source(&self, end: usize) -> Option<Path> {
         let mut start = end;
         if self.get(end) == ")" {
@@ -162,7 +164,8 @@ impl<'a> Tokens<'a> {
         }
     }
 
-    /// Where the column that is named here gets its JSON. As in SQL, the innermost query that has it counts.
+    /// Returns the path of the JSON value of the column named at `at`. As in SQL, the innermost query with that column
+    /// wins.
     fn column(&self, at: usize) -> Option<Path> {
         let (alias, column) = self.get(at).split_once('.').unwrap_or(("", self.get(at)));
         let has_it = |table: &usize| match (alias, self.get(*table)) {
@@ -220,7 +223,7 @@ impl<'a> Tokens<'a> {
         Some(self.get(end + 1 + usize::from(self.get(end + 1) == "AS")))
     }
 
-    /// The query around this position.
+    /// Returns the token range of the innermost query that contains `at`.
     fn query(&self, at: usize) -> Range<usize> {
         let start = self.seek((0..at).rev(), &["(", "UNION", "EXCEPT", "INTERSECT", ";"]);
         let end = self.after(at - 1, &[")", "UNION", "EXCEPT", "INTERSECT", ";"]);

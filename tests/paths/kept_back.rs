@@ -1,4 +1,5 @@
-//! What a pause keeps back goes on as soon as nothing keeps it, and ends in time where it must not be sent any more.
+//! Tests of mails that a pause holds back. They are woken as soon as the pause ends, and they expire on time even if
+//! the pause outlasts their deadline.
 
 use serde_json::json;
 
@@ -16,7 +17,7 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
     ] {
         let world = TestWorld::with(config_with(ONE_BY_ONE)).await;
         let ids = world.notices(3).await;
-        // So long a rate limit is everybody's.
+        // A `Retry-After` of ten minutes is long enough to pause all mail.
         let wait = (kind == "rate_limit").then_some(600);
         world.mailer.rule(&json!({ "kind": kind, "retryAfter": wait }));
         world.deliver().await;
@@ -25,7 +26,7 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
             world.clock.advance(SECOND);
             assert_eq!(world.lift("*").await, (3, 0), "{kind}");
         } else {
-            // Its time is over, and another mail proves that the account works.
+            // The pause runs out, and a new mail proves that the account works again.
             world.clock.advance(2 * MINUTE);
             let proof = world.record(&[notice_with_key("proof")]).await.remove(0);
             world.deliver().await;
@@ -65,7 +66,7 @@ async fn a_mail_that_is_kept_back_ends_when_its_time_is_over_and_not_when_the_pa
     });
     world.deliver().await;
     world.run_queue_for(2 * HOUR - MINUTE, 17 * MINUTE).await;
-    // The last step went past the end by less than a step.
+    // Cross the two-hour deadline in small steps.
     world.run_queue_for(10 * MINUTE, MINUTE).await;
     for id in &ids {
         assert_eq!(world.state(id).await, state("expired", "window_missed"));

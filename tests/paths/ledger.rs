@@ -1,5 +1,9 @@
-//! One fact, one mail, whoever states it and however often: one-time codes, names of sends, replays, what another system
-//! sent, and families that are not live.
+//! Tests of the less common ways in which a second mail, or a contradicting one, is prevented:
+//!
+//! - a revised mail reuses the one-time link of the first;
+//! - an intent's `id` blocks other mails with that `id` while it waits;
+//! - replays skip known keys, and backfills record what another system has sent;
+//! - families in shadow or hold mode send nothing.
 
 use serde_json::{Value as Json, json};
 
@@ -26,7 +30,7 @@ fn renewal(revision: u32, to: &str) -> Json {
     })
 }
 
-/// Records one mail and returns what was said of it.
+/// Records one mail and returns its entry in the response.
 async fn send(world: &TestWorld, intent: &Json) -> Json {
     let response = world.submit(PRODUCER, std::slice::from_ref(intent)).await;
     assert_eq!(response.status, 202, "{}", response.body);
@@ -39,7 +43,7 @@ async fn replay(world: &TestWorld, body: &Json) -> Json {
     response.body
 }
 
-/// The program with the family `notice` in another mode.
+/// Switches the family `notice` to `mode`.
 fn in_mode(world: &mut TestWorld, mode: Mode) {
     world.config.policy = policy_with(|family| {
         if family.name == "notice" {
@@ -50,6 +54,7 @@ fn in_mode(world: &mut TestWorld, mode: Mode) {
 
 #[tokio::test]
 async fn a_later_mail_says_the_code_that_its_recipient_may_have_in_hand() {
+    // Columns: the state of the first mail, and the revision whose link the second mail must contain.
     for (first_mail, code) in [
         ("sent", 0),
         ("retry", 0),
@@ -100,7 +105,7 @@ async fn a_later_mail_says_the_code_that_its_recipient_may_have_in_hand() {
     }
 }
 
-/// The name of a send keeps another one back while it waits; the fact that it kept back is owed afterwards.
+/// Two intents have different keys but the same `id`. The second is a duplicate only while the first is waiting.
 #[tokio::test]
 async fn a_response_says_whether_the_fact_or_only_the_name_of_its_send_was_known() {
     let world = TestWorld::new().await;

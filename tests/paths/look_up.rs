@@ -1,4 +1,5 @@
-//! Look-ups at the provider: what proves that a mail went out, what does not, and how often the relay asks.
+//! Tests of look-ups, which search Resend's list of sent mails for a mail whose outcome is `unknown`. An operator or
+//! the relay starts them. A match makes the mail `sent`; no other result changes its state.
 
 use std::time::Duration;
 
@@ -15,7 +16,7 @@ async fn look_up(world: &TestWorld, id: &str) -> Response {
     response
 }
 
-/// How many calls looked something up.
+/// Returns the number of look-up calls that the provider has received.
 fn looked(world: &TestWorld) -> usize {
     world.mailer.looked_up.borrow().len()
 }
@@ -34,6 +35,7 @@ fn page(id: &str, to: &str) -> Json {
         "created_at": "2026-01-01 00:00:00+00" }] })
 }
 
+/// Returns the provider's details of message `id`, tagged with Sealpost's mail id (`row`) and environment.
 fn tagged(id: &str, row: &str, environment: &str) -> Json {
     json!({ "id": id, "tags": [{ "name": "sealpost_id", "value": row }, { "name": "sealpost_env", "value": environment }] })
 }
@@ -51,13 +53,13 @@ async fn a_mail_that_the_providers_list_has_is_sent_and_nothing_is_sent_for_it()
     );
     assert_eq!(response.body["looked"], json!({ "pages": 1, "candidates": 1 }));
     assert_eq!(world.state(&id).await, state("sent", "look_up_found"));
-    // Asked again, the program itself knows.
+    // A second look-up returns the stored id without calling the provider.
     let calls = looked(&world);
     assert_eq!(look_up(&world, &id).await.body["messageId"], first);
     assert_eq!((looked(&world), world.mailer.calls()), (calls, 1));
 }
 
-/// Only a mail that is read whole and names this very row in this environment proves anything.
+/// The only proof is a message whose tags name this mail and this environment.
 #[tokio::test]
 async fn nothing_else_proves_a_mail_or_that_none_went_out() {
     let world = TestWorld::new().await;

@@ -1,5 +1,9 @@
-//! The paths against real parts: the Worker's own code, the real engine behind the real wire format, and the provider
-//! model in process. Time stands still unless a test moves it.
+//! Integration tests that follow mails from the request to the provider.
+//!
+//! Each test builds a `TestWorld` (see `crates/testkit`): the Worker's own code, the real database engine behind its
+//! real wire format, and models of the queue and the provider, all in one process. Time stands still unless the test
+//! advances it. `record` submits mails, `deliver` runs the queue's consumer, and `tick` runs the relay, the cron job
+//! that queues due mails.
 #![allow(
     unreachable_pub,
     clippy::unwrap_used,

@@ -1,4 +1,7 @@
-//! Large requests and files share the memory of an instance: nobody waits long behind a stranger.
+//! Tests of how large requests and attachments share the memory of one Worker instance.
+//!
+//! A large upload reserves a share of the memory, and waits if none is free. An upload that stalls loses its share, so
+//! that one app cannot block another for long.
 
 use std::time::Duration;
 
@@ -10,7 +13,7 @@ use serde_json::json;
 use crate::emails::email;
 
 const MIB: usize = 1024 * 1024;
-/// Just enough to need a share.
+/// A size in bytes that is just large enough to need a reservation.
 const LARGE: usize = 300_000;
 const NOW: Duration = Duration::ZERO;
 const TOO_SLOW: (u16, &str) = (503, "upload_too_slow");
@@ -32,7 +35,7 @@ fn with_html(app: &'static str, bytes: usize) -> Sending {
     Sending::at_once(app, mail.to_string())
 }
 
-/// It promises this length, and stops shortly before the end of what it has.
+/// Makes an upload declare `length` as its `Content-Length`, and stall 1,000 bytes before its end.
 fn stalled(sending: Sending, length: Option<usize>) -> Sending {
     Sending {
         length,
@@ -41,12 +44,12 @@ fn stalled(sending: Sending, length: Option<usize>) -> Sending {
     }
 }
 
-/// The shop stalls with the largest share for files.
+/// Returns an upload by the shop that reserves the largest share for files and then stalls.
 pub fn stalled_file() -> Sending {
     stalled(with_file("shop", LARGE), Some(27 * MIB))
 }
 
-/// Without a length, it needs the largest share.
+/// Removes `Content-Length`, so that the upload must reserve the largest share.
 fn chunked(sending: Sending) -> Sending {
     Sending {
         length: None,
@@ -112,6 +115,7 @@ async fn a_slow_upload_succeeds_unless_a_stranger_needs_its_memory() {
         per_second: 40_000,
         ..chunked(with_file("shop", 2 * LARGE))
     };
+    // Each competing upload, with the status that the slow one then gets.
     let others = [
         (with_file("blog", LARGE), 200),
         (chunked(with_file("shop", LARGE)), 200),
@@ -129,6 +133,7 @@ async fn the_share_of_an_invocation_that_the_platform_has_ended_runs_out() {
     let slow = stalled_file();
     let mut ended = Box::pin(world.upload(NOW, &slow));
     select(ended.as_mut(), Box::pin(world.clock.sleep(SECOND))).await;
+    // The platform ends an invocation without running its destructors.
     std::mem::forget(ended);
     world.clock.forget_sleepers();
     let (response, waited) = world.upload(NOW, &chunked(with_file("blog", LARGE))).await;
@@ -191,7 +196,7 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
     ] {
         ids.push(id_of(&world.upload(NOW, &sending).await.0));
     }
-    // As if the first had 18 MB of files: more than a claim takes beside another mail.
+    // Pretend that the first mail has 18 MB of files, too much to be claimed together with the second.
     let larger = "UPDATE attachments SET body = json_set(body, '$.stored.bytes', 18000000) WHERE outbox_id = ?1";
     world.sql(larger, vec![ids[0].as_str().into()]).await;
     let larger = "UPDATE outbox SET letter_bytes = letter_bytes + 23600000 WHERE id = ?1";
@@ -205,7 +210,7 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
         assert_eq!(world.statuses(&ids).await, ["retry", "pending", "sent"]);
         assert_eq!(world.state(&ids[0]).await.1, "worker_busy");
     };
-    // The mail has kept its turn, before a later upload.
+    // The deferred mail keeps its place in line, ahead of an upload that arrives later.
     let later = chunked(with_file("shop", LARGE));
     let mail_comes_back = async {
         first_batch.await;

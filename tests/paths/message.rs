@@ -1,4 +1,4 @@
-//! What an operator sees of one mail: its text without its codes, its files, and its timeline.
+//! Tests of an operator's view of one mail: its content with secrets hidden, its attachments, and its timeline.
 
 use serde_json::{Value as Json, json};
 
@@ -11,7 +11,7 @@ pub async fn message(world: &TestWorld, id: &str) -> Json {
     ok(order(world, &format!("/v1/intents/{id}/message"), &json!({})).await)
 }
 
-/// A mail from a template with a one-time link, which its data repeat.
+/// Returns a templated mail with a secret one-time link. The same link also appears in its ordinary data.
 pub fn with_link() -> Json {
     let link = "https://example.com/cancel?a=1&token=s3cr3t";
     json!({

@@ -1,5 +1,5 @@
-//! The schema's history: a failure anywhere leaves nothing, a second run converges, and a program refuses a schema
-//! that does not fit.
+//! Tests of schema migrations: a failed migration is rolled back, each is applied once, and the Worker refuses to work
+//! on an incompatible schema.
 
 use sealpost_testkit::{
     AckOrRetry, EngineTransport, HandClock, PRODUCER, TestWorld, Wire, envelope,
@@ -29,7 +29,7 @@ async fn schema(database: &Database) -> Vec<String> {
     column(database, names).await
 }
 
-/// The migrations that the database says it has.
+/// Returns the number of migrations recorded as applied.
 async fn recorded(database: &Database) -> usize {
     column(database, "SELECT version FROM schema_migrations").await.len()
 }
@@ -114,7 +114,7 @@ async fn each_migration_is_applied_once_however_its_response_is_lost_or_who_runs
     assert!(matches!(refused, Err(MigrateError::OtherHistory { .. })), "{refused:?}");
 }
 
-/// The engine writes columns that came later into one line.
+/// Puts each column on its own line. SQLite appends the columns of `ALTER TABLE` to a single line.
 fn a_line_for_each_column(statement: &str) -> String {
     let is_column = |part: &&str| matches!(part.split_whitespace().nth(1), Some("INTEGER" | "TEXT"));
     let mut parts = statement.split(", ");
@@ -126,7 +126,7 @@ fn a_line_for_each_column(statement: &str) -> String {
     lines
 }
 
-/// Every table with its indexes, triggers and views, as the database itself has them.
+/// Checks that `migrations/schema.sql` matches the migrated database. `SEALPOST_RENEW=1` rewrites the file.
 #[tokio::test]
 async fn the_page_of_the_schema_is_up_to_date() {
     let world = TestWorld::new().await;
@@ -186,7 +186,7 @@ async fn a_program_does_no_work_on_a_schema_that_does_not_fit_and_acknowledges_n
         if sql.is_empty() {
             continue;
         }
-        // The right schema, and the next one that still serves this program: everything goes on.
+        // Work resumes on a schema that is one version newer but declares itself compatible with this Worker.
         let fits = "INSERT INTO schema_migrations VALUES (?1, 'x', 'x', 1, 1), (?1 + 1, 'next', 'x', 1, 1)";
         world.sql("DELETE FROM schema_migrations", vec![]).await;
         world.sql(fits, vec![SCHEMA_VERSION.into()]).await;

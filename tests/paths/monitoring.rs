@@ -1,4 +1,5 @@
-//! Alarms, and the daily count of what was recorded, sent and heard of.
+//! Tests of alarms, which are logged and posted to `ALARM_URL`, and of the daily reconciliation, which detects lost
+//! rows.
 
 use std::time::Duration;
 
@@ -23,6 +24,7 @@ async fn alarms(world: &TestWorld) -> Vec<String> {
 async fn an_alarm_is_said_once_a_day_and_carried_until_it_is_taken_and_ends_with_its_reason() {
     let world = TestWorld::with(config_with(&[("ALARM_URL", "https://pager.example/hook")])).await;
     let id = unknown_row(&world).await;
+    // Returns how often the alarm has been logged, and how often it has been posted.
     let tick_after = async |time: Duration| {
         world.clock.advance(time);
         world.tick().await;
@@ -123,6 +125,7 @@ async fn a_missing_queue_is_an_alarm_at_once_and_a_pause_that_passes_is_none() {
 #[tokio::test]
 async fn a_new_incident_does_not_hide_behind_an_old_alarm() {
     let world = TestWorld::new().await;
+    // Delivers unreadable queue messages, which are quarantined. Returns how often an alarm has been raised.
     let arrive = async |from: usize, to: usize| {
         let bodies: Vec<String> = (from..to).map(|n| format!("what {n}?")).collect();
         world.deliver_bodies(&bodies).await;
@@ -133,7 +136,7 @@ async fn a_new_incident_does_not_hide_behind_an_old_alarm() {
     assert_eq!(arrive(0, 10).await, 1);
     assert_eq!(arrive(10, 19).await, 1, "more of the same");
     assert_eq!(arrive(19, 20).await, 2, "twice as many");
-    // Most of it was decided about; what comes then is new.
+    // Discarding 15 of the 20 lowers the baseline to 5, so five more double the count again.
     let decided = json!({ "source": "queue", "limit": 15, "note": "a test" });
     assert_eq!(order(&world, "/v1/parking/discard", &decided).await.status, 200);
     assert_eq!(arrive(20, 20).await, 2);
@@ -183,7 +186,8 @@ async fn a_queue_that_refuses_for_long_is_an_alarm_and_one_refusal_is_none() {
     assert_eq!((world.count("sent").await, alarms(&world).await.len()), (1, 0));
 }
 
-/// The provider gave a message id, and took it back by an event: the mail is `sent`, and nobody would look.
+/// The provider accepts the mail and later reports that it failed. The mail stays `sent`, so nobody would notice
+/// without an alarm.
 #[tokio::test]
 async fn mails_that_the_provider_took_and_dropped_are_an_alarm_for_a_day() {
     let (world, _, message_id) = one_sent().await;
@@ -232,7 +236,7 @@ async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_perso
         world.lose_mails(mails).await;
         world.clock.advance(DAY);
         world.tick().await;
-        // The day is counted at the end of a tick, and missed at the next.
+        // One tick counts the day's mails, and the next raises the alarm.
         world.tick().await;
         alarms(&world).await.contains(&"rows_missing".to_owned())
     };

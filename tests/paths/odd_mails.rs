@@ -1,10 +1,11 @@
-//! One mail that is large, cannot be written down, or is told to wait for a day: what it must not do to itself and to others.
+//! Tests of three edge cases: a mail whose outcome the database refuses to store, content that doubles in size when
+//! escaped as JSON, and a `Retry-After` of a whole day.
 
 use serde_json::json;
 
 use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, TestWorld, notice_with_key};
 
-/// The largest request that the database takes, with room.
+/// The database's limit on the size of a request, less a margin.
 const REQUEST_BYTES: usize = 20_000_000;
 
 #[tokio::test]
@@ -35,7 +36,7 @@ async fn a_mail_whose_end_the_database_refuses_keeps_no_other_one_from_its_end()
 #[tokio::test]
 async fn contents_that_double_in_json_are_recorded_and_sent_in_requests_that_the_database_takes() {
     let world = TestWorld::new().await;
-    // 4 MB as the request writes them.
+    // Each quote is escaped, so the request has 40 times 100 kB.
     let intents: Vec<_> = (0..40)
         .map(|number| {
             let mut intent = notice_with_key(&format!("q{number}"));
@@ -55,7 +56,8 @@ async fn contents_that_double_in_json_are_recorded_and_sent_in_requests_that_the
     assert!(largest < REQUEST_BYTES, "{largest} bytes");
 }
 
-/// It may have been accepted: the provider forgets its key after a day.
+/// After a 503 the provider may have accepted the mail. It forgets the idempotency key after a day, so the retry must
+/// come sooner.
 #[tokio::test]
 async fn a_mail_that_may_have_gone_out_and_is_told_to_wait_for_a_day_is_repeated_while_its_key_is_known() {
     let world = TestWorld::new().await;

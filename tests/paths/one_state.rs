@@ -1,4 +1,7 @@
-//! An id has one state, however often its mail was sent again.
+//! Tests that a mail's id has one consistent state after an operator sends the mail again.
+//!
+//! Sending again creates a new row: a "resend" of an `unknown` mail, or a "copy" of any other. The app has only the
+//! original id, so every endpoint and event must report the combined state under that id.
 
 use serde_json::{Value as Json, json};
 
@@ -7,7 +10,7 @@ use sealpost_testkit::{
     PRODUCER, TestWorld, id_of, look, message_ids, ok, order, post_provider_event, resolve, unknown_row,
 };
 
-/// The state of an id, after checking that every way of asking gives the same.
+/// Returns the state of `id`, after asserting that all four endpoints agree on it.
 async fn polled(world: &TestWorld, id: &str) -> Json {
     let status = world.get(&format!("/v1/intents?ids={id}"), PRODUCER).await.body["intents"][0]["status"].take();
     assert_eq!(world.intent(id).await["status"], status);
@@ -25,7 +28,7 @@ async fn heard(world: &TestWorld, id: &str) -> Vec<Json> {
     events.map(|event| event["type"].clone()).collect()
 }
 
-/// An unknown mail, and its resend that waits.
+/// Returns a world, the id of an unknown mail, and the id of its resend, which is still queued.
 async fn resent() -> (TestWorld, String, String) {
     let world = TestWorld::new().await;
     let id = unknown_row(&world).await;

@@ -1,4 +1,5 @@
-//! Operations of people who run it: tried without a trace, carried out once, and never against a mail that may have gone out.
+//! Tests of operators' actions such as purge, pause and try-now. A dry run changes nothing, an operation with an
+//! `orderId` (its idempotency key) runs once, and a purge spares mails that the provider may have accepted.
 
 use std::time::Duration;
 
@@ -14,6 +15,7 @@ fn in_an_hour(world: &TestWorld) -> String {
 
 #[tokio::test]
 async fn an_operation_that_is_only_tried_leaves_nothing() {
+    // First create something for each operation to act on.
     let mut world = TestWorld::new().await;
     let unknown = world.record(&[notice_with_key("unknown")]).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
@@ -103,7 +105,7 @@ async fn an_operation_with_an_id_is_carried_out_once_however_its_answers_are_los
     let world = TestWorld::new().await;
     world.notices(5).await;
     let purge = |id: &str| json!({ "limit": 2, "note": "over", "orderId": id });
-    // It reads first, and then writes.
+    // A purge reads and then writes. Lose the response to the write.
     world.transport.next(Wire::Pass);
     world.transport.next(Wire::LoseResponse);
     assert_eq!(
@@ -119,7 +121,7 @@ async fn an_operation_with_an_id_is_carried_out_once_however_its_answers_are_los
     assert_eq!(world.count("canceled").await, 2);
     assert_eq!(order(&world, PURGE, &purge("tuesday-2")).await.body["purged"], 2);
 
-    // Lifted once: given again, it ends no newer pause.
+    // Repeating a lift with the same id must not end a newer pause.
     let lift = json!({ "orderId": "lift-it-once" });
     let pause = json!({ "scope": "notice", "until": in_an_hour(&world), "reason": "manual" });
     assert_eq!(order(&world, "/v1/pauses", &pause).await.status, 200);
@@ -148,7 +150,7 @@ async fn a_misspelt_family_is_no_family_without_mails() {
             "{list}"
         );
     }
-    // One that this version has no more, and that has mails.
+    // A family that is not configured is accepted if it still has mails.
     let retired = "UPDATE outbox SET family = 'notices' WHERE id = ?1";
     world.sql(retired, vec![id.as_str().into()]).await;
     assert_eq!(look(&world, "/v1/mails?family=notices").await.status, 200);
@@ -211,7 +213,7 @@ async fn mails_are_listed_by_family_and_time_and_purged_from_a_time_on() {
     let waiting = look(&world, "/v1/mails?settledFrom=2026-01-01T00:00:00Z").await;
     assert_eq!(refusal(&waiting), (422, "query_invalid"));
 
-    // The mistake began an hour ago: what was recorded before goes out.
+    // Purge only the last ten minutes, so that the older mail stays queued.
     let before = world.notices(1).await;
     world.clock.advance(HOUR);
     let wrong = world.record(&[notice_with_key("wrong")]).await;
@@ -246,7 +248,7 @@ async fn a_purge_takes_what_waits_and_never_what_may_have_gone_out() {
     ] {
         assert_eq!(world.status(id).await, status);
     }
-    // Its message is still in the queue, and its producer may repeat the request: neither sends it.
+    // Neither a leftover queue message nor a repeated request sends the purged mail.
     let calls = world.mailer.calls();
     world.deliver_ids(&[&ids[2]]).await;
     assert_eq!(world.record(&[waits]).await, [ids[2].clone()]);
@@ -276,7 +278,7 @@ async fn an_explanation_says_what_will_happen() {
     );
 }
 
-/// Shown to operators are hashes and ids. A route that shows an address writes down who asked.
+/// Operators normally see only hashes and ids, so each view of an address is logged.
 #[tokio::test]
 async fn whoever_asks_who_a_mail_is_for_is_written_down() {
     let world = TestWorld::new().await;

@@ -1,4 +1,5 @@
-//! Contacts, domains and the rest of Resend's API: what is passed on, and what operators see of each refusal.
+//! Tests of the proxy for the parts of Resend's API that Sealpost does not implement, such as contacts and domains. A
+//! request is passed on to Resend only if the app's `resend=` rule allows it. Refusals are counted in `/v1/causes`.
 
 use futures_util::future::{join, join_all};
 use sealpost::config::Config;
@@ -22,13 +23,14 @@ pub fn config(more: &[(&str, &str)]) -> Config {
     config_with(&[more, &usual].concat())
 }
 
+/// Sends a request such as `GET /contacts`. Its method override header must not reach Resend.
 async fn call(world: &TestWorld, token: &str, line: &str) -> Response {
     let (method, path) = line.split_once(' ').unwrap();
     let headers = [("content-type", "application/json"), ("x-http-method-override", "PUT")];
     world.call(method, path, token, &headers, &json!({ "a": 1 })).await
 }
 
-/// Of each cause, sorted: its app, its code, its mails and its requests.
+/// Returns the refusals in `/v1/causes` as sorted rows of app, code, number of mails and number of requests.
 async fn causes(world: &TestWorld) -> Json {
     let all = items(world, "/v1/causes").await.into_iter();
     let refused = all.filter(|cause| cause["class"] == "refused");

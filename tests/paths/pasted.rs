@@ -1,4 +1,5 @@
-//! The search takes what support pastes and types, and tells nothing about hidden text.
+//! Tests that the mail search accepts what support staff paste, such as reply prefixes, quotes and `mailto:` links, and
+//! that its results reveal nothing about hidden text such as one-time codes.
 
 use sealpost_testkit::{TestWorld, config_with, notice_to, ok, order, policy_with, refusal, tokens_of};
 use serde_json::{Value as Json, json};
@@ -6,7 +7,8 @@ use serde_json::{Value as Json, json};
 use crate::browser::Browser;
 use crate::find::{find, found};
 
-/// A recipient, a subject, the search text that release 0.4.0 stored, and what finds this mail alone. ID stands for its id.
+/// For each mail: its recipient, its subject, the search text that release 0.4.0 stored, and queries that must find
+/// only this mail. `ID` in a query is replaced by the mail's id.
 const MAILS: [(&str, &str, &str, &[&str]); 6] = [
     (
         "Ada Lovelace <ada@example.com>",
@@ -168,6 +170,7 @@ async fn a_right_guess_at_hidden_text_is_answered_like_a_wrong_one() {
         ] {
             let mut responses = Vec::new();
             for q in [guess.to_owned(), guess.replace("48", "49")] {
+                // Restore search texts that still contain the code, because a search removes it from them.
                 store_text(&world, &ids[0], "\u{1f}ada@example.com code 481516").await;
                 store_text(&world, &ids[1], "ada@example.com code 481516").await;
                 store_text(&world, &ids[3], "ada@example.com code 481516").await;

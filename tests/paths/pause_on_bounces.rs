@@ -1,4 +1,5 @@
-//! `pause_on_bounces`: what pauses a family, who is told, and that only a lift ends it.
+//! Tests of the family setting `pause_on_bounces`. The relay pauses a family whose mails cause too many bounces or
+//! complaints, and the pause lasts until an operator lifts it.
 
 use std::time::Duration;
 
@@ -13,7 +14,7 @@ use sealpost_testkit::{
 const HOUR: Duration = Duration::from_secs(3_600);
 const SECOND: Duration = Duration::from_secs(1);
 
-/// Every family has the setting.
+/// Returns settings in which every family has `pause_on_bounces`.
 pub fn guarded() -> Config {
     Config {
         policy: policy_with(|family| family.pause_on_bounces = true),
@@ -21,7 +22,7 @@ pub fn guarded() -> Config {
     }
 }
 
-/// Sends so many more notices, and returns the provider's ids of them.
+/// Sends `count` new notices, and returns the provider's message ids for them.
 async fn send(world: &TestWorld, count: usize) -> Vec<String> {
     let before = message_ids(world).len();
     let intents = Vec::from_iter((before..before + count).map(|key| notice_with_key(&format!("k{key}"))));
@@ -46,7 +47,7 @@ async fn come_back(world: &TestWorld, mails: &[String], kind: &str) {
     }
 }
 
-/// The pauses that hold after a tick.
+/// Runs the relay once, and returns the scope and reason of each active pause.
 async fn pauses(world: &TestWorld) -> String {
     world.tick().await;
     let all = items(world, "/v1/pauses").await;
@@ -54,7 +55,8 @@ async fn pauses(world: &TestWorld) -> String {
     Vec::from_iter(all.iter().filter(|pause| pause["state"] != "run_out").map(name)).join(", ")
 }
 
-/// The next tick pauses `notice`. Also returns the sent mails of which nothing was heard yet.
+/// Returns a world in which 5 of 50 notices have bounced, so that the next tick pauses the family. Also returns the
+/// other 45 message ids.
 async fn bouncing() -> (TestWorld, Vec<String>) {
     let world = TestWorld::with(guarded()).await;
     let mut sent = send(&world, 50).await;
@@ -64,6 +66,7 @@ async fn bouncing() -> (TestWorld, Vec<String>) {
 
 #[tokio::test]
 async fn a_family_is_paused_at_the_rates_of_the_alarms_on_enough_mails() {
+    // Columns: mails sent, how many of them bounce or get a complaint, the kind of event, and the expected pause.
     for (sent, bad, kind, wanted) in [
         (49, 9, "Permanent", ""),
         (50, 4, "Permanent", ""),
@@ -171,10 +174,10 @@ async fn after_a_lift_only_new_mails_count() {
     come_back(&world, &send(&world, 50).await[45..], "Permanent").await;
     assert_eq!(pauses(&world).await, "notice bounces_high");
     world.lift("notice").await;
-    // The probe goes alone.
+    // The first mail after a pause is sent alone, as a probe.
     send(&world, 1).await;
     let sent = send(&world, 49).await;
-    // Five of these become `sent` only now.
+    // Bounces of mails from before the lift must not count, even for the five unknown mails that they prove `sent`.
     come_back(&world, &message_ids(&world)[..10], "Permanent").await;
     come_back(&world, &sent[..4], "Permanent").await;
     assert_eq!((pauses(&world).await.as_str(), world.count("unknown").await), ("", 0));

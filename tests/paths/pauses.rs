@@ -1,4 +1,6 @@
-//! Pauses by people and by what the provider says: who waits, who tries first when they end, and who is not concerned.
+//! Tests of pauses, which stop a family or all mail on an operator's request or after a provider error.
+//!
+//! When a pause runs out or an operator lifts it, one mail (the probe) is sent first. The others wait for its result.
 
 use std::time::Duration;
 
@@ -94,9 +96,11 @@ async fn each_reason_to_pause_holds_until_it_is_lifted_itself() {
     assert_eq!(world.count("sent").await, 2);
 }
 
-/// What is wrong with our account or with the whole provider pauses everything; what is wrong with one mail does not.
+/// A problem with the account or the provider pauses all mail. A problem with one mail does not.
 #[tokio::test]
 async fn only_what_concerns_everybody_pauses_everybody() {
+    // Columns: the fault, whether the mail sets its own sender, the expected reason of the pause, and the mail's final
+    // state.
     for (rule, own_sender, reason, end) in [
         (
             json!({ "kind": "rate_limit", "retryAfter": 60 }),
@@ -161,7 +165,8 @@ async fn a_mail_that_was_frozen_with_an_old_sender_goes_out_with_the_new_one() {
     assert_eq!(senders, ["\"Sealpost\" <mail@new.example>"]);
 }
 
-/// Its response was lost, and another mail is due by then: it must not take that one, too.
+/// A claim (a consumer's lease on mails) is retried with the same token after a lost response. It must not add further
+/// mails.
 #[tokio::test]
 async fn a_claim_that_is_repeated_finds_what_it_took() {
     let world = TestWorld::new().await;
@@ -170,7 +175,7 @@ async fn a_claim_that_is_repeated_finds_what_it_took() {
     assert_eq!(world.claim(&[&ids[0], &ids[1]], "a token").await, [ids[0].as_str()]);
 }
 
-/// Its worker had given it up, asked once more and was done.
+/// A database request that timed out can still run after its consumer has retried it and finished.
 #[tokio::test]
 async fn what_arrives_late_of_a_claim_that_is_over_holds_nobody_back() {
     let world = TestWorld::new().await;
@@ -192,7 +197,8 @@ async fn what_arrives_late_of_a_claim_that_is_over_holds_nobody_back() {
     assert_eq!(world.status(&second).await, "sent");
 }
 
-/// So many mails wait for a key that has been wrong for an hour and is mended; the queue has no message of them.
+/// Creates mails that an invalid API key has paused for an hour, and then fixes the key. The pause is still in force,
+/// and the queue is empty.
 async fn after_a_wrong_key(world: &TestWorld, mails: usize) -> Vec<String> {
     let ids = world.notices(mails).await;
     world.mailer.fault("invalid_key", -1);
@@ -205,7 +211,7 @@ async fn after_a_wrong_key(world: &TestWorld, mails: usize) -> Vec<String> {
     ids
 }
 
-/// Whether anything that an operator looks at names the key, or calls a person for a pause.
+/// Whether the causes, the alarms or `/health` mention the API key or report `sending_paused`.
 async fn blames_the_key(world: &TestWorld) -> bool {
     let causes = look(world, "/v1/causes").await.body;
     let alarms = look(world, "/v1/alarms").await.body;
@@ -216,6 +222,7 @@ async fn blames_the_key(world: &TestWorld) -> bool {
 
 #[tokio::test]
 async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_probe() {
+    // Columns: the probe's fault, the waiting mails, the seconds allowed after the lift, and the mails sent by then.
     for (fault, mails, seconds, sent) in [
         (None, 5, 2, 5),
         (Some("service_unavailable"), 5, 8, 5),
@@ -244,7 +251,8 @@ async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_prob
     }
 }
 
-/// Each lost response leaves an unknown mail there, so the probes slow down sooner; but not for the sake of the key's strikes.
+/// Without idempotency keys, each lost response leaves an unknown mail, so probes back off faster. The earlier failures
+/// of the API key must not count towards that backoff.
 #[tokio::test]
 async fn a_provider_without_keys_is_probed_again_within_seconds_too() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
@@ -297,7 +305,7 @@ async fn a_probe_that_is_canceled_leaves_its_turn_to_the_next_mail() {
     assert_eq!(world.statuses(&ids).await, ["canceled", "sent", "sent"]);
 }
 
-/// Its own mail waits for the end of its lease, as after every death.
+/// The probe's own mail waits until its claim expires, as after any crash, so only three of the four are sent.
 #[tokio::test]
 async fn a_probe_whose_worker_dies_holds_the_others_until_its_response_is_overdue_or_somebody_lifts() {
     for lifts in [false, true] {

@@ -1,5 +1,9 @@
-//! What the statements cost: no table that grows is ever walked, and a million settled rows cost no more than a few. The same tour of
-//! all statements shows that each JSON member that they read is really sent or stored.
+//! Checks every SQL statement for cost and for misspelt JSON members.
+//!
+//! A "tour" exercises the Worker until it has run every statement in `src/db/queries` but the backup's. No query plan
+//! may scan a table that grows, and each JSON member that SQL reads must really have been sent or stored. If you add a
+//! statement, extend the tour to run it. A second test checks that the rows read do not grow with the number of stored
+//! mails.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -18,8 +22,10 @@ use sealpost_testkit::{
     look, message_ids, notice_with_key, order, policy_with, post_event, queue_provider_event, report, text,
 };
 
-/// The tables that may be scanned, because they stay small. `parking` is only counted, and only up to a limit; `tallies` has a few
-/// rows for each family, and `outbox_refusals` for each app.
+/// The tables that may be scanned, because they stay small.
+///
+/// `parking` (the quarantine) is only counted, up to a limit. `tallies` (the counters) has a few rows for each family,
+/// and `outbox_refusals` for each app.
 const SMALL_TABLES: &[&str] = &[
     "alarms",
     "outbox_feed",
@@ -35,10 +41,10 @@ const SMALL_TABLES: &[&str] = &[
     "tallies",
 ];
 
-/// The one read that is not checked here: no Rust writes this member, but the Durable Object when it compresses a letter.
+/// The one read that is not checked here, because the Durable Object writes this member when it compresses content.
 const COMPRESSED: &str = r#"'?"bytes":*'"#;
 
-/// With these, the relay looks up and carries alarms, and visitors of a page are looked at, too.
+/// Enables public forms with Turnstile, look-ups at the provider and posted alarms, so that their statements run too.
 const SETTINGS: &[(&str, &str)] = &[
     ("FORM_ORIGINS", PAGE),
     ("TURNSTILE_SECRET", "a secret"),
@@ -46,10 +52,10 @@ const SETTINGS: &[(&str, &str)] = &[
     ("ALARM_URL", "https://pager.example/hook"),
 ];
 
-/// Uses every route with something behind it, and keeps every statement that the database was sent, with the number of its
-/// variables.
+/// Exercises the Worker's routes, and collects every statement that is sent to the database.
 struct Tour {
     world: TestWorld,
+    /// Each statement that was sent, with its number of parameters.
     seen: BTreeMap<String, usize>,
     /// By statement: the texts of its parameters.
     sent: BTreeMap<String, Texts>,
@@ -61,6 +67,7 @@ struct Tour {
 type Texts = BTreeMap<String, BTreeSet<String>>;
 
 impl Tour {
+    /// Collects the statements sent since the last call, their arguments, and the JSON that is currently stored.
     async fn keep(&mut self) {
         for body in self.world.transport.bodies() {
             let body: Json = serde_json::from_str(&body).unwrap();
@@ -93,7 +100,7 @@ impl Tour {
 
     /// Each read of a JSON member that the tour has never seen in that statement's parameter, or in that column.
     async fn unmatched_reads(&self) -> BTreeSet<String> {
-        // A statement that Rust puts together has no file, and goes by its text.
+        // A statement that Rust builds has no file, so its text serves as its name.
         let mut names = BTreeMap::from_iter(self.sent.keys().map(|sql| (sql.clone(), sql.clone())));
         for (file, sql) in statements() {
             names.insert(sql.trim_end().into(), file.rsplit("queries/").next().unwrap().into());
@@ -142,7 +149,7 @@ impl Tour {
         response.body
     }
 
-    /// A producer's request, which is refused only where `wanted` says so.
+    /// Posts a request as an app, and asserts that its status is `wanted`.
     async fn produce(&mut self, path: &str, body: Json, wanted: u16) -> Json {
         let response = self.world.post(path, PRODUCER, &body).await;
         assert_eq!(response.status, wanted, "{path}: {}", response.body);
@@ -162,7 +169,7 @@ impl Tour {
         self.world.clock.advance(Duration::from_millis(until.unsigned_abs()));
     }
 
-    /// Resend's API, several recipients, an app that is kept apart, and a file store with more than one page.
+    /// Covers Resend's API, several recipients, an isolated app, and a file store with more than one page.
     async fn whole_messages(&mut self) {
         self.world.config.policy = crate::recipient_limit::limited(9).policy;
         let mut mail = crate::emails::email("ada");
@@ -189,6 +196,7 @@ impl Tour {
             store.put(&format!("test/{number}"), &Default::default()).await.unwrap();
         }
         self.tick_and_deliver().await;
+        // An unnamed token is named by the first 8 digits of its hash.
         self.world.config = config_with(&[("PRODUCER_RULES", "d1990f97: mails=own")]);
         self.produce("/v1/intents", json!({ "intents": [notice_with_key("own")] }), 202)
             .await;
@@ -260,7 +268,7 @@ impl Tour {
         let later = json!({ "scheduled_at": "in 2 hours" });
         self.world.call("PATCH", &path, PRODUCER, &[], &later).await;
         self.keep().await;
-        // A refused letter names somebody who is then forgotten.
+        // A refused letterbox row mentions a person whose data is then erased.
         self.world
             .put_in_letterbox("letter-eve", r#"{"to":"eve@example.com"}"#)
             .await;
@@ -314,7 +322,7 @@ impl Tour {
         self.keep().await;
     }
 
-    /// Mails that are sent, paused, in a batch, asleep, not understood and called off.
+    /// Covers mails that are sent, paused, batched, held by quiet hours or canceled, and unreadable queue messages.
     async fn mails(&mut self) {
         let ids = self.world.notices(3).await;
         self.world.record(&[report("w1", json!([file("a.pdf", 3)]))]).await;
@@ -343,12 +351,12 @@ impl Tour {
         .await;
         self.advance_to(10);
         bulk(&self.world, "campaign", "c", 2).await;
-        // A list that is refused is given up, and its mails go alone.
+        // A refused batch is split, and its mails are sent singly.
         self.world.mailer.fault("refuse", 1);
         self.tick_and_deliver().await;
         self.advance_to(11);
         self.tick_and_deliver().await;
-        // A refusal rules out the call before it.
+        // A refusal of the retry shows that the ambiguous first call was not accepted either.
         self.world.record(&[notice_with_key("bad")]).await;
         self.world.mailer.fault("internal_error", 1);
         self.world.mailer.fault("refuse", 1);
@@ -380,7 +388,7 @@ impl Tour {
             form
         };
         self.produce("/v1/flows/demo-requests", person("form-0001"), 202).await;
-        // Its token has expired since it was sent for the first time.
+        // Repeat the form with a Turnstile token that has expired meanwhile.
         let again = with("form-0001", json!({ "turnstileToken": "expired" })).to_string();
         let request = Request {
             method: "POST",
@@ -440,7 +448,7 @@ impl Tour {
         self.produce("/v1/replays", sent_elsewhere, 200).await;
     }
 
-    /// Mails whose outcome nobody knows, with each verdict, and events of the provider.
+    /// Covers `unknown` mails with each verdict of an operator, and provider events.
     async fn unknown(&mut self) {
         let intents: Vec<Json> = (0..4).map(|number| notice_with_key(&format!("u{number}"))).collect();
         let ids = self.world.record(&intents).await;
@@ -472,7 +480,7 @@ impl Tour {
             post_event(&self.world, event_id, &body).await;
             self.keep().await;
         }
-        // A later version understands the second one.
+        // Make the quarantined second event readable, as if a later version understood its type.
         let later = "UPDATE parking SET body = replace(body, 'teleported', 'delivered'),
           body_bytes = length(replace(body, 'teleported', 'delivered')) WHERE source = 'receipts'";
         self.world.sql(later, vec![]).await;
@@ -492,7 +500,7 @@ impl Tour {
         let pause = json!({ "scope": "announcement", "until": until, "reason": "manual" });
         self.order("/v1/pauses", pause).await;
         self.order("/v1/pauses/announcement/lift", json!({})).await;
-        // Mails that cannot be written: one is refused, and one is recorded and loses its letter.
+        // Two mails cannot be rendered: one is refused at intake, and the other loses its stored content.
         let invalid_data =
             json!({ "family": "pledge_receipt", "key": { "pledgeId": "p" }, "to": "p@example.com", "data": {} });
         self.produce("/v1/intents", json!({ "intents": [invalid_data] }), 422)
@@ -591,7 +599,7 @@ impl Tour {
         samples::since(database, now).await.expect("read");
         once::end(database, "over", now).await.expect("written");
         assert_eq!(once::is_over(database, "over").await, Ok(true));
-        // Only a Durable Object asks for this. No mail is that old.
+        // Only a Durable Object prunes early, so call it directly, with a cut-off older than every mail.
         assert_eq!(
             prune_early(database, now, now.minus(Duration::from_secs(1 << 30))).await,
             Ok(0)
@@ -625,11 +633,11 @@ async fn walks(world: &TestWorld, sql: &str, variables: usize) -> Vec<String> {
     details
         .into_iter()
         .filter(|detail| detail.starts_with("SCAN") && !detail.contains("VIRTUAL TABLE"))
-        // The check that a new row is nobody's missing parent. The engine skips it while no key waits for one, as the
-        // rows read by an intake show below.
+        // These are foreign key checks for rows that lack a parent. SQLite skips them while no violation is pending, as
+        // the test of rows read confirms below.
         .filter(|detail| !(sql.starts_with("INSERT INTO outbox") && detail == "SCAN intent_keys"))
         .filter(|detail| !(sql.starts_with("INSERT INTO outbox") && detail == "SCAN letter_secrets"))
-        // An index that holds nothing but what is new.
+        // This partial index holds only new entries.
         .filter(|detail| !detail.ends_with(" operator_log_unlinked"))
         // All rows are counted once a day, by the narrowest index.
         .filter(|detail| {
@@ -656,7 +664,7 @@ async fn no_statement_walks_a_table_that_grows_or_reads_a_member_that_is_not_the
         sent: BTreeMap::new(),
         stored: Texts::new(),
     };
-    // The other system refuses the first alarms.
+    // `ALARM_URL` refuses the first alarms.
     tour.world.notes.refuses.set(true);
     tour.providers().await;
     tour.mails().await;
@@ -686,7 +694,7 @@ async fn no_statement_walks_a_table_that_grows_or_reads_a_member_that_is_not_the
         // A backup reads whole tables on purpose; tests/object/backup.test.mjs runs its statements.
         .filter(|(name, sql)| !seen.contains(&sql.trim_end()) && !name.contains("/backup/"));
     assert_eq!(unseen.map(|(name, _)| name).collect::<Vec<_>>(), Vec::<String>::new());
-    // The check itself sees a walk.
+    // Verify that the check does detect a scan, also behind an alias.
     for sql in [
         "SELECT count(*) FROM outbox WHERE status = ?1",
         "SELECT o.id FROM outbox o WHERE o.family = ?1",
@@ -703,10 +711,12 @@ async fn no_statement_walks_a_table_that_grows_or_reads_a_member_that_is_not_the
     );
 }
 
-/// Rows that the engine visited for an intake, a batch, a tick that publishes one mail, and a click on "unsubscribe", beside
-/// so many mails: half of them are sent and are the same person's, the others wait for next year.
+/// Returns the rows read by an intake, a consumer's batch, a tick that publishes one mail, and an unsubscribe click.
+///
+/// The database holds `others` further mails. Half were sent to one person, and half are due far in the future.
 async fn cost(others: i64) -> [u64; 4] {
-    // The sent ones are past their retention, and large: with so few requests, a tick prunes as many in both worlds.
+    // The sent mails are large and due for pruning. The small budget makes a tick prune the same number for any
+    // `others`.
     let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "13")])).await;
     let id = world.notices(1).await.remove(0);
     world.deliver().await;
@@ -724,7 +734,7 @@ async fn cost(others: i64) -> [u64; 4] {
     let keys = "INSERT INTO intent_keys (key, secret_id, outbox_id)
       SELECT 'k' || seq, 'k1', id FROM outbox WHERE id LIKE 'ntc_bulk%'";
     world.sql(keys, vec![]).await;
-    // Their events came all at once, and the rates count each once.
+    // Mark the inserted mails' events as counted, so that this one-time cost is not measured.
     let counted = "UPDATE outbox_rates_position SET counted = (SELECT max(seq) FROM events)";
     world.sql(counted, vec![]).await;
     let mut before = world.transport.rows_read();

@@ -1,5 +1,7 @@
-//! Personal data stands in the stored letters, the frozen requests and the parked bodies, and nowhere else, whatever goes
-//! wrong; and it leaves them after the retention, while what prevents a second mail stays.
+//! Tests that personal data stays in the few columns meant for it, and never leaks into logs or other responses.
+//!
+//! The tests put a marker word into every personal field and then search for it. They also check that the retention and
+//! `forget` remove the data, while duplicates are still recognised.
 
 use serde_json::{Value as Json, json};
 
@@ -8,11 +10,11 @@ use sealpost_testkit::{
     post_provider_event, refusal, text,
 };
 
-/// Stands in the address, its international domain, the name, the subject, the text and the one-time link of the mails here.
+/// The marker in each test mail's address, international domain, name, subject, text and one-time link.
 const NEEDLE: &str = "needle";
 /// "Needle" as the content of an attachment.
 const NEEDLE_IN_BASE64: &str = "TmVlZGxl";
-/// Where personal data may stand.
+/// The only columns that may contain personal data.
 const PLACES: [&str; 7] = [
     "attachments.body",
     "attempts.reply",
@@ -23,7 +25,7 @@ const PLACES: [&str; 7] = [
     "receipts.details",
 ];
 
-/// Faults that stop one mail, and faults that pause everything.
+/// Provider faults that affect a single mail.
 const OF_ONE_MAIL: [&str; 12] = [
     "slow",
     "refuse",
@@ -38,6 +40,7 @@ const OF_ONE_MAIL: [&str; 12] = [
     "accept_then_drop",
     "stall_body_accepted",
 ];
+/// Provider faults that can pause all mail.
 const OF_ALL: [&str; 4] = ["unverified_domain", "invalid_key", "rate_limit", "monthly_quota"];
 
 fn personal(key: &str) -> Json {
@@ -66,7 +69,7 @@ fn with_link() -> Json {
     })
 }
 
-/// Where the needle stands in the database, as `table.column`.
+/// Returns each `table.column` that contains the marker.
 async fn places(world: &TestWorld) -> Vec<String> {
     let columns = "SELECT t.name, c.name FROM sqlite_schema t, pragma_table_info(t.name) c
       WHERE t.type = 'table' AND c.type = 'TEXT' ORDER BY 1, 2";
@@ -162,14 +165,14 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
         world.clock.advance(2 * DAY);
         world.tick().await;
     }
-    // What nobody understands, and letters that nobody can read.
+    // Unreadable queue messages, and corrupt stored content.
     let strange = [r#"{"to":"needle@example.com"}"#.to_owned(), "needle".to_owned()];
     world.deliver_bodies(&strange).await;
     world.deliver_dead(&strange).await;
     let spoilt = world.record(&[personal("spoilt")]).await.remove(0);
     world.spoil_content(&spoilt, Some(r#"{"v":1,"to":"needle"#)).await;
     deliver(&mut shown).await;
-    // What operators ask about a person.
+    // Operators' requests that contain an address.
     let who = json!({ "address": "Ada Needle <needle@example.com>" });
     for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
         shown.push(order(&world, path, &who).await.body.to_string());
@@ -197,7 +200,7 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
                 .body
                 .to_string(),
         );
-        // These two show it, and must leave it nowhere.
+        // These two operations reveal personal data on purpose, but must not store or log it.
         crate::message::message(&world, &id).await;
         assert_eq!(
             order(&world, "/v1/mails/reveal", &json!({ "ids": [id] })).await.status,
@@ -230,7 +233,8 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
     }
 }
 
-/// Everything that a person can leave: mails, forms, an invitation, input that nobody understood, and a letter that was refused.
+/// The person appears everywhere possible: in mails, forms, an invitation, quarantined input and a refused letterbox
+/// row.
 #[tokio::test]
 async fn a_person_who_is_forgotten_leaves_no_word_and_gets_no_second_mail() {
     let world = crate::flows::world().await;
@@ -353,7 +357,7 @@ async fn a_tick_removes_as_many_old_contents_as_its_requests_allow() {
     world.clock.advance(8 * DAY);
     let contents = async |world: &TestWorld| world.sql("SELECT outbox_id FROM letters", vec![]).await.len();
 
-    // Large letters go in the smallest portions.
+    // Large contents are pruned in the smallest batches.
     world.sql("UPDATE outbox SET letter_bytes = 1000000", vec![]).await;
     world.config.timing.subrequest_budget = 10;
     world.tick().await;
@@ -374,7 +378,7 @@ async fn only_texts_with_the_whole_address_are_forgotten() {
     ];
     let others = ["joann@xn--bcher-kva.example", "ann@xn--bcher-kva.example.uk"];
     for (number, to) in own.iter().chain(&others).enumerate() {
-        // The first letter fills a page of the search.
+        // The first letterbox row is large enough to fill a page of the search.
         let filling = "x".repeat(if number == 0 { 2_100_000 } else { 0 });
         let content = format!(r#"{{"family":"none","to":"{to}","text":"{filling}"}}"#);
         world.put_in_letterbox(&format!("letter-000{number}"), &content).await;

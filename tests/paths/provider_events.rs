@@ -1,4 +1,5 @@
-//! What the provider's events prove, and what they say of people, however late and in whatever order they come.
+//! Tests of provider events (delivered, bounced, complained and so on). An event proves that its mail was sent, sets
+//! the delivery status and may suppress the recipient, however late and in whatever order it arrives.
 
 use serde_json::{Value as Json, json};
 
@@ -7,18 +8,20 @@ use sealpost_testkit::{
     post_event, post_provider_event, refusal, resolve, state, unknown_row, unknown_rows,
 };
 
-/// An event that does not say whose mail it is about.
+/// Returns event data without the tags and headers that carry Sealpost's id, so only the provider's id identifies the
+/// mail.
 fn nameless() -> Json {
     json!({ "tags": null, "headers": null })
 }
 
+/// Gives an operator's verdict on an unknown mail. Returns the response's status and error code.
 async fn judge(world: &TestWorld, id: &str, verdict: Json) -> (u16, String) {
     let response = resolve(world, id, &verdict).await;
     let (status, code) = refusal(&response);
     (status, code.to_owned())
 }
 
-/// What becomes of another mail to the recipient of the first one.
+/// Sends another mail to the first mail's recipient, and returns its state.
 async fn writes_again(world: &TestWorld, key: &str) -> String {
     let intent = notice_to(key, "n0@example.com");
     let id = world.record(&[intent]).await.remove(0);
@@ -102,7 +105,8 @@ async fn an_event_is_proof_where_the_claim_has_ended_or_an_earlier_response_was_
 
 #[tokio::test]
 async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_order() {
-    // Events, and kinds of bounces, in the order in which they happened.
+    // Each row has three events in the order in which they happened, and the final delivery status. A capitalised name
+    // is a kind of bounce.
     for (kinds, wanted) in [
         (["delivered", "Transient", "opened"], "delivered"),
         (["sent", "delivered", "Transient"], "delivered"),
@@ -156,7 +160,7 @@ async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_
 async fn an_event_without_our_id_finds_the_mail_of_a_former_account() {
     for kind in ["email.complained", "email.bounced"] {
         let (mut world, _, message_id) = one_sent().await;
-        // One account whose name sorts before that of the mail has sent, too.
+        // Also send through an account whose name sorts first, so that the search must look past it.
         "another".clone_into(&mut world.config.provider_scope);
         assert_eq!(writes_again(&world, "between").await, "sent");
         "third".clone_into(&mut world.config.provider_scope);
@@ -185,7 +189,7 @@ async fn an_event_that_waits_under_a_new_account_finds_its_mail_of_the_former_on
 
 #[tokio::test]
 async fn the_later_event_counts_and_a_bad_end_stays_in_whatever_order_they_come() {
-    // What is said, in the order in which it happened, and what must be known in the end.
+    // Each row has events in the order in which they happened, and the final delivery status.
     let cases: [(&[&str], &str); 5] = [
         (
             &["email.sent", "email.delivery_delayed", "email.delivered"],
@@ -252,7 +256,7 @@ async fn a_complaint_outlasts_what_was_ordered_before_anybody_had_heard_it() {
         post_event(&world, "evt_2", &complaint).await;
         world.clock.advance(2 * HOUR);
         assert_eq!(writes_again(&world, "after it").await, "suppressed", "{path}");
-        // Lifted once more, the same complaint says nothing new.
+        // After another lift, a repetition of the same complaint must not suppress again.
         assert_eq!(
             order(&world, "/v1/suppressions/lift", &json!({ "address": "n0@example.com" }))
                 .await
@@ -281,7 +285,7 @@ async fn a_complaint_waits_for_its_mail_longer_than_anything_else_is_kept() {
     assert_eq!(writes_again(&world, "again").await, "suppressed");
 }
 
-/// A person took the message id of one mail for that of another.
+/// An operator marks a mail as sent, but enters another mail's message id.
 #[tokio::test]
 async fn a_wrong_verdict_gives_way_to_an_event() {
     let world = TestWorld::new().await;
@@ -301,7 +305,7 @@ async fn a_wrong_verdict_gives_way_to_an_event() {
     assert_eq!((world.count("sent").await, world.mailer.accepted()), (2, 2));
 }
 
-/// The provider answers with the message id of another mail: accepted, and nobody knows which mail it was.
+/// The provider accepts a mail, but responds with a message id that another mail already has.
 #[tokio::test]
 async fn a_message_id_that_another_mail_has_proves_nothing() {
     let (world, first, message_id) = one_sent().await;

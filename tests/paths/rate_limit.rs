@@ -1,4 +1,5 @@
-//! Pace: what one domain must wait for, nobody else waits for, and nobody waits until it is too late.
+//! Tests of the rate limits on provider calls (the `PACE_*` settings). A limit for one recipient domain must not delay
+//! mail to other domains, and every waiting mail must get its turn.
 
 use std::time::Duration;
 
@@ -35,7 +36,7 @@ async fn ninety_mails_to_one_slow_domain_hold_back_no_other_of_their_batch() {
     );
     let mut fast: Vec<i64> = calls.into_values().flatten().collect();
     fast.sort_unstable();
-    // At the provider's own pace; the slot at 2,040 is the slow domain's.
+    // Five calls a second, with a 2% margin, are 204 ms apart. The tenth slot, at 2,040 ms, went to the slow domain.
     let expected: Vec<i64> = (1..=9).chain([11]).map(|n| n * 204).collect();
     assert_eq!(fast, expected);
     world.run_queue_for(400 * SECOND, 10 * SECOND).await;
@@ -56,7 +57,8 @@ async fn a_mail_with_an_end_leaves_before_it_though_its_domain_was_busy_for_long
     assert_eq!(world.status(&id).await, "sent");
 }
 
-/// A call is planned after the next round trip, and must not be planned later than `PACE_WAIT_MS` from now.
+/// A call can start only after the next database round trip. That delay (50 ms) must not defer the mail for exceeding
+/// `PACE_WAIT_MS`.
 #[tokio::test]
 async fn a_mail_leaves_although_a_round_trip_takes_longer_than_a_call_may_wait() {
     let world = rate_limited(&[("PACE_PER_SECOND", "5"), ("PACE_WAIT_MS", "10")]).await;

@@ -1,4 +1,5 @@
-//! The rates: each mail counts once, whatever is repeated, lost or taken back, and also after its retention.
+//! Tests of the delivery statistics in `GET /v1/rates` and `/metrics`. Each mail counts once, even if events repeat or
+//! correct each other, and the counts outlast the mail's personal data.
 
 use std::time::Duration;
 
@@ -17,7 +18,8 @@ async fn rates(world: &TestWorld, query: &str) -> Json {
     ok(look(world, &format!("/v1/rates?{query}")).await)
 }
 
-/// The counts of all families, which must be the same before a tick has added them and after it.
+/// Returns the totals of sent, delivered, bounced and complained mails. Asserts that they are the same before and after
+/// the relay aggregates them.
 async fn total(world: &TestWorld) -> [i64; 4] {
     let before = rates(world, "days=30").await;
     world.tick().await;
@@ -120,6 +122,7 @@ async fn the_time_until_acceptance_counts_from_the_202_or_the_scheduled_time() {
     assert_eq!(total(&world).await, [3, 0, 0, 0]);
     let all = rates(&world, "").await["total"].clone();
     let times = ["acceptMeanMs", "acceptP50Ms", "acceptP95Ms"].map(|name| all[name].as_i64());
+    // The three mails waited 400, 10,000 and 1,000 ms. Percentiles are the upper bounds of histogram buckets.
     assert_eq!(times, [Some(3_800), Some(1_000), Some(15_000)]);
     let metrics = String::from_utf8(look(&world, "/metrics").await.bytes()).unwrap();
     for line in [

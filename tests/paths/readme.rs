@@ -1,12 +1,12 @@
-//! What the documents tell a newcomer to send is taken, and goes out.
+//! Tests that the example requests in the README and `docs/api.md` are accepted, and that their mails are sent.
 
 use serde_json::Value as Json;
 
 use sealpost_testkit::{PRODUCER, TestWorld};
 
-/// The requests in the README and on the page of the API: bodies of commands, and blocks of JSON that are no responses.
+/// Extracts the example requests: the bodies of `curl -d` commands, and the JSON blocks that are not responses.
 fn requests() -> Vec<Json> {
-    // Not included, or each change of a page would compile all these tests again.
+    // Read at run time, because `include_str!` would recompile all these tests after each edit of a page.
     let readme = ["README.md", "docs/api.md"]
         .map(|page| std::fs::read_to_string(page).expect("a page"))
         .concat();

@@ -1,4 +1,6 @@
-//! `max_per_recipient`: what counts, when it counts, and who is told. The simulation has it amid crashes and other faults.
+//! Tests of `max_per_recipient`, which limits how many mails of a family one person gets in a period, for example when
+//! an app is stuck in a loop. Excess mails are recorded as `suppressed`. The simulation also tests the limit under
+//! crashes and other faults.
 
 use futures_util::future::join_all;
 use sealpost::config::Config;
@@ -15,7 +17,7 @@ use sealpost_testkit::{
 
 const ADA: &str = "ada@example.com";
 
-/// Every family allows so many mails in an hour.
+/// Returns settings in which every family allows each recipient `mails` mails an hour.
 pub fn limited(mails: u32) -> Config {
     limited_with(mails, |_| ())
 }
@@ -35,7 +37,7 @@ fn to_ada(keys: std::ops::Range<u32>) -> Vec<Json> {
     keys.map(|key| notice_to(&format!("k{key}"), ADA)).collect()
 }
 
-/// Records the intents, and tells of each whether the limit has let it through.
+/// Records the intents, and returns for each whether it is within the limit.
 async fn passes(world: &TestWorld, intents: &[Json]) -> Vec<bool> {
     let provider_events = world.intake(intents).await.unwrap().provider_events;
     provider_events.iter().map(|receipt| receipt.cause.is_none()).collect()
@@ -116,6 +118,7 @@ async fn scheduled_mails_in_any_order_pass_exactly_if_no_hour_gets_too_many() {
         for intent in &mut intents {
             let minute = 60 + 10 * u32::try_from(world.random().number() % 150).unwrap();
             intent["notBefore"] = start.plus(minute * MINUTE).to_string().into();
+            // The reference model: a mail fits if every 60-minute window around it has fewer than three.
             let has_room = |from| passed.iter().filter(|at| (from..from + 60).contains(*at)).count() < 3;
             let fits = (minute - 59..=minute).all(has_room);
             passed.extend(fits.then_some(minute));
@@ -173,7 +176,7 @@ async fn only_those_in_to_have_a_limit_each_their_own_also_in_a_new_request() {
     ]);
     let response = ok(world.post("/emails/batch", PRODUCER, &batch).await);
     let ids = [0, 1, 2, 3].map(|at| response["data"][at]["id"].as_str().unwrap().to_owned());
-    // The shared request is given up, and each mail gets another.
+    // The provider refuses the batch, so each mail's request is rebuilt. The limited recipients must stay left out.
     world.mailer.fault("refuse", 1);
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "suppressed", "sent"]);

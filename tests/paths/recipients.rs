@@ -1,4 +1,5 @@
-//! A mail with several recipients: who gets it, whom an event suppresses, and whom `forget` reaches.
+//! Tests of mails with several recipients and other header fields: which addresses the provider gets, which recipient a
+//! bounce suppresses, and that erasing a person's data (`forget`) covers `bcc`.
 
 use sealpost::pipeline::consume::ReceivedMessage;
 use sealpost::pipeline::provider_events::consume_events;
@@ -10,7 +11,7 @@ use sealpost_testkit::{
 };
 use serde_json::{Value as Json, json};
 
-/// To `a` and `b`, with a copy to `c` and a blind one to `d`.
+/// Returns an intent with `a` and `b` in `to`, `c` in `cc`, and `d` in `bcc`.
 pub fn to_four(key: &str) -> Json {
     let mut intent = notice_with_key(key);
     intent["to"] = json!(["a@one.example.com", "b@one.example.com"]);
@@ -19,7 +20,7 @@ pub fn to_four(key: &str) -> Json {
     intent
 }
 
-/// The first letters of the addresses of each mail that went out, as `to/cc/bcc`.
+/// Returns the initials of each sent mail's recipients as `to/cc/bcc`, such as `ab/c/d`.
 pub fn went_to(world: &TestWorld) -> Vec<String> {
     let letters = |list: &Json| -> String {
         list.as_array()
@@ -32,6 +33,7 @@ pub fn went_to(world: &TestWorld) -> Vec<String> {
     world.mailer.messages().iter().map(fields).collect()
 }
 
+/// Returns the initials of those of the four recipients who are suppressed.
 async fn suppressed(world: &TestWorld) -> String {
     let mut letters = String::new();
     for address in ["a@one", "b@one", "c@two", "d@three"] {
@@ -223,7 +225,7 @@ async fn a_frozen_request_never_goes_to_somebody_who_was_suppressed_since() {
 #[tokio::test]
 async fn resends_bounce_suppresses_nobody_if_a_copy_may_be_meant_and_the_mail_says_so() {
     let world = TestWorld::new().await;
-    // The event lists one address in `to`, but the copy may be what bounced.
+    // The event lists only the `to` address, but a `cc` or `bcc` address may have bounced.
     let mut intent = to_four("1");
     intent["to"] = json!("a@one.example.com");
     let id = world.record(&[intent]).await.remove(0);
@@ -240,7 +242,7 @@ async fn resends_bounce_suppresses_nobody_if_a_copy_may_be_meant_and_the_mail_sa
     assert_eq!(unclear_events(&world).await, ["email.bounced"]);
 }
 
-/// The types of the events which tell the app that their recipient is unclear.
+/// Returns the types of the app's events that have `recipientUnclear`.
 async fn unclear_events(world: &TestWorld) -> Vec<Json> {
     let feed = world.call("GET", "/v1/events", PRODUCER, &[], &Json::Null).await.body;
     let events = feed["items"].as_array().unwrap().iter();

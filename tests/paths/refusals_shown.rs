@@ -1,4 +1,5 @@
-//! What people are told of refusals and pauses: advice, and a link to the server's words in the place of the words.
+//! Tests of how a provider's refusals, and the pauses that they cause, are shown to operators. A server's reply may
+//! contain personal data, so alarms give advice and link to the reply instead of quoting it.
 
 use sealpost::ports::CallResult;
 use sealpost_testkit::{DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, items, look, notice_with_key, ok};
@@ -9,6 +10,7 @@ use crate::smtp::{SETTINGS, ends};
 
 const WORDS: &str = "5.7.1 not today, says the gatekeeper";
 
+/// Sends a mail that the SMTP server refuses for no recognisable reason. Returns its id.
 async fn refused(world: &TestWorld, key: &str) -> String {
     let id = world.record(&[notice_with_key(key)]).await.remove(0);
     let report = json!({ "id": "m", "step": "End", "reply": { "code": 554, "text": WORDS }, "refused": [] });
@@ -137,7 +139,7 @@ async fn a_dialogue_that_died_before_the_handover_cannot_have_sent_the_mail() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let id = world.notices(1).await.remove(0);
     let before = world.transport.executed();
-    // The claim, and the opening of the attempt.
+    // Crash after two transactions: claiming the mail and opening its attempt.
     sealpost_testkit::die_when(|| world.transport.executed() == before + 2, world.deliver()).await;
     let attempt = &ok(look(&world, &format!("/v1/explain/{id}")).await)["attempts"][0];
     assert_eq!(

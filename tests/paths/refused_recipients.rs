@@ -1,4 +1,5 @@
-//! What the app and people are told of recipients whom a mail server refuses while it takes the mail for others.
+//! Tests of an SMTP server that refuses one recipient but accepts the mail for the others. The app and operators must
+//! see a bounce for that recipient only.
 
 use sealpost::ports::CallResult;
 use sealpost_testkit::{DAY, MINUTE, PRODUCER, TestWorld, config_with, id_of, items, look, ok, order, resolve};
@@ -9,7 +10,10 @@ use crate::smtp::SETTINGS;
 const UNKNOWN: &str = "550 5.1.1 User unknown";
 const FULL: &str = "552 5.2.2 Mailbox full";
 
-/// Sends a mail to Ada and an archive. The server refuses one of them, and answers the final dot with `code`.
+/// Sends a mail to Ada with an archive in `bcc`, and returns the world and the mail's id.
+///
+/// `refused` is the address that the server refuses, and its reply. `code` is its reply to the end of the message, or 0
+/// if that reply is lost.
 async fn refusing(refused: (&str, &str), code: u16) -> (TestWorld, String) {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let (status, text) = refused.1.split_once(' ').unwrap();

@@ -1,4 +1,5 @@
-//! A request that either API refuses can be found: in the overview, and under its recipients.
+//! Tests that a request refused by `/v1/intents` or `/emails` leaves a note, although no mail is recorded. Operators
+//! find the note in the dashboard's overview and by searching for a recipient.
 
 use sealpost_testkit::{DAY, HOUR, PRODUCER, TestWorld, items, notice_to, order};
 use serde_json::{Value as Json, json};
@@ -16,6 +17,7 @@ async fn refuse(world: &TestWorld, intents: &[Json]) {
     );
 }
 
+/// Returns an intent that lacks the data for its template.
 fn incomplete(to: &str) -> Json {
     json!({ "family": "pledge_receipt", "key": { "pledgeId": to }, "to": format!("{to}@example.com"), "data": {} })
 }
@@ -91,6 +93,7 @@ async fn each_valid_recipient_of_a_refused_mail_is_noted_without_any_of_its_text
 async fn the_oldest_notes_make_room() {
     let world = TestWorld::new().await;
     refuse(&world, &[incomplete("ada")]).await;
+    // One request leaves at most 1,000 notes, so Ada's is dropped only by the tenth.
     for (batch, people) in [2_000].into_iter().chain([1_000; 9]).enumerate() {
         assert_ne!(found(&world, "ada").await, json!([]));
         refuse(

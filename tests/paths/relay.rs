@@ -1,4 +1,5 @@
-//! The relay: it carries what the queue did not take, keeps to its budget, and lets no mail wait for ever behind others.
+//! Tests of the relay, the job that runs each minute (one run is a tick) and puts due mails into the queue. It must
+//! stay within its subrequest budget, and must not let any mail starve behind others.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -83,7 +84,7 @@ async fn a_tick_keeps_to_its_budget_and_the_next_ones_go_on() {
     assert_eq!(messages.len(), 700, "each mail once");
 }
 
-/// More mails come than a tick can carry.
+/// Each minute, more mails arrive than one tick can queue.
 #[tokio::test]
 async fn a_mail_gets_its_turn_however_many_others_come() {
     let settings = [("SUBREQUEST_BUDGET", "13"), ("ENQUEUED_PATIENCE_MS", "60000")];

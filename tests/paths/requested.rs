@@ -1,4 +1,6 @@
-//! Mail that people ask for: only a permanent bounce, an operator or a complaint about that family stops it.
+//! Tests of suppressions, and their import, for `requested` families: mail that a person asks for, such as a password
+//! reset. A complaint about another family does not stop such mail. Only a permanent bounce, an operator, or a
+//! complaint about the family itself does.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -9,12 +11,14 @@ use sealpost_testkit::{
 };
 use serde_json::{Value as Json, json};
 
-/// The first stands for a newsletter. The others are requested.
+/// The first family stands for a newsletter, and the other two are `requested`. Arrays of booleans below have this
+/// order.
 const FAMILIES: [&str; 3] = ["notice", "report", "report_test"];
 
 /// A person who has got one mail of each family.
 struct Person {
     world: TestWorld,
+    /// A counter for unique keys and event ids.
     keys: Cell<u32>,
 }
 
@@ -58,12 +62,14 @@ impl Person {
         sent
     }
 
+    /// Posts a provider event about the person's first mail of `FAMILIES[family]`.
     async fn event(&self, kind: &str, family: usize) {
         self.world.clock.advance(Duration::from_secs(1));
         let id = format!("e{}", self.keys.replace(self.keys.get() + 1));
         post_provider_event(&self.world, &id, &message_ids(&self.world)[family], kind, Json::Null).await;
     }
 
+    /// Suppresses the person as an operator, for `lasts` or permanently.
     async fn operator(&self, lasts: Option<Duration>) {
         let until = lasts.map(|lasts| self.world.clock.now().plus(lasts).to_string());
         let body = json!({ "address": "ada@example.com", "until": until, "note": "asked" });
@@ -79,7 +85,7 @@ impl Person {
         first["suppressed"].clone()
     }
 
-    /// Imports the person under this name, or takes that back. A repetition must change nothing.
+    /// Imports the person in the list `name`, or undoes that import. Asserts that a repetition changes nothing.
     async fn named_import(&self, name: &str, reason: &str, undo: bool) {
         let body = json!({ "addresses": ["Ada@example.com"], "reason": reason, "importId": format!("the-list-{name}"), "undo": undo });
         assert_eq!(order(&self.world, "/v1/suppressions/import", &body).await.status, 200);
@@ -87,7 +93,7 @@ impl Person {
         assert_eq!(again[if undo { "undone" } else { "suppressed" }], 0);
     }
 
-    /// Takes the suppression back to how schema 7 had it, and migrates it again.
+    /// Resets the suppression to its form in schema 7, and runs the next migration's update on it.
     async fn migrate(&self) {
         self.world
             .sql(
@@ -216,7 +222,8 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
     const ALL: [bool; 3] = [true; 3];
     const NONE: [bool; 3] = [false; 3];
     const REQUESTED: [bool; 3] = [false, true, true];
-    // `a+manual` imports the list a, and `a-` takes it back.
+    // Each row has steps, and the families that the person gets afterwards. `a+manual` imports list `a` with the reason
+    // `manual`, and `a-` undoes that import. `many` imports eight more lists and undoes them.
     for (steps, gets) in [
         ("a+manual a-", ALL),
         ("a+complained a+bounced a-", ALL),

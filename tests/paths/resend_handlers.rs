@@ -1,4 +1,6 @@
-//! What handlers and SDKs that were written for Resend need of ids and events.
+//! Tests of compatibility with webhook handlers and SDKs that were written for Resend: UUIDs as mail ids
+//! (`RESEND_IDS`), the fields and types of events, and forwarding of events that are not about Sealpost's mails
+//! (`APP_WEBHOOK_FORWARD`).
 
 use sealpost::config::Config;
 use sealpost::mail::id::is_uuid;
@@ -226,6 +228,7 @@ async fn an_event_without_labels_about_our_own_mail_is_never_forwarded() {
     world.deliver().await;
     let bare = json!({ "tags": {}, "headers": [] });
     let body = event(&world, &message_ids(&world)[0], "email.delivered", &bare);
+    // The mail's message id is not stored yet, so the event may be about it. The 503 makes Resend post it again later.
     assert_eq!(
         refusal(&post_event(&world, "e", &body).await),
         (503, "event_not_forwarded")

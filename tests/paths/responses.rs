@@ -1,11 +1,15 @@
-//! What the provider's responses do to a mail: repeated with the same bytes, ended, or put off without using up a try; and
-//! never called sent without a message id.
+//! Tests of how the provider's response decides a mail's next state. An ambiguous response leads to a retry with the
+//! same bytes, a refusal ends the mail, and an account problem delays it without using an attempt. A mail is never
+//! `sent` without a message id.
 
 use serde_json::json;
 
 use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, look};
 
-/// Answers that prove nothing: the fault, whether the mail goes out all the same, outcome and HTTP status of the attempt.
+/// Responses that do not show whether the mail was accepted.
+///
+/// The columns are the fault, whether the provider really accepts the mail (`None` leaves that to the fault), and the
+/// attempt's expected outcome and HTTP status (0 for none).
 const NO_PROOF: &[(&str, Option<bool>, &str, i64)] = &[
     ("ok_without_id", Some(true), "ambiguous", 200),
     ("ok_without_id", Some(false), "ambiguous", 200),

@@ -1,12 +1,13 @@
-//! Mails that stop: no version here can read them, or the provider declines them. People see them, they keep nobody
-//! waiting, and they go on when the reason is gone.
+//! Tests of dead letters and the operation `retry-dead`. A mail becomes a dead letter if the deployed version cannot
+//! read or render it, or if the provider keeps declining it. It delays no other mail, and can be retried once the cause
+//! is fixed.
 
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, TestWorld, look, notice_with_key, order, refusal, state, without};
 
 const RETRY: &str = "/v1/queues/main/retry-dead";
-/// Tries that the family `notice` allows.
+/// The number of attempts that the family `notice` allows.
 const TRIES: usize = 12;
 
 fn report(key: &str) -> Json {
@@ -15,7 +16,7 @@ fn report(key: &str) -> Json {
     intent
 }
 
-/// What a retry did with each mail.
+/// Calls `retry-dead`, and returns its result for each mail.
 async fn retry(world: &TestWorld, body: &Json) -> Vec<String> {
     let response = order(world, RETRY, body).await;
     assert_eq!(response.status, 200, "{}", response.body);
@@ -25,7 +26,7 @@ async fn retry(world: &TestWorld, body: &Json) -> Vec<String> {
         .collect()
 }
 
-/// Such mails were once acknowledged by a version that did not know them, and stood as enqueued for two weeks.
+/// If the consumer merely acknowledged the queue message, the mail would stay `enqueued` without anybody noticing.
 #[tokio::test]
 async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_does() {
     let mut world = TestWorld::new().await;
@@ -65,7 +66,7 @@ async fn a_mail_that_cannot_be_written_is_a_dead_letter_and_touches_no_other() {
     let ids = world.record(&[lost, spoilt, pledge, good]).await;
     world.spoil_content(&ids[0], None).await;
     world.spoil_content(&ids[1], Some("no letter")).await;
-    // As after a change of its template.
+    // Remove the data that the template needs, as if the template had changed.
     let without_data = r#"{"v":1,"data":{},"to":{"email":"p@example.com"}}"#;
     world.spoil_content(&ids[2], Some(without_data)).await;
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 4]);
@@ -89,7 +90,7 @@ async fn a_mail_that_cannot_be_written_is_a_dead_letter_and_touches_no_other() {
             &json!("template_data_incomplete")
         )
     );
-    // Only the second can have been mended by now. Whoever names a mail has it tried all the same.
+    // A retry by class skips the two mails that would certainly fail again. A retry by id is attempted anyway.
     let group = retry(&world, &json!({ "class": "pipeline" })).await;
     assert_eq!(group, ["still_unreadable", "retried", "still_unreadable"]);
     assert_eq!(retry(&world, &json!({ "ids": [ids[2]] })).await, ["retried"]);

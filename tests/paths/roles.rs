@@ -1,4 +1,5 @@
-//! Each role may do exactly its operations, over HTTP, in the dashboard and over MCP. The command uses HTTP.
+//! Tests of operators' roles (viewer, support and admin). Each role may run exactly its operations, over HTTP, in the
+//! dashboard and over MCP. The `sealpost` command uses HTTP, so it is covered too.
 
 use std::collections::BTreeSet;
 
@@ -9,12 +10,14 @@ use serde_json::{Value as Json, json};
 use crate::browser::{Browser, attributes};
 use crate::dashboard::troubled;
 
-/// Written out here, so that a change in the catalogue has to be made twice.
+/// The operations of a viewer. They are listed independently of the product's catalogue, so that an accidental change
+/// fails here.
 const OF_VIEWER: &str = "alarms causes dead_letters differences explain intent mails parking pauses queues rates \
     reconciliation replay replays stats timeline undelivered undelivered_events unknown";
+/// The operations that support has in addition.
 const OF_SUPPORT: &str = "file find lift_suppression look_up message parked recipient retry_dead reveal reveal_mails search \
     send_again suppressions try_now";
-/// Each is also the name of a token, and the token itself. `operator` has no rule.
+/// Each role is also a token's name and its value. `operator` has no rule, which makes it an admin.
 const ROLES: [&str; 4] = ["viewer", "support", "admin", "operator"];
 
 fn may(role: &str, operation: &str) -> bool {
@@ -28,7 +31,7 @@ pub fn give_roles(world: &mut TestWorld) {
         config_with(&[("OPERATOR_TOKENS", &tokens_of(&ROLES)), ("OPERATOR_RULES", rules)]).operators;
 }
 
-/// Arguments with which a request can be built.
+/// Returns the operation's required arguments, each with `id` as a dummy value.
 fn arguments(operation: &Operation, id: &str) -> serde_json::Map<String, Json> {
     let needed = operation
         .arguments

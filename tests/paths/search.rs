@@ -1,4 +1,5 @@
-//! One search finds a mail by whatever a person knows of it, and a list shows who its mails are for after a logged step.
+//! Tests of `POST /v1/mails/search`, which finds mails by an exact address, id or key, and of `POST /v1/mails/reveal`,
+//! which shows their recipients and subjects and logs that access.
 
 use std::time::Duration;
 
@@ -114,6 +115,7 @@ async fn filters_and_pages_hold_with_and_without_a_text() {
 #[tokio::test]
 async fn a_filter_goes_on_behind_the_mails_that_one_page_looks_through() {
     let (world, sent, _) = one_sent().await;
+    // Leave a gap in the sequence numbers that is wider than one page searches.
     world.lose_mails(150_000).await;
     world.record(&[notice_with_key("later")]).await;
     let first = search(&world, json!({ "state": "sent" })).await;

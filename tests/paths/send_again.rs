@@ -1,4 +1,7 @@
-//! An operator sends a mail again: a new mail, once for each order, and under all the rules of the first.
+//! Tests of the operation `send-again`, by which an operator sends a copy of a finished mail.
+//!
+//! The copy is a new mail that obeys the original's rules. A request with an `orderId` (its idempotency key) makes only
+//! one copy. The copy of a dead letter replaces the original, so that only one of them goes out.
 
 use std::time::Duration;
 
@@ -11,11 +14,12 @@ use sealpost_testkit::{
     tokens_of, unknown_row, unreadable,
 };
 
+/// Calls `send-again` for a mail, without running the consumer.
 pub async fn again(world: &TestWorld, id: &str, arguments: Json) -> Response {
     order(world, &format!("/v1/intents/{id}/send-again"), &arguments).await
 }
 
-/// Sends a mail again, lets the new one go its way, and returns its id.
+/// Calls `send-again`, runs the consumer, and returns the copy's id.
 pub async fn sent_again(world: &TestWorld, id: &str, arguments: Json) -> String {
     let response = again(world, id, arguments).await;
     assert_eq!(response.status, 202, "{}", response.body);
@@ -42,7 +46,7 @@ async fn each_order_makes_one_new_mail_that_names_the_first_even_if_its_response
         (503, "database_ambiguous")
     );
     world.run_for(Duration::from_secs(120), Duration::from_secs(60)).await;
-    // Longer than the ids of other operations are kept.
+    // The ids of other operations are forgotten within three days, but this one must be kept.
     world.clock.advance(3 * DAY);
     world.tick().await;
     let repeated = again(&world, &id, once).await;
@@ -159,6 +163,7 @@ async fn a_mail_that_is_not_finished_or_whose_text_is_gone_is_refused() {
 async fn a_person_who_is_forgotten_between_the_read_and_the_write_gets_no_copy() {
     let (world, id, _) = one_sent().await;
     world.transport.take_requests();
+    // Intercept the operation's write, and let it reach the database only after the person's data is erased.
     world.transport.next(Wire::Pass);
     world.transport.next(Wire::Refuse);
     again(&world, &id, json!({})).await;
@@ -203,12 +208,13 @@ async fn the_new_mail_does_not_repeat_a_message_id_that_a_mailbox_would_drop() {
     assert_eq!(mentions(&world, "order-7"), [true, true]);
 }
 
+/// Calls `retry-dead` for one mail, and returns its result.
 pub async fn retry(world: &TestWorld, id: &str) -> Json {
     let response = order(world, "/v1/queues/main/retry-dead", &json!({ "ids": [id] })).await;
     response.body["items"][0]["result"].clone()
 }
 
-/// Long enough for the relay to retry dead letters that this version can read.
+/// Runs for half an hour, which is long enough for the relay to retry the dead letters that it can read.
 pub async fn run_to_the_end(world: &TestWorld) {
     world
         .run_for(Duration::from_secs(1_800), Duration::from_secs(600))
@@ -229,7 +235,7 @@ async fn the_copy_of_a_dead_letter_takes_its_place() {
         (&json!(true), replaced())
     );
     assert_eq!(retry(&world, &id).await, "not_dead");
-    // Tidying up does not stop the copy.
+    // An operator who cancels the replaced original does not cancel the copy.
     order(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await;
     for _ in ["while the copy waits", "after it was sent"] {
         assert_eq!(
@@ -265,6 +271,7 @@ async fn of_a_retry_and_a_copy_that_race_only_the_first_counts() {
             false => drop(retry(&world, &id).await),
         };
         world.transport.take_requests();
+        // Intercept one operation's write, and let it reach the database after the other has finished.
         world.transport.next(Wire::Pass);
         world.transport.next(Wire::Refuse);
         give(copy_is_late).await;

@@ -1,4 +1,6 @@
-//! Secrets in mails that the app has written itself: a sensitive family, and `secret` wherever it stands.
+//! Tests that secrets in mails, such as one-time codes, are hidden from operators, events and the API. A `sensitive`
+//! family hides its mails' whole content, and a mail's `secret` is masked wherever it occurs. Several tests use the
+//! word "otter" as the secret.
 
 use sealpost::config::policy::Policy;
 use sealpost_testkit::{
@@ -23,12 +25,13 @@ async fn bounce(world: &TestWorld, words: &str) {
     post_provider_event(world, "b", &message_ids(world)[0], "email.bounced", bounce).await;
 }
 
+/// Asserts that an operator cannot send the mail to another address.
 async fn assert_no_redirect(world: &TestWorld, id: &str) {
     let refused = again(world, id, json!({ "to": "eve@example.com" })).await;
     assert_eq!(refusal(&refused), (409, "secret_for_other_recipient"));
 }
 
-/// The responses that are made from a mail or from parked input.
+/// Returns the responses of the endpoints that show parts of the mail or of quarantined input.
 async fn everything(world: &TestWorld, id: &str) -> Vec<String> {
     let mut all = vec![
         message(world, id).await,
@@ -161,7 +164,7 @@ async fn a_secret_among_the_data_is_one() {
     let mut intent = with_link();
     intent["data"]["secret"] = intent["secret"].take();
     intent["subject"] = json!("Use s3cr3t");
-    // More than a list reads.
+    // Make the content longer than the part that lists of mails read.
     intent["data"]["unused"] = json!("x".repeat(50_000));
     let id = send(&world, intent).await;
     assert_no_redirect(&world, &id).await;

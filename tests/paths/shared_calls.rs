@@ -1,4 +1,7 @@
-//! Families with `batch` and without `bulk`: what one mail of a shared call costs the others.
+//! Tests of families with `batch` but not `bulk`, whose waiting mails share one provider call.
+//!
+//! Canceling, refusing or erasing one mail must not harm the others. A call that is in doubt (the provider may have
+//! accepted it) can only be repeated unchanged.
 
 use std::time::Duration;
 
@@ -72,7 +75,7 @@ async fn a_call_that_may_have_been_accepted_is_repeated_whatever_happens_to_one_
 async fn a_refused_mail_fails_alone() {
     let world = world().await;
     let ids = world.notices(3).await;
-    // The batch, and then the first of its mails.
+    // The provider refuses the batch, and then the first mail that is sent singly.
     world.mailer.fault("refuse", 2);
     world.deliver().await;
     run_to_the_end(&world).await;
@@ -81,14 +84,14 @@ async fn a_refused_mail_fails_alone() {
     assert_eq!(statuses, ["failed", "sent", "sent"]);
 }
 
-/// From now on the provider calls the address of the second mail invalid.
+/// Makes the provider refuse every call that contains the address `n1@`.
 fn refuse_second(world: &TestWorld) {
     world
         .mailer
         .rule(&json!({ "kind": "refuse", "count": -1, "match": { "to": "n1@" } }));
 }
 
-/// The next call takes nothing, and gets this response.
+/// Makes the provider refuse the next call with a 422 and this error.
 fn respond_next(world: &TestWorld, name: &str, message: &str) {
     world.mailer.fault("refuse", 1);
     world.mailer.responses.borrow_mut().push_back(CallResult::Response {
@@ -107,7 +110,7 @@ async fn a_bad_address_shows_that_earlier_calls_were_not_taken_either() {
             .record(&keys.iter().map(|key| notice_with_key(key)).collect::<Vec<_>>())
             .await;
         if first == "death" {
-            // Its attempts stay open.
+            // The consumer crashes during the call, so its attempts have no outcome.
             refuse_second(&world);
             assert_eq!(die_when(|| world.mailer.calls() == 1, world.deliver()).await, None);
         } else {

@@ -1,4 +1,6 @@
-//! What follows for a mail from a mail server's replies, and from having no events. The dialogue is tested beside its code.
+//! Tests of how an SMTP server's replies affect mails and pauses, and that nothing waits for delivery events, which
+//! SMTP lacks. Here the outcome of each SMTP dialogue is scripted; the protocol itself is tested beside the client's
+//! code.
 
 use sealpost::ports::CallResult;
 use sealpost_testkit::{DAY, HOUR, SECOND, TestWorld, config_with, items, look, notice_to, notice_with_key, state};
@@ -12,7 +14,9 @@ pub const SETTINGS: &[(&str, &str)] = &[
 
 const ONE_AT_A_TIME: &[(&str, &str)] = &[("CALLS_AT_ONCE", "1"), ("SUBREQUEST_BUDGET", "50")];
 
-/// The next dialogue ends at this step with this code, after these recipients were refused with these texts.
+/// Scripts the next SMTP dialogue to end at `step` with the reply `code`, or without a reply if that is 0.
+///
+/// `refused` lists the recipients that the server refused on the way, each with the reply's text.
 pub fn ends(world: &TestWorld, step: &str, code: u16, refused: &[(&str, &str)]) {
     let refused = Vec::from_iter(
         refused
@@ -28,7 +32,7 @@ pub fn ends(world: &TestWorld, step: &str, code: u16, refused: &[(&str, &str)]) 
     });
 }
 
-/// A mail that the server takes for one of its three recipients.
+/// Sends a mail that the server accepts for only one of its three recipients. Returns its id.
 pub async fn partly_refused(world: &TestWorld) -> String {
     let mail = notice_to(
         "several",
@@ -74,7 +78,7 @@ async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_supp
     assert_eq!(items(&world, "/v1/suppressions").await.len(), 2);
 }
 
-/// The next dialogues end with a 554 that says nothing.
+/// Scripts the next `times` dialogues to end with a 554 that gives no reason.
 pub fn refuses(world: &TestWorld, times: usize) {
     (0..times).for_each(|_| ends(world, "End", 554, &[]));
 }

@@ -1,4 +1,7 @@
-//! `ALLOWED_RECIPIENTS`: an environment mails nobody else, however and whenever the mail came in.
+//! Tests of `ALLOWED_RECIPIENTS`, which keeps a staging environment from mailing real people. Other recipients are left
+//! out, or replaced by `REDIRECT_TO`, even in mails that were prepared before the setting existed.
+//!
+//! `went_to` abbreviates a mail's recipients to their initials, as `to/cc/bcc`.
 
 use sealpost::config::Config;
 use sealpost_testkit::{MINUTE, PRODUCER, TestWorld, config_with, message_ids, notice_to, post_provider_event};
@@ -49,7 +52,7 @@ async fn everybody_else_is_replaced_and_is_not_blamed_for_a_bounce() {
         |mail: &Json| json!(["To", "Cc", "Bcc"].map(|role| &mail["headers"][format!("X-Sealpost-Original-{role}")]));
     let wanted = json!([
         ["x@example.com", null, null],
-        // Others get these, too, and must not learn who was in bcc.
+        // Allowed recipients get these two mails too, and must not see who was in `bcc`.
         ["a@one.example.com", null, null],
         ["a@one.example.com", null, null],
         [

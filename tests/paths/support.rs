@@ -1,4 +1,5 @@
-//! What support asks of one mail or one person: the words of a refusal, the files, and erasing in one step.
+//! Tests of customer support's tasks: reading why a mail was refused or bounced, downloading its attachments, sending
+//! it to a corrected address, and erasing a person's data.
 
 use sealpost_testkit::{
     DAY, Request, TestWorld, config_with, file, items, message_ids, notice_to, ok, order, post_provider_event, refusal,
@@ -9,6 +10,7 @@ use serde_json::{Value as Json, json};
 use crate::browser::Browser;
 use crate::roles::give_roles;
 
+/// Returns the provider's stored texts about a mail, each as a pair of its occasion and the text.
 async fn reports(world: &TestWorld, id: &str) -> Json {
     let message = ok(order(world, &format!("/v1/intents/{id}/message"), &json!({})).await);
     let reports = message["reports"].as_array().unwrap().iter();

@@ -1,4 +1,5 @@
-//! Whom no mail is sent to: by a person's order, by a complaint, or by the recipient's own click.
+//! Tests of the suppression list: addresses that get no mail because an operator added them, or because their owner
+//! complained or unsubscribed.
 
 use serde_json::{Value as Json, json};
 
@@ -18,7 +19,7 @@ fn ended(cause: &str) -> (String, String) {
     ("suppressed".to_owned(), cause.to_owned())
 }
 
-/// The path of the link in the mail that went out last.
+/// Returns the path of the unsubscribe link in the last mail sent.
 fn link(world: &TestWorld) -> String {
     let model = world.mailer.model.borrow();
     let headers = &model.ledger().sent().back().expect("a mail went out").mail.headers;
@@ -147,7 +148,7 @@ async fn the_others_get_a_waiting_mail_whose_first_recipient_unsubscribes() {
     let ids = world
         .record(&[notice_to("both", json!(["a@example.com", "b@example.com"]))])
         .await;
-    // As the link of an older mail, from a time when the family had one.
+    // Build the link that an older mail would have had, when this family still had unsubscribe links.
     let token = sealpost::mail::message::unsubscribe::token(&world.config.recipient_secret, &ids[0]);
     click(&world, &format!("/v1/unsubscribe/{token}")).await;
     world.deliver().await;
@@ -189,7 +190,7 @@ async fn whoever_unsubscribed_subscribes_again_by_the_page_or_in_the_app() {
     );
     assert_eq!(send("wanted in the app").await, "sent");
 
-    // Who complained did not say it to us.
+    // Resubscribing undoes only an unsubscription, never a complaint.
     let complaint = json!({ "address": "a@example.com", "family": "announcement", "reason": "complained" });
     assert_eq!(order(&world, "/v1/suppressions", &complaint).await.status, 200);
     let again = world.post("/v1/resubscribe", PRODUCER, &wish).await.body;
@@ -243,7 +244,7 @@ async fn a_click_after_an_import_outlasts_its_undo() {
     let ids = world.record(&["a", "b"].map(|to| announcement(to, to))).await;
     world.run_queue_for(2 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["suppressed", "sent"]);
-    // It must never be taken for an import.
+    // An undo without an `importId` must be refused, and never be run as an import.
     list["importId"] = Json::Null;
     assert_eq!(
         order(&world, "/v1/suppressions/import", &list).await.body["code"],

@@ -1,5 +1,5 @@
-//! A whole crowd of mails meets an outage of the provider: all go out in the end, and they come back neither at once nor too
-//! soon.
+//! Tests that a provider outage causes no thundering herd: the retries of many mails back off, are spread out and keep
+//! the rate limit, and every mail is sent afterwards.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -55,7 +55,7 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     let mut all: Vec<i64> = by_key.values().flatten().copied().collect();
     let second = most_within(&mut all, 1_000);
     assert!(second <= PER_SECOND, "{second} calls within a second");
-    // Each wait is at least half of the one that its number asks for: 10 s, 20 s, 40 s and so on.
+    // The backoff is 10 s, 20 s, 40 s and so on. Jitter shortens each wait by at most half.
     for times in by_key.values() {
         assert!(times.len() >= 2, "everybody met the outage");
         for (number, pair) in times.windows(2).enumerate() {

@@ -1,4 +1,5 @@
-//! When a mail may go out: windows, delays, time zones and quiet hours, on every path.
+//! Tests of when a mail may go out: its window (`notBefore` to `notAfter`), delays, default deadlines, and quiet hours
+//! in the recipient's time zone. The test clock starts at 2026-01-01T00:00Z.
 
 use std::time::Duration;
 
@@ -9,10 +10,10 @@ use sealpost_testkit::{
     notice_with_key, order, policy_with, refusal, state, without,
 };
 
-/// From nine in the evening to seven in the morning.
+/// Quiet hours from 21:00 to 07:00, in minutes after midnight.
 const NIGHT: (u16, u16) = (21 * 60, 7 * 60);
 
-/// These settings in a version of the program whose notices are changed.
+/// Returns these settings, with `change` applied to the family `notice`.
 fn with_notices(settings: &[(&str, &str)], change: impl Fn(&mut Family)) -> Config {
     let policy = policy_with(|family| {
         if family.name == "notice" {
@@ -25,21 +26,21 @@ fn with_notices(settings: &[(&str, &str)], change: impl Fn(&mut Family)) -> Conf
     }
 }
 
-/// A world at a time, in which notices keep quiet at night.
+/// Returns a world whose clock shows `at`, and whose notices have quiet hours at night.
 async fn quiet_world(at: &str, settings: &[(&str, &str)]) -> TestWorld {
     let world = TestWorld::with(with_notices(settings, |family| family.quiet_hours = Some(NIGHT))).await;
     go_to(&world, at);
     world
 }
 
-/// Moves the clock to a time that is to come.
+/// Advances the clock to an RFC 3339 time.
 fn go_to(world: &TestWorld, text: &str) {
     let (at, now) = (Millis::parse_rfc3339(text).expect("a time"), world.clock.now());
     assert!(at >= now, "{text} is over");
     world.clock.advance(at.since(now));
 }
 
-/// An intent with these members.
+/// Returns `intent` with `members` added.
 fn with(mut intent: Json, members: &Json) -> Json {
     for (name, value) in members.as_object().expect("members") {
         intent[name] = value.clone();
@@ -62,13 +63,13 @@ fn renewal(members: &Json) -> Json {
     with(intent, members)
 }
 
-/// What `GET /v1/intents/{id}` says of this mail's window.
+/// Returns the mail's `notBefore` and `notAfter`.
 async fn window(world: &TestWorld, id: &str) -> [Json; 2] {
     let intent = world.intent(id).await;
     [intent["notBefore"].clone(), intent["notAfter"].clone()]
 }
 
-/// Attempts, tries that were used up, and claims of a mail.
+/// Returns how many attempts a mail has, how many of them count towards its limit, and how often a consumer claimed it.
 async fn spent(world: &TestWorld, id: &str) -> [u64; 3] {
     let intent = world.intent(id).await;
     let attempts = intent["attempts"].as_array().expect("a list").len() as u64;
@@ -83,7 +84,7 @@ async fn a_window_counts_from_the_business_time_and_is_never_wider_than_the_fami
     let id = record(&world, "n1", members).await;
     let [opens, closes] = [json!("2026-02-27T20:00:00.000Z"), json!("2026-03-01T09:30:00.000Z")];
     assert_eq!(window(&world, &id).await, [opens, closes]);
-    // The same times, written otherwise, mean the same.
+    // The same window in absolute times is a duplicate, not a conflict.
     let absolute = json!({ "notBefore": "2026-02-27T20:00:00Z", "notAfter": "2026-03-01T10:30:00+01:00" });
     assert_eq!(record(&world, "n1", absolute).await, id);
 
@@ -133,7 +134,7 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
         let world = TestWorld::new().await;
         let id = record(&world, "n1", members.clone()).await;
         assert_eq!(world.broker.len(), 0, "{members}: nothing is handed to the queue");
-        // A message that comes too early is not called, and asks for no delay either.
+        // An early queue message is acknowledged without sending, because the relay queues the mail when it is due.
         assert_eq!(world.deliver_ids(&[&id]).await, [AckOrRetry::Acknowledge], "{members}");
         world.clock.advance(wait - SECOND);
         assert_eq!(world.tick().await.published, 0, "{members}");
@@ -141,12 +142,12 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
         assert_eq!(world.tick().await.published, 1, "{members}");
         world.deliver().await;
         assert_eq!(world.status(&id).await, "sent", "{members}");
-        // The delay is no part of what the mail means.
+        // `delay` is not part of the fingerprint, so a repeated request may change it.
         let mut again = members;
         again["delay"] = json!(5);
         assert_eq!(record(&world, "n1", again).await, id);
     }
-    // What is due before the next tick waits in the queue, and no wait there is long.
+    // A mail due before the next tick gets a delayed queue message. A long `Retry-After` causes no long queue delay.
     let world = TestWorld::new().await;
     let id = record(&world, "n1", json!({ "notBefore": "2026-01-01T00:00:40Z" })).await;
     assert_eq!(world.broker.take()[0].due_at.since(world.clock.now()), 40 * SECOND);
@@ -190,7 +191,7 @@ async fn a_mail_whose_window_closes_before_it_could_leave_says_so_at_once() {
     assert_eq!(world.statuses(&ids).await, ["expired", "expired", "expired", "sent"]);
 }
 
-/// The same file is read by the test of the Worker in workerd, whose zones are the platform's.
+/// An end-to-end test runs the same vectors in workerd, with the platform's own time zone data.
 #[tokio::test]
 async fn quiet_hours_end_when_the_recipients_clock_says_so() {
     let vectors: Vec<Json> = serde_json::from_str(include_str!("../e2e/quiet-hours.json")).unwrap();
@@ -228,6 +229,7 @@ async fn quiet_hours_end_when_the_recipients_clock_says_so() {
 /// New York goes from 2:00 to 3:00 on 8 March, and from 2:00 back to 1:00 on 1 November.
 #[tokio::test]
 async fn a_time_that_a_clock_skips_or_shows_twice_loses_no_mail_and_sends_none_twice() {
+    // Columns: the quiet hours in minutes after midnight, when the mail is recorded, and when it may leave.
     for (hours, recorded, opens) in [
         ((22 * 60, 150), "2026-03-08T05:00:00Z", "2026-03-08T07:00:00.000Z"),
         ((75, 105), "2026-11-01T05:30:00Z", "2026-11-01T05:45:00.000Z"),
@@ -267,7 +269,7 @@ async fn a_mail_that_comes_due_at_night_is_given_back_and_costs_nothing_until_th
     );
     assert_eq!(world.state(&ids[0]).await, state("retry", "outside_hours"));
     assert_eq!(spent(&world, &ids[0]).await, [1, 1, 2], "no attempt, no try");
-    // Who is awake gets the mail, and whose window closes in the night is told then.
+    // It is morning in Tokyo, so the third mail goes out. The second expires at its deadline during the night.
     world.run_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "expired", "sent"]);
     world.run_for(5 * HOUR, 10 * MINUTE).await;
@@ -283,7 +285,7 @@ async fn a_mail_that_comes_due_at_night_is_given_back_and_costs_nothing_until_th
 
 #[tokio::test]
 async fn the_hours_are_looked_at_again_just_before_the_call() {
-    // Places in the pace are a second apart: the third one is at nine.
+    // The rate limit spaces calls a second apart, so the third would start after 21:00.
     let settings = [("PACE_PER_SECOND", "1"), ("CALLS_AT_ONCE", "2"), ("LEASE_MS", "700000")];
     let world = quiet_world("2026-01-05T20:59:58Z", &settings).await;
     world.mailer.latency.set(Duration::ZERO);
@@ -299,8 +301,8 @@ async fn the_hours_are_looked_at_again_just_before_the_call() {
     assert_eq!(world.statuses(&ids).await, ["sent"; 4]);
 }
 
-/// A provider that remembers keys for a day repeats the mail in the morning; one that remembers them for four hours may
-/// not be asked then.
+/// A mail whose response was lost is retried in the morning only if the provider still remembers its idempotency key.
+/// `short` reduces that time from a day to four hours.
 #[tokio::test]
 async fn a_mail_in_doubt_waits_for_the_morning_while_the_provider_still_knows_it_then() {
     let short = [
@@ -420,6 +422,7 @@ async fn expiring_world() -> TestWorld {
     world
 }
 
+/// Expands a day and time such as `01T12:00` to a timestamp in March 2030.
 fn on_the(day_and_time: &str) -> String {
     format!("2030-03-{day_and_time}:00.000Z")
 }
@@ -475,6 +478,7 @@ async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
 
 #[tokio::test]
 async fn the_default_deadline_of_a_content_counts_from_when_the_app_wrote_it() {
+    // The last two rows have an implausible `created_at` (in the future, or in seconds), so the current time counts.
     for (minutes_ago, unit_ms, deadline, status) in [
         (4, 1, "01T12:06", "sent"),
         (180, 1, "01T09:10", "expired"),

@@ -1,4 +1,5 @@
-//! Pages and answers say what is so: who gets a copy, what `forget` leaves, and whether a mail may have gone out.
+//! Tests that the dashboard and the API report three things accurately: which recipients get a mail that is sent again,
+//! which data remains after a person is erased (`forget`), and whether a mail may already have gone out.
 
 use sealpost_testkit::{HOUR, TestWorld, config_with, look, notice_with_key, order, policy_with, refusal};
 use serde_json::{Value as Json, json};
@@ -32,6 +33,7 @@ async fn sending_again_says_who_is_left_out_and_offers_one_alone() {
     );
     browser.submit("Send the mail again", &[]).await;
     world.deliver().await;
+    // Each entry has the initials of one mail's recipients, as `to/cc/bcc`.
     assert_eq!(went_to(&world), ["ab/c/d", "b/c/d", "a//"]);
 
     let log = look(&world, "/v1/audit?which=changes&limit=3").await.body;
@@ -77,12 +79,14 @@ async fn a_mail_to_somebody_else_that_names_the_person_is_erased_or_counted() {
     };
     send(&world, mail("form", "Ann <Ann@bücher.example>", "Help")).await;
     send(&world, mail("other", "joann@bücher.example", "Help")).await;
-    // More than one round trip reads.
+    // These twelve mails have more text than one database round trip searches.
     let long = format!("ANN@bücher.example has joined. {}", "word ".repeat(40_000));
     for number in 0..12 {
         send(&world, mail(&format!("n{number}"), "bo@example.com", &long)).await;
     }
     world.record(&[mail("waits", "ann@bücher.example", "Help")]).await;
+    // Returns the contents erased, the waiting mails that could not be erased, the mentions left alone, and whether
+    // there is a warning.
     let forget = async |erases: bool| -> Json {
         let asked = json!({ "address": "ann@bücher.example", "eraseElsewhere": erases });
         let done = order(&world, "/v1/recipients/forget", &asked).await.body;

@@ -1,4 +1,6 @@
-//! `at_least_once`: what is shown of a mail that was sent twice, and what the events of either copy lead to.
+//! Tests of the family setting `at_least_once`. If the provider's response is lost, such a mail is sent again through
+//! the fallback provider, so two copies may arrive. The tests cover how that is shown, and provider events about either
+//! copy.
 
 use sealpost_testkit::{
     Config, HOUR, MINUTE, SECOND, TestWorld, config_with, items, look, message_ids, notice_with_key, ok, order,
@@ -9,9 +11,10 @@ use serde_json::{Value as Json, json};
 use crate::browser::Browser;
 use crate::refused_recipients::heard;
 
+/// The two combinations of a main provider and its fallback.
 const WAYS: [[&str; 2]; 2] = [["resend", "cloudflare"], ["cloudflare", "resend"]];
 
-/// A mail whose first copy was taken without a response. The second has not left yet.
+/// Creates a mail whose first copy was accepted, but whose response was lost. The second copy has not been sent yet.
 async fn first_copy([own, fallback]: [&str; 2]) -> (TestWorld, String) {
     let settings = [
         ("PROVIDER", own),
@@ -37,6 +40,7 @@ async fn second_copy(world: &TestWorld, id: &str) {
     world.deliver_ids(&[id]).await;
 }
 
+/// Delivers an event of `provider` about the accepted message with the index `copy`.
 async fn tell(world: &TestWorld, provider: &str, copy: usize, kind: &str) {
     let message = &message_ids(world)[copy];
     if provider == "resend" {
@@ -53,6 +57,7 @@ async fn tell(world: &TestWorld, provider: &str, copy: usize, kind: &str) {
     }
 }
 
+/// Returns the mail's provider, message id and delivery status.
 async fn proof(world: &TestWorld, id: &str) -> Json {
     let mail = world.intent(id).await;
     json!([mail["provider"], mail["providerMessageId"], mail["delivery"]])
@@ -92,7 +97,7 @@ async fn an_event_before_the_second_copy_spares_it() {
     );
 }
 
-/// Both copies were accepted, and the mail has the id of the first.
+/// Sends both copies. An event about the first arrives during the second call, so the mail keeps the first message id.
 async fn proved_during_the_second_call() -> (TestWorld, String) {
     let (world, id) = first_copy(WAYS[0]).await;
     world.mailer.hold_next.set(true);
@@ -153,7 +158,8 @@ async fn a_late_bounce_of_the_first_copy_suppresses_and_raises_no_alarm() {
     }
 }
 
-/// Another mail with the same recipient and subject, which Cloudflare takes without a response.
+/// Sends another mail with the same recipient and subject through Cloudflare, and loses the response. Cloudflare's
+/// events are matched by those two fields, so the mails could be confused.
 async fn unclear_and_alike(world: &mut TestWorld) -> String {
     world.config = sealpost_testkit::with_provider("cloudflare").await.config;
     world.lift("provider:cloudflare").await;

@@ -1,4 +1,5 @@
-//! Purged and failed mails come back, once.
+//! Tests of `retry-dead` with the scopes `purged` and `failed`, which undoes a purge or retries failed mails. Each mail
+//! is sent once, and not at all if it was canceled or replaced meanwhile.
 
 use std::time::Duration;
 
@@ -22,7 +23,7 @@ async fn purge(world: &TestWorld, limit: usize) -> Json {
     .await)
 }
 
-/// The reason that each mail of a page gets.
+/// Calls `retry-dead`, and returns the `why` of each selected mail.
 async fn undo(world: &TestWorld, selection: Json) -> Vec<Json> {
     let items = ok(order(world, RETRY, &selection).await)["items"].take();
     items
@@ -50,6 +51,7 @@ async fn the_printed_command_brings_back_one_purge_with_its_dates() {
     assert_eq!(last["scheduled"], 1);
     world.record(&[notice_with_key("later")]).await;
     purge(&world, 2).await;
+    // `undo` is a command line. Pick the values of its three flags.
     let words = Vec::from_iter(last["undo"].as_str().unwrap().split(' '));
     let selection = json!({ "scope": words[4], "endedFrom": words[6], "endedUntil": words[8] });
 

@@ -1,5 +1,5 @@
-//! Mails of which nobody knows whether they went out. No timer sends them again; people decide, once, and evidence outranks
-//! what they said.
+//! Tests of `unknown` mails, which may or may not have gone out. They are never retried automatically. An operator
+//! gives one verdict (`sent`, `not_sent` or `send_again`), and later proof from the provider overrides it.
 
 use serde_json::{Value as Json, json};
 
@@ -23,6 +23,7 @@ async fn sent_again(world: &TestWorld, id: &str) -> String {
 #[tokio::test]
 async fn a_verdict_is_carried_out_once_however_often_it_is_given() {
     let sent = json!({ "verdict": "sent", "messageId": "m1", "note": "seen in the provider's list" });
+    // Columns: the verdict, the original's state afterwards, and how many mails the provider has in the end.
     let verdicts = [
         (sent, "sent", 1),
         (not_sent(), "failed", 1),
@@ -78,7 +79,7 @@ async fn a_response_that_comes_after_a_verdict_is_still_proof() {
         };
         tokio::join!(world.deliver(), meanwhile);
         assert_eq!(world.state(&id).await, state("sent", "accepted"), "{verdict}");
-        // What was to be sent again is not needed any more.
+        // The first mail is proved sent, so a waiting resend is canceled.
         world.run_for(10 * MINUTE, 5 * MINUTE).await;
         let canceled = i64::from(verdict == send_again());
         assert_eq!(
@@ -94,7 +95,7 @@ async fn what_is_sent_again_obeys_suppressions_and_windows_like_any_other_mail()
     for status in ["suppressed", "expired"] {
         let world = TestWorld::new().await;
         let mut intent = notice_with_key("n0");
-        // The outcome is unknown a day and an hour later.
+        // The deadline is after 26 hours, one hour after the mail becomes unknown.
         intent["notAfter"] = json!("2026-01-02T02:00:00Z");
         let id = world.record(&[intent]).await.remove(0);
         world.mailer.fault("accept_then_drop", 1);

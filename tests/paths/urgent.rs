@@ -1,4 +1,5 @@
-//! Mails that leave in the invocation that recorded them: urgent ones, and single ones through Resend's API.
+//! Tests of inline sends: urgent mails, and single mails from Resend's API, are sent by the invocation that recorded
+//! them, without waiting for the queue. A queue message takes over if the inline send fails.
 
 use std::time::Duration;
 
@@ -40,7 +41,7 @@ async fn send(world: &TestWorld, mail: &Json) -> String {
     response.body["id"].as_str().unwrap().to_owned()
 }
 
-/// Other consumers have taken the ordinary slots, and those of the recipients' domain, for half a minute.
+/// Books the ordinary rate limit of the provider and of the recipients' domain for 30 s, as a backlog would.
 async fn fill_the_rate_limit(world: &TestWorld) {
     let fill = "REPLACE INTO pace SELECT 'resend', ?1 UNION SELECT 'domain:' || domain_hash, ?1 FROM outbox";
     world.sql(fill, vec![(world.clock.now().get() + 30_000).into()]).await;
@@ -73,7 +74,7 @@ async fn urgent_mails_pass_a_backlog_within_their_share_of_the_rate_limit() {
         times.windows(2).all(|pair| (250..=300).contains(&(pair[1] - pair[0]))),
         "{times:?}"
     );
-    // The other mails have the other four calls of a second.
+    // Urgent mails get four of the eight calls a second, so ordinary calls are also about 250 ms apart.
     assert_eq!(world.config.timing.call_interval_ms(), 255);
 }
 

@@ -1,4 +1,5 @@
-//! What events, `GET /emails` and the operators' answers say of one mail: no secret, and of each recipient what is known.
+//! Tests of how events, `GET /emails` and the operators' API present a mail. Its secrets must be masked everywhere, and
+//! each of several recipients must have their own delivery state.
 
 use sealpost::mail::message::unsubscribe;
 use sealpost_testkit::{
@@ -10,6 +11,7 @@ use serde_json::{Value as Json, json};
 use crate::message::{message, send, with_link};
 use crate::recipients::to_four;
 
+/// The placeholder for a secret link.
 const HIDDEN: &str = "https://hidden.invalid/";
 
 async fn feed(world: &TestWorld) -> Vec<Json> {
@@ -18,7 +20,7 @@ async fn feed(world: &TestWorld) -> Vec<Json> {
     events.map(|event| event["data"].clone()).collect()
 }
 
-/// Reports a click on this link in the newest mail, and returns the link that the app is told.
+/// Reports a click on `link` in the newest mail, and returns the link as the app's event shows it.
 async fn clicked(world: &TestWorld, link: &str) -> Json {
     let (id, mail) = (feed(world).await.len(), message_ids(world).pop().unwrap());
     let click = json!({ "click": { "link": link } });
@@ -26,7 +28,8 @@ async fn clicked(world: &TestWorld, link: &str) -> Json {
     feed(world).await.pop().unwrap()["click"]["link"].clone()
 }
 
-/// What a search for each of the four says of their newest mail. A `?` marks what is unclear.
+/// Returns the state of the newest mail for each recipient of `to_four`. A `?` marks that an event's recipient was
+/// unclear.
 async fn states(world: &TestWorld) -> String {
     let mut states = Vec::new();
     for address in ["a@one", "b@one", "c@two", "d@three"] {
@@ -43,6 +46,7 @@ async fn states(world: &TestWorld) -> String {
     states.join(" ")
 }
 
+/// Posts a provider event about one recipient of the newest mail.
 async fn hear_of(world: &TestWorld, address: &str, kind: &str, mut extra: Json) {
     extra["to"] = json!([format!("{address}.example.com")]);
     let mail = message_ids(world).pop().unwrap();
@@ -174,7 +178,7 @@ async fn what_may_be_a_secret_is_hidden_when_nobody_can_tell() {
     let world = TestWorld::new().await;
     send(&world, with_code(0, "first11")).await;
     let id = send(&world, with_code(1, "other22")).await;
-    // The revision has the first secret, and its own is not stored.
+    // The revision reuses the first mail's secret. Its own code is not stored as a secret, but must be hidden too.
     assert_eq!(feed(&world).await[1]["subject"], "Use *** by 2027");
     assert_eq!(clicked(&world, "https://example.com/c/first11").await, HIDDEN);
 
@@ -270,12 +274,13 @@ async fn each_recipient_has_their_own_result_also_after_the_retention() {
     world.record(&[to_four("2")]).await;
     world.deliver().await;
     assert_eq!(crate::recipients::went_to(&world)[1], "a/c/d");
-    // The provider has seen one address in `to`, and the event may be about a copy.
+    // With only one address in `to`, the event could also be about a `cc` or `bcc` recipient.
     hear_of(&world, "a@one", "email.bounced", json!({})).await;
     assert_eq!(states(&world).await, "sent? suppressed sent? sent?");
     assert_eq!(world.notes.count("receipt_recipient_unclear"), 1);
 }
 
+/// A general transient bounce of a mail that was delivered is treated as an out-of-office reply.
 #[tokio::test]
 async fn only_a_recipients_own_delivery_makes_their_bounce_an_absence_note() {
     let world = TestWorld::new().await;

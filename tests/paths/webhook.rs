@@ -1,4 +1,5 @@
-//! The webhook that tells the app: its endpoints, its tries, and what operators see of it.
+//! Tests of the webhook that posts events to the app: signatures, an endpoint for each app, retries, and how failures
+//! are shown to operators.
 
 use sealpost::config::Config;
 use sealpost::ports::webhook::PostError;
@@ -68,6 +69,7 @@ async fn a_refused_event_holds_no_other_back_raises_an_alarm_and_is_sent_again_a
     });
     assert_eq!(world.run_webhook().await.len(), 3);
     let (began, mut tried_at) = (world.clock.now(), Vec::new());
+    // Run for 28 hours, and note the hour of each attempt.
     for _ in 0..28 * 6 {
         world.clock.advance(10 * MINUTE);
         let posted = world.run_webhook().await;
@@ -165,7 +167,7 @@ async fn retention_takes_no_event_from_the_webhook_and_a_new_webhook_gets_no_old
     world.deliver().await;
     world.config.timing.retention = 60 * MINUTE;
     world.app.responds(|_| Err(PostError::Unreachable));
-    // First before the webhook has taken the event, then while it waits for its next try.
+    // The clean-up runs once before the event's first attempt, and once while it waits for a retry.
     for _ in 0..2 {
         world.clock.advance(120 * MINUTE);
         world.tick().await;

@@ -1,4 +1,5 @@
-//! Endpoints share the connections, the time and the subrequests of a run: none waits behind another that hangs.
+//! Tests that the webhook is fair to several apps. One run of the webhook has limited connections, time and
+//! subrequests, and an endpoint that hangs must not use them up at the others' expense.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -15,7 +16,8 @@ const QUICK: Duration = Duration::from_millis(50);
 /// The subrequests of the free plan.
 const BUDGET: u32 = 50;
 
-/// Apps with so many events each. Their endpoints behave as their names say.
+/// Returns a world with these apps and numbers of waiting events. An endpoint times out if its app's name contains
+/// `hangs`, and takes 3 s if it contains `slow`.
 async fn world(apps: &[(&str, usize)]) -> TestWorld {
     let names: Vec<&str> = apps.iter().map(|(name, _)| *name).collect();
     let each = |entry: fn(&str) -> String| names.iter().map(|name| entry(name) + ",").collect::<String>();
@@ -59,6 +61,7 @@ async fn run(world: &TestWorld) -> (usize, Duration) {
     let healthy: Vec<_> = posted.iter().filter(|post| post.url.contains("healthy")).collect();
     let ids: BTreeSet<_> = healthy.iter().map(|post| post.event["id"].as_str()).collect();
     assert_eq!(ids.len(), healthy.len());
+    // A Worker may have six connections open at once.
     assert!(world.app.open_max.get() <= 6, "{}", world.app.open_max.get());
     (healthy.len(), healthy.last().unwrap().at.since(began))
 }
@@ -90,7 +93,7 @@ async fn more_endpoints_hang_than_a_run_has_connections() {
     let (posts, took) = run(&world).await;
     assert!(posts == 50 && took < 4 * SECOND, "{posts} in {took:?}");
     assert_eq!(left(&world).await, (24, 0));
-    // Now it is known which endpoints are behind, and the healthy one goes first.
+    // The hanging endpoints have failed before, so the healthy one goes first.
     world.clock.advance(3_600 * SECOND);
     send(&world, "healthy", 1).await;
     assert_eq!(run(&world).await, (1, Duration::ZERO));
@@ -104,7 +107,7 @@ async fn posts_that_hang_leave_connections_to_the_next_runs() {
         .chain(names.iter().map(|name| (&**name, 1)))
         .collect();
     let world = world(&apps).await;
-    // It uses up the first run's subrequests before any endpoint is seen to hang.
+    // The healthy endpoint is so fast that it uses up the first run's subrequests before any other is seen to hang.
     world.app.takes.set(|_| Duration::from_millis(1));
     let (posts, took) = run(&world).await;
     assert!(posts == 70 && took < 3 * SECOND, "{posts} in {took:?}");

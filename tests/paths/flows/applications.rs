@@ -1,4 +1,5 @@
-//! Decisions about applications: however late, at once or often somebody decides, nobody gets a decision that does not stand.
+//! Tests of the applications flow, which mails an applicant the decision. Decisions may be repeated, concurrent or
+//! reversed, but only the current one may be mailed, and only once.
 
 use serde_json::{Value as Json, json};
 
@@ -15,7 +16,7 @@ async fn applied() -> TestWorld {
     world
 }
 
-/// Decides; `replaces` is the mail of the decision that is taken back.
+/// Posts a decision. `replaces` is the mail id of the decision that it reverses, or null.
 async fn decide(world: &TestWorld, decision: &str, replaces: &Json) -> Response {
     let mut body = json!({ "decision": decision });
     if !replaces.is_null() {
@@ -24,7 +25,7 @@ async fn decide(world: &TestWorld, decision: &str, replaces: &Json) -> Response 
     world.post(&format!("{ROUTE}/app-0001/decision"), PRODUCER, &body).await
 }
 
-/// The id of the decision's mail, and whether it was known before.
+/// Returns the id of the decision's mail, and whether the request was a duplicate.
 fn mail(response: &Response) -> (Json, bool) {
     let mail = &response.body["mail"];
     let known = mail["duplicate"].as_bool();

@@ -1,4 +1,5 @@
-//! Forms, invitations and renewal notices: sent twice, or with a lost response, they are one; and notices have their time.
+//! Tests of the flows for forms, invitations and renewal notices: a repeated request creates no second mail, notices
+//! leave in their window, and dates and amounts are formatted for the reader.
 
 use serde_json::json;
 
@@ -93,11 +94,12 @@ async fn a_receipt_has_the_name_as_typed_and_the_digits_of_its_currency() {
     for words in [
         "pledge of EUR 49.90\n",
         "Dear K.Ramesh,",
+        // The right-to-left name is wrapped in Unicode's isolation marks.
         "For: \u{2068}\u{5d3}\u{5df} C++\u{200e}\u{2069}\n",
     ] {
         assert!(mails[0].contains(words), "{words}: {}", mails[0]);
     }
-    // A repeated form is compared with this text, also where an earlier version wrote it.
+    // This format must not change, because a repeated form is compared with the text that an earlier version stored.
     let stored = world.sql("SELECT fields FROM form_submissions", vec![]).await;
     assert_eq!(
         sealpost_testkit::text(&stored[0][0]),

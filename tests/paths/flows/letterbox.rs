@@ -1,4 +1,5 @@
-//! The letterbox: what an app writes in a transaction of its own goes out once, whatever else lies there.
+//! Tests of the letterbox, a table into which an app writes mail requests within its own transaction. The relay turns
+//! each valid row into one mail, and quarantines invalid rows.
 
 use std::cell::Cell;
 
@@ -46,7 +47,7 @@ async fn letters_that_nobody_can_read_are_quarantined_and_keep_no_other_waiting(
     }
 }
 
-/// The statement that the runbook shows.
+/// Runs the `UPDATE` statement from `docs/runbook.md`.
 #[tokio::test]
 async fn a_letter_with_a_wrong_address_is_mended_as_the_documents_say() {
     let world = TestWorld::new().await;

@@ -1,4 +1,5 @@
-//! Flows: business rows and mails in one transaction, at the routes that the pages of an app use.
+//! Tests of flows: ready-made endpoints that store a business record, such as an invitation, in one transaction with
+//! its mails.
 
 mod applications;
 mod forms;
@@ -8,9 +9,10 @@ mod vectors;
 
 use sealpost_testkit::{TestWorld, config_with};
 
+/// The origin of the website that may post forms.
 pub const PAGE: &str = "https://www.example.com";
 
-/// A world whose pages may send forms.
+/// Returns a world that accepts forms from `PAGE`.
 pub async fn world() -> TestWorld {
     let settings = [("FORM_ORIGINS", PAGE), ("TEAM_MAIL", "Team <team@example.com>")];
     TestWorld::with(config_with(&settings)).await

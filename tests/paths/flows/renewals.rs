@@ -1,4 +1,5 @@
-//! A corrected renewal notice replaces the one that still waits.
+//! Tests of correcting a subscription's renewal notice. A notice with a higher `revision` cancels and replaces one that
+//! is still waiting.
 
 use serde_json::{Value as Json, json};
 
@@ -13,6 +14,7 @@ pub fn notice(revision: u32, day: u32) -> Json {
     })
 }
 
+/// Submits the notices, and returns the response's entry for the first.
 pub async fn owe(world: &TestWorld, notices: &[Json]) -> Json {
     let body = json!({ "notices": notices });
     let response = world.post("/v1/flows/renewal-notices", PRODUCER, &body).await;
@@ -32,7 +34,7 @@ pub async fn subjects(world: &TestWorld) -> Vec<String> {
 
 #[tokio::test]
 async fn only_the_highest_revision_goes_out_in_whatever_order_they_come() {
-    // The revisions of one request, each with its day.
+    // A request is a list of (revision, day of the charge). Each case ends with the day that the one mail must name.
     type Request = &'static [(u32, u32)];
     let cases: [(&[Request], u32); 7] = [
         (&[&[(0, 6)], &[(1, 10)]], 10),
@@ -94,7 +96,7 @@ async fn a_refused_correction_calls_nothing_off() {
 #[tokio::test]
 async fn a_notice_without_a_fact_key_is_found_under_an_older_secret() {
     let mut world = TestWorld::with(config_with(&[("KEY_SECRETS", "a:AAAAAAAAAAAAAAAAAAAAAAAA")])).await;
-    // An intent has no fact key, like a notice of an earlier version.
+    // The fact key links all revisions of a notice. A plain intent has none, like a notice from an earlier version.
     let intent = json!({
         "family": "renewal_notice", "revision": 3, "to": "ada@example.com", "businessAt": "2026-01-06T12:00:00Z",
         "key": { "subscriptionId": "sub_8812", "periodStart": "2026-01-01", "kind": "renewal" },

@@ -1,5 +1,5 @@
-//! The routes answer what the client for TypeScript sends as `tests/vectors/` says, where the client's own tests read the
-//! answers again: both sides are held to the same bytes.
+//! Replays the TypeScript client's recorded requests from `tests/vectors/`, and compares the responses with the
+//! recorded ones. The client's tests use the same files, so both sides agree on the same bytes.
 
 use std::path::Path;
 
@@ -28,10 +28,11 @@ async fn the_routes_response_the_client_as_recorded() {
     assert!(stories > 0);
 }
 
-/// Sends every request of a story to one world.
+/// Sends the requests of one file to a new world, and checks each response. With `SEALPOST_RENEW`, stores it in `steps`
+/// instead.
 async fn play(steps: &mut [Json], file: &str) {
     let world = world().await;
-    // Ids are random: each recorded one with the one that stands for it now.
+    // Ids are random, so each recorded id is paired with its counterpart in this run.
     let mut ids: Vec<(String, String)> = Vec::new();
     let mut letterbox_rows = 0;
     for step in steps {
@@ -63,6 +64,7 @@ async fn play(steps: &mut [Json], file: &str) {
     }
 }
 
+/// Sends a recorded request with this run's ids, and returns the response in the recording's format.
 async fn ask(world: &TestWorld, request: &Json, ids: &[(String, String)]) -> Json {
     let now = |text: &str| {
         ids.iter()
