@@ -608,8 +608,9 @@ impl Tour {
     }
 }
 
-/// The tables and views that a name in a plan may stand for: the one of that name, and each one that has this alias anywhere in the
-/// statement. There are none for a list that the statement makes itself; what that is made from has its own lines in the plan.
+/// Returns the tables and views that `name` in a query plan may refer to, directly or as an alias anywhere in `sql`.
+///
+/// The result is empty for a subquery or `WITH` table, whose sources have their own lines in the plan.
 fn tables_named<'a>(name: &str, sql: &str, tables: &'a [String]) -> Vec<&'a str> {
     let words = sql.split(|character: char| !character.is_alphanumeric() && character != '_');
     let words: Vec<&str> = words.filter(|word| !word.is_empty() && *word != "AS").collect();
