@@ -51,7 +51,7 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
   const lines = readFileSync(join(import.meta.dirname, 'families.toml'), 'utf8').split('\n');
   // An older version may refuse the settings that are marked as optional. It is then measured without them.
   const isOptional = (line: string): boolean => line.endsWith('# optional');
-  const isTaken = (line: string): boolean => {
+  const isSupported = (line: string): boolean => {
     try {
       compile(lines.filter((other) => other === line || !isOptional(other)).join('\n'));
       return true;
@@ -63,7 +63,7 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
       return false;
     }
   };
-  writeProject(compile(lines.filter((line) => !isOptional(line) || isTaken(line)).join('\n')), folder);
+  writeProject(compile(lines.filter((line) => !isOptional(line) || isSupported(line)).join('\n')), folder);
 
   const config = join(checkout, 'wrangler.toml');
   const names = statementNames(join(checkout, 'src', 'db'));
@@ -79,7 +79,7 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
       return join(project, 'build', 'index.js');
     },
     migrate: (await library('stack.mjs')).migrate,
-    nameOf: (sql) => names.get(squeezed(sql)) ?? squeezed(sql).slice(0, 40),
+    nameOf: (sql) => names.get(normaliseSql(sql)) ?? normaliseSql(sql).slice(0, 40),
   };
 }
 
@@ -92,10 +92,10 @@ function statementNames(folder: string): Map<string, string> {
   const files = readdirSync(join(folder, 'queries'), { recursive: true, encoding: 'utf8' }).filter((file) =>
     file.endsWith('.sql'),
   );
-  return new Map(files.map((file) => [squeezed(text(`queries/${file}`)), file.replace(/\.sql$/, '')]));
+  return new Map(files.map((file) => [normaliseSql(text(`queries/${file}`)), file.replace(/\.sql$/, '')]));
 }
 
-function squeezed(sql: string): string {
+function normaliseSql(sql: string): string {
   return sql
     .replace(/--.*/g, '')
     .replace(/\s+/g, ' ')

@@ -5,19 +5,19 @@ import { say } from '../npm/lib/say.mjs';
 import type { Outbox } from './outbox.ts';
 import type { Family } from './provider.ts';
 import { pipeline, type Recorded, type Statement, startRecorder, statementsOf } from './recorder.ts';
-import { type Stack, UNPACED } from './stack.ts';
+import { NO_RATE_LIMITS, type Stack } from './stack.ts';
 import type { Line } from './table.ts';
 
 /** Longer than the default retention (ms). */
 export const PAST_RETENTION_MS = 8 * 86_400_000;
 /** The mails for the throughput test: submitted one by one with provider events, and in batches of 100 without. */
 const LONE_MAILS = 100;
-const LISTED_MAILS = 2_000;
+const BATCHED_MAILS = 2_000;
 
 export const sum = (statements: Statement[], count: 'written' | 'read' | 'ms'): number =>
   statements.reduce((total, each) => total + each[count], 0);
 export const flat = (requests: Recorded[]): Statement[] => requests.flatMap(({ statements }) => statements);
-export const isBracket = ({ stmt }: Statement): boolean => /^(BEGIN|COMMIT|ROLLBACK)/.test(stmt.sql);
+export const isTransactionControl = ({ stmt }: Statement): boolean => /^(BEGIN|COMMIT|ROLLBACK)/.test(stmt.sql);
 
 /**
  * Starts Sealpost on sqld, and records its database requests. `during` returns the requests that a function causes.
@@ -25,7 +25,7 @@ export const isBracket = ({ stmt }: Statement): boolean => /^(BEGIN|COMMIT|ROLLB
  */
 async function recording(stack: Stack, variables: Record<string, string>) {
   const provider = await stack.provider(0);
-  const recorder = await stack.ending(startRecorder(await stack.sqld()));
+  const recorder = await stack.track(startRecorder(await stack.sqld()));
   const outbox = await stack.sealpost(provider, { databaseUrl: recorder.url, variables });
   const during = async (run: () => Promise<unknown>): Promise<Recorded[]> => {
     const from = recorder.requests.length;
@@ -38,7 +38,7 @@ async function recording(stack: Stack, variables: Record<string, string>) {
       const mails = provider.mails(count, family);
       for (const mail of mails) await outbox.post([mail]);
       await outbox.untilIdle();
-      for (const event of await provider.events(mails, outbox.webhook.secret)) await outbox.hear(event);
+      for (const event of await provider.events(mails, outbox.webhook.secret)) await outbox.postEvent(event);
     });
   return { provider, outbox, recorder, during, send };
 }
@@ -57,7 +57,7 @@ export async function rows(stack: Stack): Promise<Line[]> {
   ] as const) {
     const requests = await send(family, 1);
     say(`\nRows written and read for ${what} with two events, by transaction, statement and index:`);
-    sayStatements(stack, requests, await indexEntries(twin, requests));
+    printStatements(stack, requests, await indexEntries(twin, requests));
     await playBack(twin, requests);
     earlier.push(requests);
     lines.push({
@@ -96,12 +96,12 @@ export async function prunedRows(outbox: Outbox, requests: Recorded[]): Promise<
   return pruning - (await tickAfter(PAST_RETENTION_MS));
 }
 
-function sayStatements({ run }: Stack, requests: Recorded[], entries: Map<Statement, string[]>): void {
+function printStatements({ run }: Stack, requests: Recorded[], entries: Map<Statement, string[]>): void {
   const counts = (statements: Statement[]): string =>
     `${String(sum(statements, 'written')).padStart(5)}${String(sum(statements, 'read')).padStart(6)}`;
-  for (const [place, { body, statements: all }] of requests.entries()) {
-    const statements = all.filter((each) => !isBracket(each));
-    say(`${counts(statements)}  transaction ${place + 1}: ${statements.length} statements, ${body.length} bytes`);
+  for (const [index, { body, statements: all }] of requests.entries()) {
+    const statements = all.filter((each) => !isTransactionControl(each));
+    say(`${counts(statements)}  transaction ${index + 1}: ${statements.length} statements, ${body.length} bytes`);
     for (const each of statements)
       say(`${counts([each])}    ${run.build.nameOf(each.stmt.sql)}  ${entries.get(each)?.join(', ') ?? ''}`.trimEnd());
   }
@@ -128,8 +128,8 @@ async function indexEntries(sqldUrl: string, requests: Recorded[]): Promise<Map<
     ];
     const body = JSON.stringify({ requests: [...stmts.map((stmt) => ({ type: 'execute', stmt })), { type: 'close' }] });
     const again = statementsOf(body, await pipeline(sqldUrl, body)).slice(2);
-    for (const [place, each] of statements.entries()) {
-      const more = (again[place]?.written ?? 0) - each.written;
+    for (const [index, each] of statements.entries()) {
+      const more = (again[index]?.written ?? 0) - each.written;
       if (more !== 0) entries.get(each)?.push(more === 1 ? `${name}` : `${name} (${more})`);
     }
   }
@@ -138,11 +138,11 @@ async function indexEntries(sqldUrl: string, requests: Recorded[]): Promise<Map<
 
 /** Replays recorded requests in order, and returns the time taken (ms). Throws if the number of writes differs. */
 export async function playBack(sqldUrl: string, requests: Recorded[]): Promise<number> {
-  const answers: string[] = [];
+  const responses: string[] = [];
   const began = performance.now();
-  for (const { body } of requests) answers.push(await pipeline(sqldUrl, body));
+  for (const { body } of requests) responses.push(await pipeline(sqldUrl, body));
   const ms = performance.now() - began;
-  const again = requests.flatMap(({ body }, place) => statementsOf(body, answers[place] ?? ''));
+  const again = requests.flatMap(({ body }, index) => statementsOf(body, responses[index] ?? ''));
   if (sum(again, 'written') !== sum(flat(requests), 'written'))
     throw new Error('the requests wrote other rows when they were played back');
   return ms;
@@ -152,11 +152,11 @@ export async function playBack(sqldUrl: string, requests: Recorded[]): Promise<n
  * Measures the maximum mails per second of one database. It has one writer at a time, so the maximum is reached when it
  * is never idle. The requests are therefore replayed back to back, with nothing else running.
  */
-export async function databaseEnd(stack: Stack): Promise<Line[]> {
-  const { provider, outbox, during, send } = await recording(stack, UNPACED);
+export async function databaseThroughput(stack: Stack): Promise<Line[]> {
+  const { provider, outbox, during, send } = await recording(stack, NO_RATE_LIMITS);
   const lone = await send('ordinary', LONE_MAILS);
-  const listed = await during(() => outbox.post(provider.mails(LISTED_MAILS, 'ordinary')));
-  await provider.untilAll();
+  const batched = await during(() => outbox.post(provider.mails(BATCHED_MAILS, 'ordinary')));
+  await provider.untilAllAccepted();
   await stack.stop();
   const sqldUrl = await stack.sqld();
   const line = async (how: string, mails: number, requests: Recorded[]): Promise<Line> => ({
@@ -166,6 +166,6 @@ export async function databaseEnd(stack: Stack): Promise<Line[]> {
   });
   return [
     await line('one in a request, with two events', LONE_MAILS, lone),
-    await line('100 in a request, no events', LISTED_MAILS, listed),
+    await line('100 in a request, no events', BATCHED_MAILS, batched),
   ];
 }

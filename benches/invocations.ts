@@ -9,8 +9,8 @@ import type { Stack } from './stack.ts';
 import { inTurns, type Line, median } from './table.ts';
 
 /** How often each kind of invocation is measured in a new isolate (Worker instance), and in a warm one. */
-const ISOLATES = 3;
-const LATER = 3;
+const COLD_RUNS = 3;
+const WARM_RUNS = 3;
 /** Requests that warm the runtime, but not the Worker. */
 const EMPTY_REQUESTS = 20;
 /** How long to let an invocation finish before checking on it, since polling would add to the CPU time. */
@@ -24,8 +24,8 @@ const LANGUAGES = 'cs da el es fi fr hu it ja ko nb nl pl pt ro sv tr uk'.split(
 /** Measures each kind of invocation cold and warm, minus the runtime's overhead for an empty request. */
 export async function first(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
-  const own = await stack.both(provider, { variables: { PACE_PER_SECOND: '0' } });
-  const all = [...own, await stack.peer(provider)];
+  const sealposts = await stack.sealpostOnEachDatabase(provider, { variables: { PACE_PER_SECOND: '0' } });
+  const all = [...sealposts, await stack.peer(provider)];
   const kinds = [
     {
       name: 'request',
@@ -36,7 +36,7 @@ export async function first(stack: Stack): Promise<Line[]> {
     {
       name: 'code',
       what: 'a request for a sign-in code',
-      outboxes: own,
+      outboxes: sealposts,
       invoke: (outbox: Outbox) => outbox.post(provider.mails(1, 'sign_in')),
     },
     {
@@ -49,10 +49,10 @@ export async function first(stack: Stack): Promise<Line[]> {
         await outbox.queue.flush();
       },
     },
-    { name: 'tick', what: 'an idle tick', outboxes: own, invoke: (outbox: Outbox) => outbox.tick() },
+    { name: 'tick', what: 'an idle tick', outboxes: sealposts, invoke: (outbox: Outbox) => outbox.tick() },
   ];
   // The Durable Object migrates its schema on its first request, which must not be measured.
-  for (const outbox of own) await outbox.tick();
+  for (const outbox of sealposts) await outbox.tick();
   const lines: Line[] = [];
   for (const { name, what, outboxes, prepare, invoke } of kinds) {
     const once = async (outbox: Outbox, { isFirst = false, isProfiled = false } = {}): Promise<number> => {
@@ -76,27 +76,27 @@ export async function first(stack: Stack): Promise<Line[]> {
       await outbox.untilIdle();
       return after - before - emptyMs;
     };
-    if (stack.run.isProfiled && own[0]) await once(own[0], { isFirst: true, isProfiled: true });
+    if (stack.run.isProfiled && sealposts[0]) await once(sealposts[0], { isFirst: true, isProfiled: true });
     const line = (when: string, times: number[][]): Line => {
       const of = (outbox: Outbox | undefined): number | undefined =>
         outbox && outboxes.includes(outbox) ? median(times[outboxes.indexOf(outbox)] ?? []) : undefined;
       return {
         what: `CPU time for ${what}: ${when}`,
         unit: 'ms',
-        sealpost: of(own[0]) ?? Number.NaN,
-        object: of(own[1]),
+        sealpost: of(sealposts[0]) ?? Number.NaN,
+        object: of(sealposts[1]),
         peer: of(all.at(-1)),
       };
     };
     lines.push(
       line(
         "an isolate's first invocation",
-        await inTurns(ISOLATES, outboxes, (outbox) => once(outbox, { isFirst: true })),
+        await inTurns(COLD_RUNS, outboxes, (outbox) => once(outbox, { isFirst: true })),
       ),
     );
-    lines.push(line('a later one', await inTurns(LATER, outboxes, once)));
+    lines.push(line('a later one', await inTurns(WARM_RUNS, outboxes, once)));
   }
-  await provider.untilAll();
+  await provider.untilAllAccepted();
   return lines;
 }
 
@@ -114,16 +114,16 @@ export async function start(stack: Stack): Promise<Line[]> {
     const outbox = await stack.sealpost(provider, {
       main: stack.run.build.forProject(project(stack.run.home, templates)),
     });
-    const starts = await inTurns(ISOLATES, [outbox], async () => {
+    const starts = await inTurns(COLD_RUNS, [outbox], async () => {
       await outbox.restart();
-      await outbox.knock();
+      await outbox.ping();
       return outbox.cpuMs();
     });
     const emptyMs = await emptyRequestMs(outbox, `${provider.url}/_/state`);
     const recoveries = await inTurns(EMPTY_REQUESTS, [outbox], async () => {
       await outbox.state({ breaks: true });
       const before = outbox.cpuMs();
-      await outbox.knock();
+      await outbox.ping();
       return outbox.cpuMs() - before - emptyMs;
     });
     lines.push({

@@ -2,11 +2,11 @@
 // with a sign-in code during a flood of provider events.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { say } from '../npm/lib/say.mjs';
-import { flat, isBracket, playBack, prunedRows, sum } from './database.ts';
+import { flat, isTransactionControl, playBack, prunedRows, sum } from './database.ts';
 import type { Outbox } from './outbox.ts';
 import type { Mail } from './provider.ts';
 import { type Recorded, startRecorder } from './recorder.ts';
-import { type Stack, UNPACED } from './stack.ts';
+import { NO_RATE_LIMITS, type Stack } from './stack.ts';
 import { type Line, median, quantile, rounded } from './table.ts';
 
 const CALLERS = 20;
@@ -44,19 +44,19 @@ const posting =
  */
 export async function load(stack: Stack, isolates: number): Promise<Line[]> {
   const provider = await stack.provider(0);
-  const { url: databaseUrl, requests } = await stack.ending(startRecorder(await stack.sqld()));
-  const first = await stack.sealpost(provider, { databaseUrl, variables: UNPACED });
+  const { url: databaseUrl, requests } = await stack.track(startRecorder(await stack.sqld()));
+  const first = await stack.sealpost(provider, { databaseUrl, variables: NO_RATE_LIMITS });
   const outboxes = [first];
   while (outboxes.length < isolates)
     outboxes.push(
-      await stack.sealpost(provider, { databaseUrl, variables: { ...UNPACED, QUEUE_URL: first.queueUrl } }),
+      await stack.sealpost(provider, { databaseUrl, variables: { ...NO_RATE_LIMITS, QUEUE_URL: first.queueUrl } }),
     );
   const earlier = provider.mails(ROUND_MAILS, 'ordinary');
   await atOnce(outboxes, earlier.map(posting));
   const eventsOf = async (mails: Mail[]): Promise<Call[]> =>
-    (await provider.events(mails, first.webhook.secret)).map((event) => (outbox) => outbox.hear(event));
+    (await provider.events(mails, first.webhook.secret)).map((event) => (outbox) => outbox.postEvent(event));
   const [events, mails] = [await eventsOf(earlier), provider.mails(ROUND_MAILS, 'ordinary')];
-  const calls = mails.flatMap((mail, place) => [posting(mail), ...events.slice(2 * place, 2 * place + 2)]);
+  const calls = mails.flatMap((mail, index) => [posting(mail), ...events.slice(2 * index, 2 * index + 2)]);
   const [before, began] = [requests.slice(), performance.now()];
   if (stack.run.isProfiled) say((await first.profile('load', () => atOnce(outboxes, calls))).join('\n'));
   else await atOnce(outboxes, calls);
@@ -73,8 +73,8 @@ export async function load(stack: Stack, isolates: number): Promise<Line[]> {
     times.push(await playBack(sqldUrl, measured));
     await stack.stop();
   }
-  if (isolates === 1) sayStatements(stack, measured);
-  const statements = flat(measured).filter((each) => !isBracket(each));
+  if (isolates === 1) printStatements(stack, measured);
+  const statements = flat(measured).filter((each) => !isTransactionControl(each));
   const where = `${CALLERS} requests at once${isolates > 1 ? ` in ${isolates} isolates` : ''}`;
   const line = (what: string, sealpost: number, unit: Line['unit'] = ''): Line => ({
     what: `${where}: ${what}`,
@@ -95,7 +95,7 @@ export async function load(stack: Stack, isolates: number): Promise<Line[]> {
   ];
 }
 
-function sayStatements({ run }: Stack, requests: Recorded[]): void {
+function printStatements({ run }: Stack, requests: Recorded[]): void {
   say('\nFor one mail: runs, rows written, rows read, and the time that sqld reports (ms)');
   for (const [name, runs] of Map.groupBy(flat(requests), ({ stmt }) => run.build.nameOf(stmt.sql))) {
     const figures = [runs.length, sum(runs, 'written'), sum(runs, 'read'), sum(runs, 'ms')];
@@ -106,7 +106,7 @@ function sayStatements({ run }: Stack, requests: Recorded[]): void {
 /** Times sign-in codes while events arrive at a fixed rate, since a provider does not wait for each response. */
 export async function codeBesideEvents(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
-  const outbox = await stack.sealpost(provider, { isObject: true, variables: UNPACED });
+  const outbox = await stack.sealpost(provider, { isObject: true, variables: NO_RATE_LIMITS });
   const mailing = provider.mails(MAILING_MAILS, 'ordinary');
   await outbox.post(provider.mails(1, 'sign_in'));
   await outbox.post(mailing);
@@ -115,11 +115,11 @@ export async function codeBesideEvents(stack: Stack): Promise<Line[]> {
   const codes = provider.mails(Math.floor((events.length * 1_000) / EVENTS_PER_SECOND / CODE_INTERVAL_MS), 'sign_in');
   const began = Date.now();
   await Promise.all([
-    ...codes.map((code, place) => later(place * CODE_INTERVAL_MS, () => outbox.post([code]))),
-    ...events.map((event, place) => later((place * 1_000) / EVENTS_PER_SECOND, () => outbox.hear(event))),
+    ...codes.map((code, index) => later(index * CODE_INTERVAL_MS, () => outbox.post([code]))),
+    ...events.map((event, index) => later((index * 1_000) / EVENTS_PER_SECOND, () => outbox.postEvent(event))),
   ]);
-  await provider.untilAll();
-  const times = (await provider.accepted(codes)).map(({ at }, place) => at - began - place * CODE_INTERVAL_MS);
+  await provider.untilAllAccepted();
+  const times = (await provider.accepted(codes)).map(({ at }, index) => at - began - index * CODE_INTERVAL_MS);
   say(`${times.length} codes, median ${rounded(median(times))} ms`);
   return [
     {

@@ -43,14 +43,14 @@ export async function loop(stack: Stack): Promise<Line[]> {
 
 async function flood(stack: Stack, main: string, isObject: boolean) {
   let alarms = 0;
-  const listening = serve('127.0.0.1:0', async (call, answer) => {
-    const told = JSON.parse((await bodyOf(call)).toString());
-    alarms += told.alarms.length;
-    answer.end();
+  const listening = serve('127.0.0.1:0', async (call, response) => {
+    const posted = JSON.parse((await bodyOf(call)).toString());
+    alarms += posted.alarms.length;
+    response.end();
   });
-  const chat = await stack.ending(listening.then(({ url, close }) => ({ url, stop: close })));
+  const alarmReceiver = await stack.track(listening.then(({ url, close }) => ({ url, stop: close })));
   const provider = await stack.provider(PROVIDER_LIMIT);
-  const outbox = await stack.sealpost(provider, { main, isObject, variables: { ALARM_URL: chat.url } });
+  const outbox = await stack.sealpost(provider, { main, isObject, variables: { ALARM_URL: alarmReceiver.url } });
   await warmUp(provider, [outbox]);
   outbox.schedule(TICK_INTERVAL_MS);
   const codes = provider.mails(CODES, 'sign_in').map((mail) => ({ ...mail, to: VICTIM }));
@@ -71,7 +71,7 @@ async function flood(stack: Stack, main: string, isObject: boolean) {
   );
   await outbox.tick();
   await outbox.untilFinished();
-  const times = (await provider.accepted(others)).map(({ at }, place) => at - (began[place] ?? 0));
+  const times = (await provider.accepted(others)).map(({ at }, index) => at - (began[index] ?? 0));
   const mails = ((await provider.control.accepted()) as { to: string[] }[]).filter(({ to }) =>
     to.includes(VICTIM),
   ).length;

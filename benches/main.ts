@@ -7,7 +7,7 @@ import { root } from '../npm/lib/paths.mjs';
 import { main, minutes, say, sayPart } from '../npm/lib/say.mjs';
 import { Unavailable } from '../tests/clients/sqld-server.mjs';
 import { loadBuild } from './build.ts';
-import { databaseEnd, rows } from './database.ts';
+import { databaseThroughput, rows } from './database.ts';
 import { first, start } from './invocations.ts';
 import { codeBesideEvents, load } from './load.ts';
 import { loop } from './loop.ts';
@@ -17,7 +17,7 @@ import { size } from './size.ts';
 import { smtp } from './smtp.ts';
 import { type Run, Stack } from './stack.ts';
 import { type Line, table, tableLine } from './table.ts';
-import { answers, backlog, beside, burst, code, death } from './waits.ts';
+import { backlog, beside, burst, code, crashRecovery, responseTimes } from './waits.ts';
 import { growth, memory, sending } from './work.ts';
 
 const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
@@ -27,14 +27,14 @@ const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
   'backlog-shared': (stack) => backlog(stack, 'ordinary', 'that share calls'),
   burst,
   loop,
-  death,
-  answers,
+  death: crashRecovery,
+  answers: responseTimes,
   sending,
   smtp,
   first,
   start,
   rows,
-  database: databaseEnd,
+  database: databaseThroughput,
   load: (stack) => load(stack, 1),
   'load-spread': (stack) => load(stack, 4),
   events: codeBesideEvents,
@@ -64,8 +64,8 @@ await main(async () => {
   const run = { home, build: await loadBuild(checkout, home, isProfiled), variables, isProfiled };
   const otherRun = other && { ...run, build: await loadBuild(other, mkdtempSync(join(home, 'other-')), isProfiled) };
   const lines: Line[] = [];
-  for (const [place, name] of measures.entries()) {
-    sayPart('bench', `${name}: ${place + 1} of ${measures.length}, about ${ABOUT_SECONDS[name]} s`);
+  for (const [index, name] of measures.entries()) {
+    sayPart('bench', `${name}: ${index + 1} of ${measures.length}, about ${ABOUT_SECONDS[name]} s`);
     const [own, others] = [await measure(name, run), otherRun ? await measure(name, otherRun) : []];
     const measured = own.flatMap((line) => [
       line,

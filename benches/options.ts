@@ -43,8 +43,8 @@ const USAGE = `npm run bench -- [--only MEASURE,…] [--build CHECKOUT] [--besid
 export function readOptions() {
   const { values, positionals } = parsed();
   const { only = [], build, beside, set = [], profile = false } = values;
-  const asked = [...only, ...positionals].flatMap((names) => names.split(','));
-  const measures = (asked.length > 0 ? asked : NAMES.filter((name) => name !== 'growth')) as MeasureName[];
+  const requested = [...only, ...positionals].flatMap((names) => names.split(','));
+  const measures = (requested.length > 0 ? requested : NAMES.filter((name) => name !== 'growth')) as MeasureName[];
   const wrong = measures.find((name) => !NAMES.includes(name)) ?? set.find((setting) => !setting.includes('='));
   if (wrong !== undefined) throw new Failure(`The bench cannot use "${wrong}". Run it as\n  ${USAGE}`);
   return {

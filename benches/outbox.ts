@@ -135,13 +135,13 @@ export class Outbox {
     }
   }
 
-  async hear(event: Event): Promise<void> {
+  async postEvent(event: Event): Promise<void> {
     const { status } = await request(this.webhook.url, { method: 'POST', ...event });
     if (status >= 300) throw new Error(`${this.name} answered an event with ${status}`);
   }
 
   /** Requests a path that does not exist, which starts the Worker but gives it almost no work. */
-  async knock(): Promise<void> {
+  async ping(): Promise<void> {
     await request(`${this.#url}/nothing`);
   }
 
@@ -221,9 +221,9 @@ export class Outbox {
    * `visit` fetches a URL, and `breaks` marks the Wasm instance as broken.
    */
   async state(
-    order: { aheadMs?: number; visit?: string; breaks?: true } = {},
+    changes: { aheadMs?: number; visit?: string; breaks?: true } = {},
   ): Promise<{ unfinished: number; memoryBytes: number }> {
-    return (await request(`${this.#url}/__bench/state`, { method: 'POST', body: order })).body;
+    return (await request(`${this.#url}/__bench/state`, { method: 'POST', body: changes })).body;
   }
 
   /** Waits until the Worker has finished the background work that follows its responses. */

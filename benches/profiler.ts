@@ -23,12 +23,12 @@ export async function profile(
   name: string,
   run: () => Promise<unknown>,
 ): Promise<string[]> {
-  const { ask, close } = await connect(inspectorUrl, worker);
-  await ask('Profiler.enable');
-  await ask('Profiler.setSamplingInterval', { interval: INTERVAL_US });
-  await ask('Profiler.start');
+  const { call, close } = await connect(inspectorUrl, worker);
+  await call('Profiler.enable');
+  await call('Profiler.setSamplingInterval', { interval: INTERVAL_US });
+  await call('Profiler.start');
   await run();
-  const { profile: taken } = await ask<{ profile: Profile }>('Profiler.stop');
+  const { profile: taken } = await call<{ profile: Profile }>('Profiler.stop');
   close();
   const path = join(stackHome, 'profiles', `${name}.cpuprofile`);
   mkdirSync(join(path, '..'), { recursive: true });
@@ -44,7 +44,7 @@ export async function profile(
   const stackOf = (id: number | undefined): string[] =>
     id === undefined ? [] : [names.get(id) ?? '', ...stackOf(parents.get(id))];
   const stacks = taken.samples.map(stackOf).filter(([top = '']) => !/^\((idle|program|root)\)$/.test(top));
-  const most = (functions: string[]): string[] =>
+  const topFunctions = (functions: string[]): string[] =>
     [...Map.groupBy(functions, (each) => each)]
       .sort(([, a], [, b]) => b.length - a.length)
       .slice(0, LISTED_MAX)
@@ -54,17 +54,17 @@ export async function profile(
       );
   return [
     `${path}: ${stacks.length} samples. In the function itself:`,
-    ...most(stacks.flatMap((stack) => stack.slice(0, 1))),
+    ...topFunctions(stacks.flatMap((stack) => stack.slice(0, 1))),
     "In Sealpost's functions, with what they call:",
-    ...most(stacks.flatMap((stack) => [...new Set(stack)].filter((each) => /^<?sealpost::/.test(each)))),
+    ...topFunctions(stacks.flatMap((stack) => [...new Set(stack)].filter((each) => /^<?sealpost::/.test(each)))),
   ];
 }
 
 /** Returns the peak size of JavaScript's objects and buffers during `run`, including uncollected garbage. */
 export async function heapBytesMax(inspectorUrl: string, worker: string, run: () => Promise<void>): Promise<number> {
-  const { ask, close } = await connect(inspectorUrl, worker);
+  const { call, close } = await connect(inspectorUrl, worker);
   const samples: Promise<{ usedSize: number; backingStorageSize: number }>[] = [];
-  const sampler = setInterval(() => samples.push(ask('Runtime.getHeapUsage')), HEAP_INTERVAL_MS);
+  const sampler = setInterval(() => samples.push(call('Runtime.getHeapUsage')), HEAP_INTERVAL_MS);
   await run().finally(() => clearInterval(sampler));
   const sizes = (await Promise.all(samples)).map(({ usedSize, backingStorageSize }) => usedSize + backingStorageSize);
   close();
@@ -74,7 +74,7 @@ export async function heapBytesMax(inspectorUrl: string, worker: string, run: ()
 async function connect(
   inspectorUrl: string,
   worker: string,
-): Promise<{ ask: <T>(method: string, params?: object) => Promise<T>; close: () => void }> {
+): Promise<{ call: <T>(method: string, params?: object) => Promise<T>; close: () => void }> {
   const targets = (await (await fetch(`${inspectorUrl}/json`)).json()) as {
     id: string;
     webSocketDebuggerUrl: string;
@@ -92,7 +92,7 @@ async function connect(
     waiting[id - 1]?.(result);
   };
   return {
-    ask: (method, params = {}) =>
+    call: (method, params = {}) =>
       new Promise((resolve) => socket.send(JSON.stringify({ id: waiting.push(resolve), method, params }))),
     close: () => socket.close(),
   };

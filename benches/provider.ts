@@ -8,7 +8,7 @@ import { providerControl, request } from '../tests/e2e/control.mjs';
 /** The polling interval. It does not affect the results, because the provider records its own timestamps. */
 const POLL_MS = 50;
 /** How long the bench waits for the next step before it gives up (ms). */
-const SILENCE_MAX_MS = 90_000;
+const TIMEOUT_MS = 90_000;
 
 /** The families in benches/families.toml. */
 export type Family = 'sign_in' | 'ordinary' | 'single' | 'campaign';
@@ -30,7 +30,7 @@ export class Provider {
   readonly url: string;
   readonly control: ReturnType<typeof providerControl>;
   readonly stop: () => Promise<void>;
-  #asked = 0;
+  #generated = 0;
 
   private constructor(url: string, stop: () => Promise<void>) {
     this.url = url;
@@ -49,8 +49,8 @@ export class Provider {
   /** Generates mails, each to a different address, spread over a hundred domains. */
   mails(count: number, family: Family, textBytes = 600): Mail[] {
     return Array.from({ length: count }, () => {
-      this.#asked += 1;
-      const number = this.#asked;
+      this.#generated += 1;
+      const number = this.#generated;
       const content = { subject: `Notice ${number}`, text: 'It says what notices say. '.repeat(textBytes / 26) };
       return { family, idempotencyKey: `bench-${number}`, to: `person${number}@shop${number % 100}.example`, content };
     });
@@ -72,12 +72,12 @@ export class Provider {
   /** Returns how many generated mails have not been accepted yet. Throws if more were accepted than generated. */
   async missing(): Promise<number> {
     const { accepted } = (await request(`${this.url}/_/state`)).body.counts;
-    if (accepted > this.#asked) throw new Error(`${accepted} mails went out instead of ${this.#asked}`);
-    return this.#asked - accepted;
+    if (accepted > this.#generated) throw new Error(`${accepted} mails went out instead of ${this.#generated}`);
+    return this.#generated - accepted;
   }
 
   /** Waits until all generated mails are accepted. It times out only if there is no progress. */
-  async untilAll(): Promise<void> {
+  async untilAllAccepted(): Promise<void> {
     for (let missing = await this.missing(); missing > 0; missing = await this.missing()) {
       await until(`one of ${missing} mails goes out`, async () => (await this.missing()) < missing);
     }
@@ -94,14 +94,14 @@ export class Provider {
    * Waits for all mails, and returns the signed `email.sent` events of `mails`, followed by their `email.delivered`.
    */
   async events(mails: Mail[], secret: string): Promise<Event[]> {
-    await this.untilAll();
+    await this.untilAllAccepted();
     const [accepted, events] = [await this.accepted(mails), [] as Event[]];
-    const { url, close } = await serve('127.0.0.1:0', async (call, answer) => {
+    const { url, close } = await serve('127.0.0.1:0', async (call, response) => {
       const headers = Object.fromEntries(
         Object.entries(call.headers).filter(([name]) => /^(svix-|content-type)/.test(name)),
       ) as Event['headers'];
       events.push({ headers, body: (await bodyOf(call)).toString() });
-      answer.end();
+      response.end();
     });
     await connectWebhook(this.url, { url, secret });
     for (const type of ['email.sent', 'email.delivered'])
@@ -111,15 +111,15 @@ export class Provider {
   }
 
   /** When the last of these mails was accepted (Unix ms), once all are. */
-  async lastAt(mails: Mail[]): Promise<number> {
-    await this.untilAll();
+  async lastAcceptedAt(mails: Mail[]): Promise<number> {
+    await this.untilAllAccepted();
     return (await this.accepted(mails)).reduce((last, { at }) => Math.max(last, at), 0);
   }
 }
 
 /** Polls until `holds` returns true. `what` describes the condition in the timeout's message. */
 export async function until(what: string, holds: () => Promise<boolean>): Promise<void> {
-  const deadline = performance.now() + SILENCE_MAX_MS;
+  const deadline = performance.now() + TIMEOUT_MS;
   while (!(await holds())) {
     if (performance.now() > deadline) throw new Error(`the bench waited in vain until ${what}`);
     await sleep(POLL_MS);

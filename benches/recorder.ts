@@ -35,11 +35,11 @@ export async function startRecorder(sqldUrl: string): Promise<Recorder> {
   let turn: Promise<unknown> = Promise.resolve();
   const { url, close } = await serve('127.0.0.1:0', async (request, response) => {
     const body = (await bodyOf(request)).toString();
-    const answered = turn.then(() => pipeline(sqldUrl, body));
-    turn = answered.catch(() => {});
-    const answer = await answered;
-    requests.push({ body, statements: statementsOf(body, answer) });
-    response.writeHead(200, { 'content-type': 'application/json' }).end(answer);
+    const forwarded = turn.then(() => pipeline(sqldUrl, body));
+    turn = forwarded.catch(() => {});
+    const responseBody = await forwarded;
+    requests.push({ body, statements: statementsOf(body, responseBody) });
+    response.writeHead(200, { 'content-type': 'application/json' }).end(responseBody);
   });
   return { url, requests, stop: close };
 }
@@ -51,10 +51,10 @@ export async function pipeline(sqldUrl: string, body: string): Promise<string> {
   return response.text();
 }
 
-export function statementsOf(body: string, answer: string): Statement[] {
-  const { results } = JSON.parse(answer) as { results: Result[] };
-  return (JSON.parse(body) as { requests: Request[] }).requests.flatMap(({ stmt, batch }, place) => {
-    const { error, response } = results[place] ?? {};
+export function statementsOf(body: string, responseBody: string): Statement[] {
+  const { results } = JSON.parse(responseBody) as { results: Result[] };
+  return (JSON.parse(body) as { requests: Request[] }).requests.flatMap(({ stmt, batch }, index) => {
+    const { error, response } = results[index] ?? {};
     if (error) throw new Error(`sqld refused a statement: ${error.message}`);
     const counts = response?.result?.step_results ?? [response?.result];
     return (batch?.steps ?? (stmt ? [{ stmt }] : [])).flatMap((step, at) => {

@@ -1,7 +1,7 @@
 // Measures the operators' text search in its worst case, in which it has to scan all of 100,000 mails.
 import type { Outbox } from './outbox.ts';
 import type { Mail } from './provider.ts';
-import { type Stack, UNPACED } from './stack.ts';
+import { NO_RATE_LIMITS, type Stack } from './stack.ts';
 import { inTurns, type Line, median } from './table.ts';
 
 const MAILS = 100_000;
@@ -39,12 +39,12 @@ const SEARCHES = [
 
 export async function search(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
-  const outboxes = await stack.both(provider, { variables: UNPACED });
+  const outboxes = await stack.sealpostOnEachDatabase(provider, { variables: NO_RATE_LIMITS });
   for (const outbox of outboxes) {
     await outbox.post(provider.mails(1 + SENT_MAILS, 'ordinary').map(personal));
     await outbox.untilIdle();
   }
-  await provider.untilAll();
+  await provider.untilAllAccepted();
   await Promise.all(outboxes.map(multiply));
   const lines: Line[] = [];
   for (const [what, words, findsOldest] of SEARCHES) {
@@ -69,16 +69,16 @@ export async function search(stack: Stack): Promise<Line[]> {
 }
 
 /** Gives a mail a realistic recipient name and subject. The first mail is the one that a search should find. */
-function personal(mail: Mail, place: number): Mail {
-  const pick = (words: string[]): string => words[place % words.length] ?? '';
+function personal(mail: Mail, index: number): Mail {
+  const pick = (words: string[]): string => words[index % words.length] ?? '';
   const [name, subject] =
-    place === 0
+    index === 0
       ? ['Ada Lovelace', 'Invoice 4711 for your order']
       : [`${pick(FIRST_NAMES)} ${pick(LAST_NAMES)}`, pick(SUBJECTS)];
   return {
     ...mail,
     to: `"${name}" <${mail.to}>`,
-    content: { ...mail.content, subject: subject.replace('#', `${100_000 + place}`) },
+    content: { ...mail.content, subject: subject.replace('#', `${100_000 + index}`) },
   };
 }
 
@@ -94,7 +94,7 @@ async function multiply(outbox: Outbox): Promise<void> {
   };
   const values = columns.map((column) => unique[column] ?? `o.${column}`);
   for (let stored = 1 + SENT_MAILS; stored < MAILS; stored += COPIES_AT_ONCE * SENT_MAILS) {
-    const copies = Array.from({ length: COPIES_AT_ONCE }, (_, place) => Math.floor(stored / SENT_MAILS) + place);
+    const copies = Array.from({ length: COPIES_AT_ONCE }, (_, index) => Math.floor(stored / SENT_MAILS) + index);
     const originals = `FROM json_each('[${copies}]') copy CROSS JOIN outbox o CROSS JOIN letters l ON l.outbox_id = o.id
       WHERE o.seq BETWEEN 2 AND ${1 + SENT_MAILS} LIMIT ${MAILS - stored}`;
     await outbox.sql(`INSERT INTO outbox (${columns}) SELECT ${values} ${originals}`);

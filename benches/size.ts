@@ -3,7 +3,7 @@
 import { PAST_RETENTION_MS } from './database.ts';
 import { mailHtml } from './html.ts';
 import type { Outbox } from './outbox.ts';
-import { type Stack, UNPACED } from './stack.ts';
+import { NO_RATE_LIMITS, type Stack } from './stack.ts';
 import type { Line } from './table.ts';
 
 const MAILS = 500;
@@ -17,7 +17,8 @@ export async function size(stack: Stack): Promise<Line[]> {
       if (hasHtml) for (const [seed, { content }] of mails.entries()) content.html = mailHtml(seed);
       for (let at = 0; at < MAILS; at += MAILS_AT_ONCE) await outbox.post(mails.slice(at, at + MAILS_AT_ONCE));
       const events = await provider.events(mails, outbox.webhook.secret);
-      while (events.length > 0) await Promise.all(events.splice(0, MAILS_AT_ONCE).map((event) => outbox.hear(event)));
+      while (events.length > 0)
+        await Promise.all(events.splice(0, MAILS_AT_ONCE).map((event) => outbox.postEvent(event)));
       await outbox.untilIdle();
       return ((await outbox.bytes()) - before) / MAILS;
     };
@@ -28,13 +29,15 @@ export async function size(stack: Stack): Promise<Line[]> {
     await outbox.tick();
     return [short, long, ((await outbox.bytes()) - empty) / (2 * MAILS)];
   };
-  const turso = await measure(await stack.sealpost(provider, { databaseUrl: await stack.sqld(), variables: UNPACED }));
-  const object = await measure(await stack.sealpost(provider, { isObject: true, variables: UNPACED }));
+  const turso = await measure(
+    await stack.sealpost(provider, { databaseUrl: await stack.sqld(), variables: NO_RATE_LIMITS }),
+  );
+  const object = await measure(await stack.sealpost(provider, { isObject: true, variables: NO_RATE_LIMITS }));
   const kB = (bytes = Number.NaN): number => bytes / 1_000;
-  return ['with 600 bytes of text', 'with 30 kB of HTML', 'after its retention'].map((what, place) => ({
+  return ['with 600 bytes of text', 'with 30 kB of HTML', 'after its retention'].map((what, index) => ({
     what: `Room for a mail ${what}`,
     unit: 'kB',
-    sealpost: kB(turso[place]),
-    object: kB(object[place]),
+    sealpost: kB(turso[index]),
+    object: kB(object[index]),
   }));
 }

@@ -6,7 +6,7 @@ import { createTransport } from 'nodemailer';
 import { SMTPServer } from 'smtp-server';
 import { LATENCY_MS, type Outbox } from './outbox.ts';
 import { type Mail, until } from './provider.ts';
-import { type Stack, UNPACED } from './stack.ts';
+import { NO_RATE_LIMITS, type Stack } from './stack.ts';
 import { inTurns, type Line, median } from './table.ts';
 
 const HOST = '127.0.0.1';
@@ -18,12 +18,12 @@ const MAILS = 200;
 type Sender = (mails: Mail[]) => Promise<number>;
 
 export async function smtp(stack: Stack): Promise<Line[]> {
-  const [provider, server] = [await stack.provider(0), await stack.ending(startServer())];
-  const variables = { ...UNPACED, PROVIDER: 'smtp', SMTP_URL: `smtp://${HOST}:${server.port}` };
+  const [provider, server] = [await stack.provider(0), await stack.track(startServer())];
+  const variables = { ...NO_RATE_LIMITS, PROVIDER: 'smtp', SMTP_URL: `smtp://${HOST}:${server.port}` };
   // One consumer has five connections, as the pool has.
   const outboxes = [
-    ...(await stack.both(provider, { variables, consumer: { max_concurrency: 1 } })),
-    ...(await stack.both(provider, { variables })),
+    ...(await stack.sealpostOnEachDatabase(provider, { variables, consumer: { max_concurrency: 1 } })),
+    ...(await stack.sealpostOnEachDatabase(provider, { variables })),
   ];
   const senders = [withNodemailer(server.port), ...outboxes.map(withOutbox)];
   const round = async (send: Sender): Promise<number> => {

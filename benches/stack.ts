@@ -12,7 +12,7 @@ import type { Consumer } from './queue.ts';
 /** Requests a second that Resend allows. */
 export const PROVIDER_LIMIT = 10;
 /** Settings that turn the rate limits off, and allow as many subrequests as Cloudflare's paid plan does. */
-export const UNPACED = { PACE_PER_SECOND: '0', PACE_PER_DOMAIN_PER_MINUTE: '0', SUBREQUEST_BUDGET: '1000' };
+export const NO_RATE_LIMITS = { PACE_PER_SECOND: '0', PACE_PER_DOMAIN_PER_MINUTE: '0', SUBREQUEST_BUDGET: '1000' };
 
 const PEER = join(import.meta.dirname, 'peer');
 
@@ -26,7 +26,7 @@ export interface Run {
 }
 
 /** Deviations from a new project's settings. By default, the outbox gets a new local development database. */
-interface Changes {
+interface Overrides {
   variables?: Record<string, string>;
   consumer?: Partial<Consumer>;
   databaseUrl?: string;
@@ -47,7 +47,7 @@ export class Stack {
 
   /** Starts the server that imitates Resend. A rate of 0 means no limit. */
   provider(ratePerSecond: number): Promise<Provider> {
-    return this.ending(Provider.start(this.#folder(), ratePerSecond, LATENCY_MS));
+    return this.track(Provider.start(this.#folder(), ratePerSecond, LATENCY_MS));
   }
 
   async sealpost(
@@ -59,10 +59,10 @@ export class Stack {
       isInspected = this.run.isProfiled,
       isObject,
       main = this.run.build.main,
-    }: Changes = {},
+    }: Overrides = {},
   ): Promise<Outbox> {
     const { build } = this.run;
-    return this.ending(
+    return this.track(
       Outbox.start({
         ...{
           name: 'sealpost',
@@ -80,7 +80,7 @@ export class Stack {
   }
 
   /** Starts one Sealpost on Turso's protocol and, if the build supports it, a second one on the Durable Object. */
-  async both(provider: Provider, changes: Changes = {}): Promise<Outbox[]> {
+  async sealpostOnEachDatabase(provider: Provider, changes: Overrides = {}): Promise<Outbox[]> {
     const turso = await this.sealpost(provider, changes);
     return this.run.build.hasObject ? [turso, await this.sealpost(provider, { ...changes, isObject: true })] : [turso];
   }
@@ -88,7 +88,7 @@ export class Stack {
   /** Starts the minimal outbox in peer/, with which Sealpost is compared. It gets the same queue settings. */
   async peer(provider: Provider): Promise<Outbox> {
     const home = this.#folder();
-    return this.ending(
+    return this.track(
       Outbox.start({
         ...{
           name: 'peer',
@@ -109,13 +109,13 @@ export class Stack {
 
   /** Starts sqld, Turso's open-source server, with Sealpost's schema, and returns its URL. */
   async sqld(): Promise<string> {
-    const { url } = await this.ending(startSqld());
+    const { url } = await this.track(startSqld());
     await this.run.build.migrate(url);
     return url;
   }
 
   /** Waits for a server to start, and registers it for `stop`, which stops the newest first. */
-  async ending<Part extends { stop(): Promise<unknown> }>(starting: Promise<Part>): Promise<Part> {
+  async track<Part extends { stop(): Promise<unknown> }>(starting: Promise<Part>): Promise<Part> {
     const part = await starting;
     this.#started.unshift(part);
     return part;
@@ -126,7 +126,7 @@ export class Stack {
   }
 
   async #database(prepare: (url: string) => Promise<unknown>): Promise<string> {
-    const { url } = await this.ending(startDatabase({ home: this.#folder(), latencyMs: LATENCY_MS }));
+    const { url } = await this.track(startDatabase({ home: this.#folder(), latencyMs: LATENCY_MS }));
     await prepare(url);
     return url;
   }

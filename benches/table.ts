@@ -68,7 +68,7 @@ export async function inTurns<Contender, Figure>(
 ): Promise<Figure[][]> {
   const figures: Figure[][] = contenders.map(() => []);
   for (let round = 0; round < rounds; round += 1) {
-    for (const [place, contender] of contenders.entries()) figures[place]?.push(await measure(contender));
+    for (const [index, contender] of contenders.entries()) figures[index]?.push(await measure(contender));
   }
   return figures;
 }

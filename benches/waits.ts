@@ -37,32 +37,32 @@ export async function warmUp(provider: Provider, outboxes: Outbox[]): Promise<vo
     for (const family of ['sign_in', 'ordinary', 'ordinary'] as const) await outbox.post(provider.mails(1, family));
     await outbox.untilIdle();
   }
-  await provider.untilAll();
+  await provider.untilAllAccepted();
   await sleep(REST_MS);
 }
 
 export async function code(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(PROVIDER_LIMIT);
-  const outboxes = [await stack.peer(provider), ...(await stack.both(provider))];
+  const outboxes = [await stack.peer(provider), ...(await stack.sealpostOnEachDatabase(provider))];
   await warmUp(provider, outboxes);
-  const times = await inTurns(LONE_CODES, [provider, ...outboxes], (way) => codeMs(provider, way));
+  const times = await inTurns(LONE_CODES, [provider, ...outboxes], (sender) => codeMs(provider, sender));
   const [direct, peer, sealpost = Number.NaN, object] = times.map(median);
   return [
     { what: 'A sign-in code, from the request to the provider, median', unit: 'ms', sealpost, object, peer, direct },
   ];
 }
 
-async function codeMs(provider: Provider, way: Provider | Outbox): Promise<number> {
+async function codeMs(provider: Provider, sender: Provider | Outbox): Promise<number> {
   await sleep(REST_MS);
   const [mails, began] = [provider.mails(1, 'sign_in'), Date.now()];
-  await way.post(mails);
-  return (await provider.lastAt(mails)) - began;
+  await sender.post(mails);
+  return (await provider.lastAcceptedAt(mails)) - began;
 }
 
 /** Times codes while the same Worker is kept busy with attachments of the maximum size, or with its dashboard. */
 export async function beside(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
-  const outboxes = await stack.both(provider);
+  const outboxes = await stack.sealpostOnEachDatabase(provider);
   await warmUp(provider, outboxes);
   const attachments = [{ filename: 'large.pdf', content: randomBytes(FILE_BYTES).toString('base64') }];
   const line = async (what: string, workOf: (outbox: Outbox) => Promise<() => Promise<unknown>>): Promise<Line> => {
@@ -83,7 +83,7 @@ export async function beside(stack: Stack): Promise<Line[]> {
   const sendFile = async (outbox: Outbox): Promise<unknown> => {
     const mails = provider.mails(1, 'single');
     await outbox.post(mails.map((mail) => ({ ...mail, attachments })));
-    return provider.lastAt(mails);
+    return provider.lastAcceptedAt(mails);
   };
   return [
     await line('pages of the dashboard', (outbox) => outbox.dashboard()),
@@ -129,7 +129,7 @@ async function codeBehind(stack: Stack, family: Family, isObject: boolean): Prom
   await Promise.all(requests);
   await sleep(LAST_CODE_MS);
   const times = (await provider.accepted(codes.map(({ mail }) => mail))).map(
-    ({ at }, place) => at - (codes[place]?.began ?? 0),
+    ({ at }, index) => at - (codes[index]?.began ?? 0),
   );
   const sent = times.filter(Number.isFinite);
   const others = (await provider.control.accepted()).length - sent.length;
@@ -151,7 +151,7 @@ export async function burst(stack: Stack): Promise<Line[]> {
     {
       what: `${BURST_MAILS} ordinary mails at once, at the provider's limit`,
       unit: 's',
-      sealpost: ((await provider.lastAt(mails)) - began) / 1_000,
+      sealpost: ((await provider.lastAcceptedAt(mails)) - began) / 1_000,
     },
   ];
 }
@@ -160,18 +160,18 @@ export async function burst(stack: Stack): Promise<Line[]> {
  * Kills a consumer during a provider call, and measures how soon its mails go out. The clocks of the Worker and the
  * queue are advanced instead of waiting.
  */
-export async function death(stack: Stack): Promise<Line[]> {
-  const goesOnAfter = async (kind: 'sealpost' | 'peer'): Promise<number> => {
+export async function crashRecovery(stack: Stack): Promise<Line[]> {
+  const recoverySeconds = async (kind: 'sealpost' | 'peer'): Promise<number> => {
     // Each outbox gets its own provider, which keeps counting a stalled call after the caller has crashed.
     const provider = await stack.provider(0);
     const outbox = await stack[kind](provider);
     await provider.control.faults({ kind: 'stall', count: -1 });
     await outbox.post(provider.mails(ORPHANED_MAILS, 'ordinary'));
     await until('a call is under way', async () => (await provider.control.faultsNow()).stalled > 0);
-    const died = performance.now();
+    const crashedAt = performance.now();
     await outbox.restart();
     await provider.control.clearFaults();
-    const passedMs = (): number => performance.now() - died + outbox.queue.aheadMs;
+    const passedMs = (): number => performance.now() - crashedAt + outbox.queue.aheadMs;
     // On average, a crash happens half a minute before the next cron run.
     let nextTickMs = TICK_MS / 2;
     let firstMs: number | undefined;
@@ -192,8 +192,8 @@ export async function death(stack: Stack): Promise<Line[]> {
     {
       what: 'Mails of a killed consumer go on after',
       unit: 's',
-      sealpost: await goesOnAfter('sealpost'),
-      peer: await goesOnAfter('peer'),
+      sealpost: await recoverySeconds('sealpost'),
+      peer: await recoverySeconds('peer'),
     },
   ];
 }
@@ -202,9 +202,9 @@ export async function death(stack: Stack): Promise<Line[]> {
  * Times the 202 response. The queues are held meanwhile, because on one machine the consumers of one outbox would delay
  * the responses of the other.
  */
-export async function answers(stack: Stack): Promise<Line[]> {
+export async function responseTimes(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
-  const outboxes = [await stack.peer(provider), ...(await stack.both(provider))];
+  const outboxes = [await stack.peer(provider), ...(await stack.sealpostOnEachDatabase(provider))];
   await warmUp(provider, outboxes);
   for (const outbox of outboxes) await outbox.queue.hold(true);
   const line = async (what: string, requests: number, mailsEach: number): Promise<Line> => {

@@ -1,7 +1,7 @@
 // The benchmarks of the Worker's throughput, CPU time and memory use.
 import { say, sayPart } from '../npm/lib/say.mjs';
 import type { Outbox } from './outbox.ts';
-import { type Stack, UNPACED } from './stack.ts';
+import { NO_RATE_LIMITS, type Stack } from './stack.ts';
 import { inTurns, type Line, median, quantile, rounded } from './table.ts';
 
 /** The number of measured rounds, and of mails in each, which fill whole batches. A warm-up round comes first. */
@@ -20,7 +20,10 @@ const CAMPAIGN_MAILS = 100_000;
  */
 export async function sending(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
-  const outboxes = [await stack.peer(provider), ...(await stack.both(provider, { variables: UNPACED }))];
+  const outboxes = [
+    await stack.peer(provider),
+    ...(await stack.sealpostOnEachDatabase(provider, { variables: NO_RATE_LIMITS })),
+  ];
   const [, turso] = outboxes as [Outbox, Outbox];
   const round = async (outbox: Outbox): Promise<{ perSecond: number; cpuMs: number }> => {
     const [mails, cpuBefore] = [provider.mails(SENDING_MAILS, 'single'), outbox.cpuMs()];
@@ -29,7 +32,7 @@ export async function sending(stack: Stack): Promise<Line[]> {
     await outbox.untilFinished();
     const began = Date.now();
     await outbox.queue.hold(false);
-    const perSecond = (SENDING_MAILS * 1_000) / ((await provider.lastAt(mails)) - began);
+    const perSecond = (SENDING_MAILS * 1_000) / ((await provider.lastAcceptedAt(mails)) - began);
     await outbox.untilIdle();
     return { perSecond, cpuMs: (outbox.cpuMs() - cpuBefore) / SENDING_MAILS };
   };
@@ -56,7 +59,7 @@ export async function memory(stack: Stack): Promise<Line[]> {
     { what: 'two batches and a request at once', consumers: 2, before: 8, meanwhile: 2 },
   ]) {
     const outbox = await stack.sealpost(provider, {
-      variables: UNPACED,
+      variables: NO_RATE_LIMITS,
       consumer: { max_concurrency: consumers },
       isInspected: true,
     });
@@ -68,7 +71,7 @@ export async function memory(stack: Stack): Promise<Line[]> {
       await post(before);
       await outbox.queue.hold(false);
       await post(meanwhile);
-      await provider.untilAll();
+      await provider.untilAllAccepted();
     });
     const { memoryBytes } = await outbox.state();
     sayPart(
@@ -87,12 +90,12 @@ export async function memory(stack: Stack): Promise<Line[]> {
 /** Measures whether the last mails of a large campaign go out as fast as the first. */
 export async function growth(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
-  const outbox = await stack.sealpost(provider, { variables: UNPACED });
+  const outbox = await stack.sealpost(provider, { variables: NO_RATE_LIMITS });
   const mails = provider.mails(CAMPAIGN_MAILS, 'campaign');
   await outbox.post(mails);
   outbox.schedule();
   // Campaign mails are queued only by the cron job, each run of which keeps queueing them until the next begins.
-  await Promise.all([outbox.tick(), provider.untilAll()]);
+  await Promise.all([outbox.tick(), provider.untilAllAccepted()]);
   const times = (await provider.accepted(mails)).map(({ at }) => at);
   const line = (part: string, from: number, to: number): Line => ({
     what: `Mails a second in a campaign of ${rounded(CAMPAIGN_MAILS)}: ${part}`,

@@ -46,8 +46,8 @@ function sh(line: string): void {
   execSync(line, { cwd, env, stdio: ['ignore', 'inherit', 'inherit'] });
 }
 
-async function until(what: string, isSo: () => boolean | Promise<boolean>): Promise<void> {
-  for (const deadline = Date.now() + WAIT_MS_MAX; !(await isSo()); await sleep(POLL_MS)) {
+async function until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
+  for (const deadline = Date.now() + WAIT_MS_MAX; !(await condition()); await sleep(POLL_MS)) {
     assert.ok(Date.now() < deadline, `Timed out before ${what}. The logs are in ${home}.`);
   }
   console.log(`ok: ${what}`);

@@ -47,7 +47,11 @@ const END_WAIT_MS = 3_000;
  * If the recipient is suppressed or not allowed, polls briefly until the Worker has stored the mail's final state.
  * Until then the mail counts as waiting, because lifting the suppression would still let it go out.
  */
-export async function withStoredEnd(receipt: Receipt, look: () => Promise<Standing[]>, world: World): Promise<Receipt> {
+export async function withStoredEnd(
+  receipt: Receipt,
+  fetchStatus: () => Promise<Standing[]>,
+  world: World,
+): Promise<Receipt> {
   const { waitsFor, ...rest } = receipt;
   if (waitsFor !== 'recipient_suppressed' && waitsFor !== 'recipient_not_allowed') return receipt;
   const deadline = world.now() + END_WAIT_MS;
@@ -55,7 +59,7 @@ export async function withStoredEnd(receipt: Receipt, look: () => Promise<Standi
     if (world.now() >= deadline) break;
     if (ms > 0) await new Promise<void>((resolve) => world.after(ms, resolve));
     // The mail is recorded, so a failed status request must not make `send` fail.
-    const [found] = await look().catch(() => []);
+    const [found] = await fetchStatus().catch(() => []);
     if (!found?.status) break;
     if (found.status === 'suppressed') return { ...rest, status: found.status, stoppedBy: waitsFor };
     if (OUTCOMES[found.status] !== 'on_its_way') return { ...rest, status: found.status };

@@ -19,7 +19,7 @@ function canRewrite(path: string): boolean {
 
 export class Changes {
   readonly files = new Map<string, { text: string; added: string[] }>();
-  readonly left: string[] = [];
+  readonly manualSteps: string[] = [];
 
   /**
    * Plans an edit, which `what` describes for the user. If the file cannot be rewritten or `change` returns undefined,
@@ -28,7 +28,7 @@ export class Changes {
   add(path: string, what: string, lines: string, change: (text: string) => string | undefined): boolean {
     const before = this.files.get(path) ?? { text: textOf(path), added: [] };
     const text = canRewrite(path) ? change(before.text) : undefined;
-    if (text === undefined) this.leave(`${relative('', path)} cannot be edited safely. Add ${what}:`, lines);
+    if (text === undefined) this.addManualStep(`${relative('', path)} cannot be edited safely. Add ${what}:`, lines);
     else this.files.set(path, { text, added: [...before.added, what] });
     return text !== undefined;
   }
@@ -45,8 +45,8 @@ export class Changes {
     this.add(path, `an exception for ${line.slice(1)}/`, line, (text) => (text ? append(text, line) : `${line}\n`));
   }
 
-  leave(sentence: string, lines = ''): void {
-    this.left.push(`${sentence}\n${lines.replace(/^(?=.)/gm, '  ')}`.trimEnd());
+  addManualStep(sentence: string, lines = ''): void {
+    this.manualSteps.push(`${sentence}\n${lines.replace(/^(?=.)/gm, '  ')}`.trimEnd());
   }
 
   /** Writes all edits. If the process crashes midway, the next `init` detects and adds whatever is missing. */
@@ -58,7 +58,7 @@ export class Changes {
     }
   }
 
-  sayLeft(): void {
-    if (this.left.length > 0) say(`\nLeft for you to do:\n\n${this.left.join('\n\n')}\n`);
+  printManualSteps(): void {
+    if (this.manualSteps.length > 0) say(`\nLeft for you to do:\n\n${this.manualSteps.join('\n\n')}\n`);
   }
 }

@@ -25,13 +25,13 @@ export interface Service {
 }
 
 /** The fields that `init` reads from a wrangler file or a tsconfig.json, without defaults or inheritance. */
-export interface Written {
+export interface RawConfig {
   name?: string;
   main?: string;
   vars?: Record<string, string>;
   services?: Service[];
   r2_buckets?: { binding: string; jurisdiction?: string }[];
-  env?: Record<string, Written>;
+  env?: Record<string, RawConfig>;
   assets?: { directory?: string };
   pages_build_output_dir?: string;
   extends?: string | string[];
@@ -43,13 +43,13 @@ export interface Written {
 const isToml = (path: string): boolean => path.endsWith('.toml');
 
 /** Replaces a byte order mark with a space, so that offsets do not shift. */
-const unmarked = (text: string): string => text.replace(/^\ufeff/, ' ');
+const withoutBom = (text: string): string => text.replace(/^\ufeff/, ' ');
 
 /** Returns the parsed file, or a string that describes its first syntax error. */
-export function parseConfig(path: string, text: string): Written | string {
+export function parseConfig(path: string, text: string): RawConfig | string {
   if (isToml(path)) {
     try {
-      return JSON.parse(createRequire(import.meta.url)(join(programDir, 'index.js')).tomlToJson(unmarked(text)));
+      return JSON.parse(createRequire(import.meta.url)(join(programDir, 'index.js')).tomlToJson(withoutBom(text)));
     } catch (error) {
       if (typeof error !== 'string') throw error;
       // The rest of the message quotes the faulty line, which may hold a secret.
@@ -57,18 +57,18 @@ export function parseConfig(path: string, text: string): Written | string {
     }
   }
   const errors: ParseError[] = [];
-  const value = parse(unmarked(text), errors, { allowTrailingComma: true });
+  const value = parse(withoutBom(text), errors, { allowTrailingComma: true });
   const [first] = errors;
   if (first) return `${printParseErrorCode(first.error)} in line ${text.slice(0, first.offset).split('\n').length}`;
   return value?.constructor === Object ? value : 'it is no object';
 }
 
-export function readWrangler(path: string): Written {
+export function readWrangler(path: string): RawConfig {
   const text = readFileSync(path, 'utf8');
   const read = text.includes('\0') ? 'save it as UTF-8' : parseConfig(path, text);
-  const isSound = (table: Written | null): boolean =>
+  const isValid = (table: RawConfig | null): boolean =>
     Boolean(table) && Array.isArray(table?.services ?? []) && (table?.services ?? []).every(Boolean);
-  if (typeof read !== 'string' && [read, ...Object.values(read.env ?? {})].every(isSound)) return read;
+  if (typeof read !== 'string' && [read, ...Object.values(read.env ?? {})].every(isValid)) return read;
   throw new Failure(
     `${relative('', path)} cannot be read: ${typeof read === 'string' ? read : '`services` must be a list of bindings'}. Nothing was written.`,
   );
@@ -111,7 +111,7 @@ export function withItem(path: string, text: string, keys: string[], item: objec
  * trailing comment.
  */
 function withJsonItem(text: string, keys: string[], item: object | string): string {
-  const root = parseTree(unmarked(text), [], { allowTrailingComma: true });
+  const root = parseTree(withoutBom(text), [], { allowTrailingComma: true });
   if (!root) return text;
   // `depth` counts the keys that exist already. The others are written as nested objects around the new list.
   const depth = keys.findLastIndex((_, at) => findNodeAtLocation(root, keys.slice(0, at + 1))) + 1;

@@ -8,7 +8,7 @@ import { firstIn, WRANGLER_CONFIGS } from '../lib/folders.mjs';
 import { Failure } from '../lib/say.mjs';
 import { type App, readApp } from './app.ts';
 import { type Changes, textOf } from './changes.ts';
-import { listLines, parseConfig, readWrangler, type Service, type Written, withItem } from './config.ts';
+import { listLines, parseConfig, type RawConfig, readWrangler, type Service, withItem } from './config.ts';
 import { addHandler, isSource } from './handler.ts';
 import { excludeProject } from './linters.ts';
 import { appsBelow } from './packages.ts';
@@ -23,7 +23,7 @@ const NAME_CHARS_MAX = 32;
 const HASH_CHARS = 6;
 
 export interface WorkerApp extends App {
-  config: Written & { name: string };
+  config: RawConfig & { name: string };
   /** Whether `config.name` comes from the wrangler file that the app is known to use. Otherwise it is a guess. */
   isNamed: boolean;
   /** The app's main module, unless that belongs to a package or is a build output. */
@@ -60,20 +60,20 @@ export function appName(worker: string): string {
 }
 
 /** The name of an environment's Worker; '' is the file's top level. */
-export function workerOf(config: Written, env: string): string {
+export function workerOf(config: RawConfig, env: string): string {
   return env ? (config.env?.[env]?.name ?? `${config.name}-${env}`) : String(config.name);
 }
 
-export const environmentsOf = (config: Written): [string, Written][] => [
+export const environmentsOf = (config: RawConfig): [string, RawConfig][] => [
   ['', config],
   ...Object.entries(config.env ?? {}),
 ];
 
-export const bindingIn = (table: Written | undefined, name: string): Service | undefined =>
+export const bindingIn = (table: RawConfig | undefined, name: string): Service | undefined =>
   table?.services?.find(({ binding }) => binding === name);
 
 /** Adds to `changes` everything that the app lacks to use the project in `folder`. */
-export function connect(app: WorkerApp, folder: string, project: Written, changes: Changes): void {
+export function connect(app: WorkerApp, folder: string, project: RawConfig, changes: Changes): void {
   const dir = pathFrom(app.folder, folder);
   const call = pluginCall(app.folder, folder);
   const lines = `${PLUGIN_IMPORT}\nplugins: [${call}, cloudflare(…), …]`;
@@ -106,42 +106,42 @@ function bind(
   app: WorkerApp,
   env: string,
   present: Service | undefined,
-  project: Written,
+  project: RawConfig,
   projectFile: string,
   changes: Changes,
 ): void {
   if (present?.entrypoint) return;
-  const own = env ? project.env?.[env] : project;
+  const projectEnv = env ? project.env?.[env] : project;
   const [prefix, where] = env ? [['env', env], ` in env.${env}`] : [[], ''];
-  const allowed: string[] = String((own ?? project).vars?.BINDING_APPS ?? '').match(/[\w-]+/g) ?? [];
+  const allowed: string[] = String((projectEnv ?? project).vars?.BINDING_APPS ?? '').match(/[\w-]+/g) ?? [];
   const name = allowed.length > 1 ? `one of ${allowed.join(', ')}` : (allowed[0] ?? 'app');
   const binding = {
     binding: 'SEALPOST',
-    service: present?.service ?? workerOf(project, own ? env : ''),
+    service: present?.service ?? workerOf(project, projectEnv ? env : ''),
     entrypoint: 'SealpostBinding',
     props: { app: name },
   };
   const [path, keys] = [app.wranglerConfig, [...prefix, 'services']];
   const [file, lines] = [path ? relative('', path) : "the app's wrangler file", listLines(path ?? '', keys, binding)];
 
-  if (!own && !present && env !== 'production') {
-    changes.leave(
+  if (!projectEnv && !present && env !== 'production') {
+    changes.addManualStep(
       `The app's env.${env} has no binding SEALPOST. If it sends mail, give it a Sealpost of its own:`,
       `npx sealpost init --env ${env}`,
     );
   } else if (allowed.length === 0) {
     // Without BINDING_APPS, Sealpost accepts only tokens.
-    const table = own ? prefix : [];
-    changes.leave(
+    const table = projectEnv ? prefix : [];
+    changes.addManualStep(
       `The app${where} needs its token, as before. To do without, add this to ${projectFile}. "app" must be the token's name in \`npx sealpost token list --env ${env || 'production'}\`, or a repeated request could be a second mail:`,
       `# under [${[...table, 'vars'].join('.')}]\nBINDING_APPS = "app"`,
     );
-    changes.leave(
+    changes.addManualStep(
       `Deploy Sealpost. Then give ${file} this binding${where}${present ? ' in place of its SEALPOST' : ''}, and use createClient({ fetcher: env.SEALPOST }). A webhook keeps working:`,
       lines,
     );
-  } else if (present || !own || !path || allowed.length > 1) {
-    changes.leave(
+  } else if (present || !projectEnv || !path || allowed.length > 1) {
+    changes.addManualStep(
       `To send through ${binding.service} without a token, ${file} needs this binding${where}${present ? ', in place of its SEALPOST' : ''}:`,
       lines,
     );
@@ -157,8 +157,8 @@ function bind(
  * from a tsconfig that includes all files.
  */
 function includeTypes({ folder, main }: WorkerApp, dir: string, changes: Changes): void {
-  const read = (path: string): Written => Object(parseConfig(path, textOf(path)));
-  const tops = main ? pathFrom(folder, main).split('/', 1) : ['src', 'app', 'functions'];
+  const read = (path: string): RawConfig => Object(parseConfig(path, textOf(path)));
+  const serverFolders = main ? pathFrom(folder, main).split('/', 1) : ['src', 'app', 'functions'];
   for (const name of readdirSync(folder).filter((each) => /^tsconfig(\..+)?\.json$/.test(each))) {
     const path = join(folder, name);
     const config = read(path);
@@ -166,7 +166,7 @@ function includeTypes({ folder, main }: WorkerApp, dir: string, changes: Changes
       if ([config[key]].flat().some((each) => each === item || each === `./${item}`)) return;
       changes.add(path, what, listLines(path, [key], item), (text) => withItem(path, text, [key], item));
     };
-    const starts = [config.include ?? []]
+    const includedFolders = [config.include ?? []]
       .flat()
       .map((pattern) => String(pattern).replace(/^\.\//, '').split('/')[0] ?? '');
     // If `include` is inherited, adding one here would replace it, so `files` is used. A base in a hidden folder is
@@ -176,7 +176,7 @@ function includeTypes({ folder, main }: WorkerApp, dir: string, changes: Changes
       [config.extends ?? []]
         .flat()
         .some((base) => /^\.\/\./.test(base) || (base.endsWith('.json') && read(resolve(folder, base)).include));
-    if (inherits || starts.some((start) => tops.includes(start)))
+    if (inherits || includedFolders.some((start) => serverFolders.includes(start)))
       add(inherits ? 'files' : 'include', "your families' types", `${dir}/sealpost.d.ts`);
     if (config.exclude && config.include?.includes('**/*'))
       add('exclude', `an exception for ${dir}/build/`, `${dir}/build`);

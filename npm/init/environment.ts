@@ -1,6 +1,6 @@
 // Adds an environment, such as staging, to the text of a Sealpost project's wrangler.toml, for `sealpost init --env`.
 import { Failure } from '../lib/say.mjs';
-import { parseConfig, type Written } from './config.ts';
+import { parseConfig, type RawConfig } from './config.ts';
 import { bindingIn, type WorkerApp, workerOf } from './connect.ts';
 import { type Choices, environmentToml } from './template.ts';
 import { append } from './text.ts';
@@ -10,7 +10,7 @@ const WORKER_CHARS_MAX = 50;
 
 /** Choices that are not `given` are copied from the file's top level. An existing environment is left unchanged. */
 export function withEnvironment(text: string, env: string, given: Choices, app?: WorkerApp): string {
-  const top = parseConfig('wrangler.toml', text) as Written;
+  const top = parseConfig('wrangler.toml', text) as RawConfig;
   if (top.env?.[env]) return text;
   const [worker, vars] = [workerOf(top, env), top.vars ?? {}];
   const refusal = (why: string): Failure => new Failure(`--env ${env}: ${why}. Nothing was written.`);

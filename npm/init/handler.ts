@@ -74,11 +74,11 @@ export function addHandler(app: string, main: string, changes: Changes): void {
     hasExport(textOf(path), HANDLER_CLASS) ||
     changes.add(path, "the handler of your mails' events", code, () => (existsSync(path) ? undefined : code));
   // With Node's own module resolution, TypeScript refuses a relative path without a file extension.
-  const ending = /^[^/\n]*"module\w*"\s*:\s*"node(next|1[68]|2\d)"/im.test(textOf(join(app, 'tsconfig.json')))
+  const extension = /^[^/\n]*"module\w*"\s*:\s*"node(next|1[68]|2\d)"/im.test(textOf(join(app, 'tsconfig.json')))
     ? '.js'
     : '';
-  const line = `export { ${HANDLER_CLASS} } from './mail-events${ending}';`;
+  const line = `export { ${HANDLER_CLASS} } from './mail-events${extension}';`;
   changes.add(main, `the export ${HANDLER_CLASS}`, line, (text) =>
-    isThere ? withExport(text, HANDLER_CLASS, './mail-events', ending) : undefined,
+    isThere ? withExport(text, HANDLER_CLASS, './mail-events', extension) : undefined,
   );
 }

@@ -23,14 +23,14 @@ import { readSettings, SES_EVENTS, workerVariables } from '../lib/settings.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import { projectConfig, writeEnvFile } from '../lib/wrangler.mjs';
 import { Changes, textOf } from './changes.ts';
-import { parseConfig, readWrangler, type Written } from './config.ts';
+import { parseConfig, type RawConfig, readWrangler } from './config.ts';
 import { appName, bindingIn, connect, environmentsOf, openApp, type WorkerApp, workerOf } from './connect.ts';
 import { withEnvironment } from './environment.ts';
 import { whyNoHandler } from './handler.ts';
 import { writeInStyle } from './linters.ts';
-import { devEnvironment, firstMail, leaveSetup } from './next-steps.ts';
+import { addSetupSteps, devEnvironment, firstMailInstructions } from './next-steps.ts';
 import { workspaceAround } from './packages.ts';
-import { asked } from './questions.ts';
+import { promptForChoices } from './questions.ts';
 import { type Choices, wranglerToml } from './template.ts';
 
 export { linkStack } from '../link/index.ts';
@@ -48,31 +48,32 @@ export async function init({
   ...given
 }: Choices & { 'in-app'?: string; env?: string }): Promise<void> {
   const here = process.cwd();
-  const kept =
+  const existing =
     (inApp === 'true' || env) && isProject(project) && existsSync(projectConfig)
       ? readWrangler(projectConfig)
       : undefined;
-  const around = kept && appAround(dirname(project))?.folder;
+  const enclosingApp = existing && appAround(dirname(project))?.folder;
   // `BINDING_APPS` marks a project that is connected to an app, which is then updated even without `--in-app`.
-  const app = inApp === 'true' || (around && kept?.vars?.BINDING_APPS) ? openApp(around ?? here) : undefined;
+  const app =
+    inApp === 'true' || (enclosingApp && existing?.vars?.BINDING_APPS) ? openApp(enclosingApp ?? here) : undefined;
   if (given.from && senderFault(given.from))
     throw new Failure(`--from ${senderFault(given.from)}. Nothing was written.`);
 
   const changes = new Changes();
-  const folder = kept || project !== here ? project : join(here, MAIL_FOLDER);
-  if (kept) extend(env, given, app, changes);
+  const folder = existing || project !== here ? project : join(here, MAIL_FOLDER);
+  if (existing) extend(env, given, app, changes);
   else if (app) await create(folder, env, { database: 'cloudflare', ...given }, app, changes);
   else await create(here, env, given, app, changes);
   if (app) {
-    leaveSetup(app, changes);
+    addSetupSteps(app, changes);
     await writeInStyle(app.folder, folder, changes);
   } else changes.write();
-  if (kept && changes.files.size === 0) say('Nothing was changed.');
-  changes.sayLeft();
-  if (!app) say(`Next: npx sealpost ${kept && env ? `deploy ${env}` : 'dev'}`);
-  else if (kept && env)
+  if (existing && changes.files.size === 0) say('Nothing was changed.');
+  changes.printManualSteps();
+  if (!app) say(`Next: npx sealpost ${existing && env ? `deploy ${env}` : 'dev'}`);
+  else if (existing && env)
     say(`Next: restart the app's dev server. Only if you deploy its env.${env}, first run: npx sealpost deploy ${env}`);
-  else say(firstMail(app));
+  else say(firstMailInstructions(app));
 }
 
 /**
@@ -89,7 +90,7 @@ export function addStaging(): void {
 
 /** Writes `.dev.vars` after `build`. A fresh clone of an app lacks the file, and wrangler's test harness needs it. */
 export function completeClone(): void {
-  const { vars } = Object(parseConfig(projectConfig, textOf(projectConfig))) as Written;
+  const { vars } = Object(parseConfig(projectConfig, textOf(projectConfig))) as RawConfig;
   if (vars?.BINDING_APPS && !vars.DATABASE_URL) writeDevVariables(project);
 }
 
@@ -105,7 +106,7 @@ function extend(env: string | undefined, given: Choices, app: WorkerApp | undefi
       'kept',
       `${relative('', projectConfig)}${flags.length > 0 ? `, so this has no effect: ${flags.join(' ')}` : ''}`,
     );
-  if (app) connect(app, project, parseConfig(projectConfig, text) as Written, changes);
+  if (app) connect(app, project, parseConfig(projectConfig, text) as RawConfig, changes);
 }
 
 async function create(
@@ -119,7 +120,7 @@ async function create(
   const worker = name ? `${name}-mail` : 'sealpost';
   if (app) checkApp(app, folder, worker);
   else checkFolder(folder);
-  const choices = process.stdin.isTTY && process.stdout.isTTY ? await asked(given) : given;
+  const choices = process.stdin.isTTY && process.stdout.isTTY ? await promptForChoices(given) : given;
 
   // Mirror the app's env.production and the environment of its dev script. If the app has an env.production, the top
   // level of both wrangler files is for development.
@@ -134,9 +135,9 @@ async function create(
   const text = added.reduce((all, each) => withEnvironment(all, each, {}, app), wranglerToml(choices, top));
   const path = join(folder, 'wrangler.toml');
   mkdirSync(folder, { recursive: true });
-  if (app) connect(app, folder, parseConfig(path, text) as Written, changes);
+  if (app) connect(app, folder, parseConfig(path, text) as RawConfig, changes);
   if (app && !app.isNamed)
-    changes.leave(
+    changes.addManualStep(
       `Check that the app's Worker is called ${app.config.name}. If not, change that name in ${relative('', path)}.`,
     );
 
@@ -148,7 +149,7 @@ async function create(
   cpSync(join(dist, 'starter'), folder, { recursive: true });
   writeFileSync(path, text);
   if (choices.database === 'cloudflare') writeDevVariables(folder);
-  if (choices.jurisdiction) sayJurisdiction(choices);
+  if (choices.jurisdiction) printJurisdiction(choices);
   if (!app) return say('wrote wrangler.toml, families.toml and templates/.');
   sayPart('wrote', `${relative('', folder)}/: wrangler.toml for the Worker ${worker}, families.toml and templates/`);
   if (hasOuterHome(folder) && !process.env.SEALPOST_HOME)
@@ -159,7 +160,7 @@ async function create(
       `the app can send, but gets no handler for them, since ${withoutEvents}. To add one, see node_modules/sealpost/docs/events.md.`,
     );
   const { code } = (await run(process.execPath, [sealpostCommand, 'build'], { cwd: folder })) as { code: number };
-  if (code !== 0) changes.leave("Write your families' types:", 'npx sealpost build');
+  if (code !== 0) changes.addManualStep("Write your families' types:", 'npx sealpost build');
 }
 
 function checkFolder(folder: string): void {
@@ -207,7 +208,7 @@ function checkApp(app: WorkerApp, folder: string, worker: string): void {
   }
 }
 
-function sayJurisdiction({ jurisdiction, database, provider }: Choices): void {
+function printJurisdiction({ jurisdiction, database, provider }: Choices): void {
   const hasObject = database === 'cloudflare';
   const covered = [
     hasObject ? 'the database' : [],

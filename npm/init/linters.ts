@@ -15,8 +15,8 @@ import { pathFrom } from './text.ts';
 const TOOL_MS_MAX = 60_000;
 
 const BIOME = '@biomejs/biome';
-const ESLINT_CONFIGS = ['js', 'mjs', 'cjs', 'ts', 'mts', 'cts'].map((ending) => `eslint.config.${ending}`);
-const ESLINT_8_CONFIGS = ['', '.js', '.cjs', '.json', '.yaml', '.yml'].map((ending) => `.eslintrc${ending}`);
+const ESLINT_CONFIGS = ['js', 'mjs', 'cjs', 'ts', 'mts', 'cts'].map((extension) => `eslint.config.${extension}`);
+const ESLINT_8_CONFIGS = ['', '.js', '.cjs', '.json', '.yaml', '.yml'].map((extension) => `.eslintrc${extension}`);
 
 /**
  * The arguments with which each tool checks or fixes a file. `mute` is the comment that disables the tool for a file.
@@ -42,13 +42,14 @@ export function formatCommands(app: string, file: string): string[] {
 
 /** Makes the tools skip the project, which has generated code, and Jinja templates that a formatter would garble. */
 export function excludeProject(app: string, project: string, changes: Changes): void {
-  const addOwn = (name: string, text: string): void => {
+  const addToProject = (name: string, text: string): void => {
     if (!existsSync(join(project, name))) changes.add(join(project, name), 'skips this folder', text, () => text);
   };
   const biome = installedFor(app, BIOME);
   const isBiome1 = biome && manifestIn(biome).version?.startsWith('1.');
-  if (dependsOn(app, BIOME) && !isBiome1) addOwn('biome.json', '{ "root": false, "files": { "includes": ["!**"] } }\n');
-  if (dependsOn(app, 'oxlint')) addOwn('.oxlintrc.json', '{ "ignorePatterns": ["**"] }\n');
+  if (dependsOn(app, BIOME) && !isBiome1)
+    addToProject('biome.json', '{ "root": false, "files": { "includes": ["!**"] } }\n');
+  if (dependsOn(app, 'oxlint')) addToProject('.oxlintrc.json', '{ "ignorePatterns": ["**"] }\n');
 
   for (const folder of foldersToRoot(app)) {
     const dir = `${pathFrom(folder, project)}/`;
@@ -58,7 +59,8 @@ export function excludeProject(app: string, project: string, changes: Changes): 
         changes.add(path, `an exception for ${dir}`, lines, change);
     };
     edit(ESLINT_CONFIGS, `{ ignores: ['${dir}'] },`, (text) => withIgnored(text, dir));
-    if (firstIn(folder, ESLINT_8_CONFIGS)) addOwn('.eslintrc.json', '{ "root": true, "ignorePatterns": ["*"] }\n');
+    if (firstIn(folder, ESLINT_8_CONFIGS))
+      addToProject('.eslintrc.json', '{ "root": true, "ignorePatterns": ["*"] }\n');
     if (isBiome1) {
       const keys = ['files', 'ignore'];
       edit(['biome.json', 'biome.jsonc'], `"files": { ${listLines('', keys, dir)} }`, (text) =>
@@ -72,7 +74,7 @@ export function excludeProject(app: string, project: string, changes: Changes): 
     if (formats && firstIn(folder, ['package.json'])) changes.ignore(join(folder, '.prettierignore'), project);
     // With `--ignore-path`, Prettier does not read .prettierignore, so require a pragma that no file has. The YAML
     // parser is forced because the JSON parser would ignore `requirePragma`.
-    if (/prettier .*--ignore-path/.test(scripts)) addOwn('.prettierrc', 'requirePragma: true\nparser: yaml\n');
+    if (/prettier .*--ignore-path/.test(scripts)) addToProject('.prettierrc', 'requirePragma: true\nparser: yaml\n');
   }
 }
 
@@ -90,10 +92,10 @@ export async function writeInStyle(app: string, project: string, changes: Change
     if (!folder) continue;
     const { bin } = manifestIn(folder);
     const program = join(folder, (typeof bin === 'string' ? bin : bin?.[basename(name)]) ?? '');
-    const exitCode = async (words: string[], path: string): Promise<number> => {
+    const exitCode = async (args: string[], path: string): Promise<number> => {
       const cwd = pathFrom(app, path).startsWith('../') ? dirname(path) : app;
       return (
-        (await run(process.execPath, [program, ...words, path], { cwd, timeoutMs: TOOL_MS_MAX })) as { code: number }
+        (await run(process.execPath, [program, ...args, path], { cwd, timeoutMs: TOOL_MS_MAX })) as { code: number }
       ).code;
     };
     // ESLint takes seconds for each run, and seldom reads JSON.

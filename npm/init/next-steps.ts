@@ -19,31 +19,31 @@ export function devEnvironment({ folder, config }: WorkerApp): string | undefine
 }
 
 /** Adds the steps that `init` cannot do itself, because they need the app's package manager or a decision. */
-export function leaveSetup({ folder, config, wranglerConfig }: WorkerApp, changes: Changes): void {
+export function addSetupSteps({ folder, config, wranglerConfig }: WorkerApp, changes: Changes): void {
   const { scripts = {} } = manifestIn(folder);
   if (!installedFor(folder, 'sealpost'))
-    changes.leave('Install the package sealpost in this app, which imports its client.');
-  for (const upgrade of upgradesFor(folder)) changes.leave(upgrade);
+    changes.addManualStep('Install the package sealpost in this app, which imports its client.');
+  for (const upgrade of upgradesFor(folder)) changes.addManualStep(upgrade);
   if (packageManager(folder) === 'npm' && dependenciesIn(folder).includes(WORKERS_TYPES)) {
-    changes.leave(
+    changes.addManualStep(
       "npm may have updated the app's wrangler. Only if its type check fails since then:",
       `npm add -D ${WORKERS_TYPES}@latest`,
     );
   }
   const dev = devScriptOf(folder);
-  if (dev.remote) changes.leave(dev.remote);
+  if (dev.remote) changes.addManualStep(dev.remote);
   if (
     dev.config &&
     dev.config !== wranglerConfig &&
     existsSync(dev.config) &&
     !textOf(dev.config).includes('SEALPOST')
   ) {
-    changes.leave(
+    changes.addManualStep(
       `The script "${dev.name}" runs ${relative('', dev.config)}. Unless that is generated, copy the binding SEALPOST into its \`services\` too.`,
     );
   }
   if (config.pages_build_output_dir) {
-    changes.leave(
+    changes.addManualStep(
       "Once deployed, Pages may drop the binding's `props`, and Sealpost then refuses the app. Move it to Workers, or give it a token.",
     );
   }
@@ -52,7 +52,7 @@ export function leaveSetup({ folder, config, wranglerConfig }: WorkerApp, change
   const typing = Object.entries(scripts).filter(([, line]) => /wrangler types(?!.*--check)/.test(line));
   const [script, line = ''] = typing.find(([, line]) => !line.includes('&&')) ?? typing[0] ?? [];
   const types = /[\w./-]+\.d\.ts/.exec(line)?.[0] ?? 'worker-configuration.d.ts';
-  changes.leave(
+  changes.addManualStep(
     'Give env.SEALPOST its type. If you write the type of your bindings yourself, add `SEALPOST: Fetcher`.\nOtherwise generate it again. If the app has secrets, their .dev.vars must be there, or the type loses them:',
     [script ? `${packageManager(folder)} run ${script}` : 'npx wrangler types', ...formatCommands(folder, types)].join(
       '\n',
@@ -60,7 +60,7 @@ export function leaveSetup({ folder, config, wranglerConfig }: WorkerApp, change
   );
 }
 
-export function firstMail({ folder }: WorkerApp): string {
+export function firstMailInstructions({ folder }: WorkerApp): string {
   const script = devScriptOf(folder).name;
   const hasPlugin = readApp(folder)?.hasPlugin;
   const dev = script ? `${packageManager(folder)} run ${script}` : `npx ${hasPlugin ? 'vite' : 'wrangler dev'}`;

@@ -24,7 +24,7 @@ const QUESTIONS = {
   },
 };
 
-export async function asked(given: Choices): Promise<Choices> {
+export async function promptForChoices(given: Choices): Promise<Choices> {
   const lines = createInterface({ input: process.stdin, output: process.stdout });
   const answers = lines[Symbol.asyncIterator]();
   const ask = async (prompt: string): Promise<string> => {
@@ -42,13 +42,13 @@ export async function asked(given: Choices): Promise<Choices> {
       say(
         [
           question,
-          ...Object.entries(choices).map(([word, meaning], place) => `  ${place + 1}. ${word}: ${meaning}`),
+          ...Object.entries(choices).map(([word, description], index) => `  ${index + 1}. ${word}: ${description}`),
         ].join('\n'),
       );
     while (!chosen[name]) {
       const answer =
         (await ask(`${words.slice(0, -1).join(', ')} or ${words.at(-1)} [${words[0]}]: `)).toLowerCase() || '1';
-      chosen[name] = words.find((word, place) => word.startsWith(answer) || answer === String(place + 1));
+      chosen[name] = words.find((word, index) => word.startsWith(answer) || answer === String(index + 1));
     }
   }
   while (chosen.from === undefined) {

@@ -22,20 +22,20 @@ interface Runtime {
 }
 
 export function runtimesOf(app: string): Runtime[] {
-  const among = (names: string[], from: string, parent?: string): Runtime[] => {
+  const findRuntime = (names: string[], from: string, parent?: string): Runtime[] => {
     const [name, oldest = ''] = Object.entries(OLDEST_VERSIONS).find(([each]) => names.includes(each)) ?? [];
     const folder = name && installedFor(from, name);
     return folder ? [{ name, folder, version: manifestIn(folder).version ?? oldest, oldest, parent }] : [];
   };
   const dependencies = dependenciesIn(app);
-  const own = among([...dependencies, 'wrangler'], app);
-  const brought = dependencies
+  const direct = findRuntime([...dependencies, 'wrangler'], app);
+  const transitive = dependencies
     .filter((name) => !['sealpost', CLOUDFLARE_PLUGIN, ...TEST_POOLS].includes(name))
     .flatMap((name) => {
       const folder = installedFor(app, name);
-      return folder ? among(Object.keys(manifestIn(folder).dependencies ?? {}), folder, name) : [];
+      return folder ? findRuntime(Object.keys(manifestIn(folder).dependencies ?? {}), folder, name) : [];
     });
-  return [...own, ...brought];
+  return [...direct, ...transitive];
 }
 
 /**
@@ -53,11 +53,11 @@ export function upgradesFor(app: string): string[] {
     .filter(({ version, oldest }) => oldest.localeCompare(version, 'en', { numeric: true }) > 0)
     .map((old) => {
       const problem = `needs ${old.name} ${old.oldest} or later, and ${old.parent ?? 'the app'} has ${old.version}`;
-      return `On this machine, the binding SEALPOST ${problem}. ${cureFor(old, app)}`;
+      return `On this machine, the binding SEALPOST ${problem}. ${upgradeAdvice(old, app)}`;
     });
 }
 
-function cureFor({ name, oldest, parent }: Runtime, app: string): string {
+function upgradeAdvice({ name, oldest, parent }: Runtime, app: string): string {
   const manager = packageManager(app);
   if (!parent) {
     const packages = [...new Set([name, 'wrangler'])].map((each) => `${each}@latest`);

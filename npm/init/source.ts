@@ -160,14 +160,14 @@ export function hasExport(text: string, name: string): boolean {
 }
 
 /** Re-exports `name` from the module at `path`, which is given without a file extension. */
-export function withExport(text: string, name: string, path: string, defaultEnding = ''): string | undefined {
+export function withExport(text: string, name: string, path: string, defaultExtension = ''): string | undefined {
   const program = programOf(text);
   if (!program) return undefined;
   // Some TypeScript settings require an extension and others forbid it, so follow the existing imports.
-  const [ending = defaultEnding] = importsOf(program).flatMap(
+  const [extension = defaultExtension] = importsOf(program).flatMap(
     ({ source }) => /^\..*(\.[jt]s)$/.exec(source.value)?.[1] ?? [],
   );
-  const line = inStyleOf(text, `export { ${name} } from '${path}${ending}';`);
+  const line = inStyleOf(text, `export { ${name} } from '${path}${extension}';`);
   const changed = append(text, line);
   return hasExport(changed, name) ? changed : undefined;
 }

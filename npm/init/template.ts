@@ -101,9 +101,9 @@ export function environmentToml(
   const [placeholder, hasObject] = [`"https://change-me${suffix}.invalid"`, database === 'cloudflare'];
   const [outbox, dead] = [`"${worker}-outbox"`, `"${worker}-outbox-dead"`];
   /** Only the top level has the comments. */
-  const noted = (comment: string, ...rest: Line[]): string => lines(!env && comment && `# ${comment}`, ...rest);
+  const withComment = (comment: string, ...rest: Line[]): string => lines(!env && comment && `# ${comment}`, ...rest);
   const table = (name: string, comment: string, ...keys: Line[]): string =>
-    `\n${noted(comment, `[[${prefix}${name}]]`, ...keys)}`;
+    `\n${withComment(comment, `[[${prefix}${name}]]`, ...keys)}`;
   const consumer = (comment: string, keys: Record<string, string | number>): string =>
     table(
       'queues.consumers',
@@ -120,25 +120,26 @@ export function environmentToml(
     !hasObject && `DATABASE_URL = ${placeholder}`,
     hasObject &&
       jurisdiction &&
-      noted(
+      withComment(
         'Another value is another database: the mails would have to move.',
         `DATABASE_JURISDICTION = ${quoted(jurisdiction)}`,
       ),
     providerVariables(worker, region)[provider],
-    noted(
+    withComment(
       "This Worker's address, which goes into the links of mails. `sealpost deploy` replaces the placeholder.",
       `PUBLIC_URL = ${placeholder}`,
     ),
     `MAIL_FROM = ${quoted(from || 'Sealpost <mail@change-me.invalid>')}`,
     `QUEUE_NAME = ${outbox}`,
     `DEAD_LETTER_QUEUE_NAME = ${dead}`,
-    noted("Mails that an app sends with Resend's SDK get UUIDs, as Resend's do.", 'RESEND_IDS = "uuid"'),
-    noted(
+    withComment("Mails that an app sends with Resend's SDK get UUIDs, as Resend's do.", 'RESEND_IDS = "uuid"'),
+    withComment(
       'The dashboard shows recipients and subjects to those who may read them, and logs that. "on_request" asks first.',
       'PERSONAL_DATA = "shown"',
     ),
     env && env !== 'production' ? STAGING : 'CALLS_AT_ONCE = "6"',
-    apps && noted('These apps send through a service binding, without a token.', `BINDING_APPS = ${quoted(apps)}`),
+    apps &&
+      withComment('These apps send through a service binding, without a token.', `BINDING_APPS = ${quoted(apps)}`),
     appWorker &&
       table(
         'services',

@@ -8,7 +8,7 @@ import { dirname, join, resolve } from 'node:path';
 export const MAIL_FOLDER = 'mail';
 
 /** In the order in which Vite looks for them. */
-const VITE_CONFIGS = ['js', 'mjs', 'ts', 'cjs', 'mts', 'cts'].map((ending) => `vite.config.${ending}`);
+const VITE_CONFIGS = ['js', 'mjs', 'ts', 'cjs', 'mts', 'cts'].map((extension) => `vite.config.${extension}`);
 
 /** In the order in which Cloudflare's plugin looks for them. */
 export const WRANGLER_CONFIGS = ['wrangler.jsonc', 'wrangler.json', 'wrangler.toml'];

@@ -44,8 +44,8 @@ export async function withAgent(url, send) {
   } catch (error) {
     const { code, statusCode } = /** @type {{ code?: string, statusCode?: number }} */ (error);
     if (code === BOT_CHALLENGE || code === 'TOO_LONG') throw error;
-    const told = `${statusCode ? `status ${statusCode}` : (code ?? 'no response')}${THROUGH_PROXY}${variable}`;
-    throw Object.assign(new Error(told), { code: told });
+    const description = `${statusCode ? `status ${statusCode}` : (code ?? 'no response')}${THROUGH_PROXY}${variable}`;
+    throw Object.assign(new Error(description), { code: description });
   }
 }
 

@@ -57,7 +57,7 @@ export function unreadFiles(env) {
       value && value !== process.env[name] ? name : [],
     );
     /** @type {[string, (name: string) => boolean][]} */
-    const cures = [
+    const hints = [
       [
         'secrets and SEALPOST_ variables come from the environment of the command',
         (name) => settingName(name).isSecret || name.startsWith('SEALPOST_'),
@@ -68,9 +68,9 @@ export function unreadFiles(env) {
         (name) => OF_WRANGLER.test(name) && !envFiles(env).includes(file),
       ],
     ];
-    for (const [cure, applies] of cures)
+    for (const [hint, applies] of hints)
       if (unused.some(applies))
-        warnings.push(`Sealpost does not use ${unused.filter(applies).join(', ')} of ${file}: ${cure}`);
+        warnings.push(`Sealpost does not use ${unused.filter(applies).join(', ')} of ${file}: ${hint}`);
   }
   return warnings;
 }

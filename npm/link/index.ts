@@ -6,7 +6,7 @@ import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { readApp } from '../init/app.ts';
 import { textOf } from '../init/changes.ts';
-import { parseConfig, readWrangler, type Service, type Written } from '../init/config.ts';
+import { parseConfig, type RawConfig, readWrangler, type Service } from '../init/config.ts';
 import { environmentsOf } from '../init/connect.ts';
 import { devScriptOf } from '../init/dev-script.ts';
 import { defaultRegistryOf, runtimesOf, upgradesFor } from '../init/runtimes.ts';
@@ -28,10 +28,10 @@ export function stampOf(path: string): string {
   return `${path} ${stats?.ctimeMs} ${stats?.size}`;
 }
 
-let lastRead = { stamp: '', config: {} as Written };
+let lastRead = { stamp: '', config: {} as RawConfig };
 
 /** Reads the wrangler.toml in `folder`: the project's own, or the copy with which the stack runs its Worker. */
-export function configIn(folder: string): Written {
+export function configIn(folder: string): RawConfig {
   const path = join(folder, 'wrangler.toml');
   const stamp = stampOf(path);
   try {
@@ -89,10 +89,10 @@ export function remoteBinding(project: string, app: string): string | undefined 
  * Returns the final message of the start-up: "sealpost ready", or the reasons why the app's binding cannot reach this
  * stack. `conflicts` are the warnings of `Registries.join`.
  */
-export function readiness(project: string, app: string, taken: string[] = []): string {
+export function readiness(project: string, app: string, conflicts: string[] = []): string {
   const isBound = bindingsTo(project, app).length > 0;
   const obstacles = new Set(
-    isBound ? [upgradesFor(app), remoteBinding(project, app) ?? devScriptOf(app).remote ?? [], taken].flat() : [],
+    isBound ? [upgradesFor(app), remoteBinding(project, app) ?? devScriptOf(app).remote ?? [], conflicts].flat() : [],
   );
   return obstacles.size === 0
     ? 'sealpost ready'
@@ -101,20 +101,20 @@ export function readiness(project: string, app: string, taken: string[] = []): s
 
 /** Keeps the stack of `sealpost dev` connected until this process ends. Returns its `readiness`. */
 export function linkStack(project: string, home: string): string {
-  const around = appAround(dirname(project))?.folder;
-  const app = around ?? project;
-  const registries = around || configIn(project).vars?.BINDING_APPS ? registriesOf(app) : [];
+  const enclosingApp = appAround(dirname(project))?.folder;
+  const app = enclosingApp ?? project;
+  const registries = enclosingApp || configIn(project).vars?.BINDING_APPS ? registriesOf(app) : [];
   const joinAll = (): string[] => registries.flatMap((each) => each.join(registryOf(home), configIn(home)));
-  let taken = joinAll();
-  if (!around) for (const warning of new Set(taken)) sayPart('warning', warning);
+  let conflicts = joinAll();
+  if (!enclosingApp) for (const warning of new Set(conflicts)) sayPart('warning', warning);
   setInterval(() => {
-    const before = taken;
-    taken = joinAll();
-    if (taken[0] !== before[0])
-      sayPart('binding', taken[0] ?? 'the other stack has ended, and the app now reaches this one');
+    const before = conflicts;
+    conflicts = joinAll();
+    if (conflicts[0] !== before[0])
+      sayPart('binding', conflicts[0] ?? 'the other stack has ended, and the app now reaches this one');
   }, POLL_MS).unref();
   process.once('exit', () => {
     for (const each of registries) each.part();
   });
-  return readiness(project, app, taken);
+  return readiness(project, app, conflicts);
 }

@@ -7,7 +7,7 @@
 // - A private registry that the Vite plugin gives the app, so that two checkouts can run at once.
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Written } from '../init/config.ts';
+import type { RawConfig } from '../init/config.ts';
 import { bindingIn, environmentsOf, workerOf } from '../init/connect.ts';
 
 /** Miniflare regularly updates the modification time of its entries, and drops entries that are older than this. */
@@ -21,7 +21,8 @@ interface Entry {
 }
 
 /** The names of a project's Workers in all environments. */
-export const workersOf = (project: Written): string[] => environmentsOf(project).map(([env]) => workerOf(project, env));
+export const workersOf = (project: RawConfig): string[] =>
+  environmentsOf(project).map(([env]) => workerOf(project, env));
 
 export class Registries {
   readonly #app: string | undefined;
@@ -42,8 +43,12 @@ export class Registries {
    * Brings the copies up to date. `stack` is the registry of the stack that runs `project`. Returns a warning for each
    * binding that does not reach its target.
    */
-  join(stack: string, project: Written): string[] {
-    const [own, machine, names] = [this.#originals(this.#app), this.#originals(this.#machine), workersOf(project)];
+  join(stack: string, project: RawConfig): string[] {
+    const [appEntries, machine, names] = [
+      this.#originals(this.#app),
+      this.#originals(this.#machine),
+      workersOf(project),
+    ];
     const taken = names.find((name) => machine.has(name) && machine.get(name)?.owner?.stack !== stack);
     if (taken && !this.#app) {
       this.part();
@@ -52,11 +57,11 @@ export class Registries {
         `Another ${taken} runs on this machine${pid ? ` (process ${pid})` : ''}, and gets the app's mails. End it, and this stack takes over.`,
       ];
     }
-    for (const name of own.keys()) this.#appNames.add(name);
+    for (const name of appEntries.keys()) this.#appNames.add(name);
     // Until the app has registered, an entry on the machine could be the same app in another checkout.
-    const knowsApp = !this.#app || this.#appNames.size > 0;
+    const hasAppRegistered = !this.#app || this.#appNames.size > 0;
     const others = new Map(
-      [...machine].filter(([name]) => knowsApp && !this.#appNames.has(name) && !names.includes(name)),
+      [...machine].filter(([name]) => hasAppRegistered && !this.#appNames.has(name) && !names.includes(name)),
     );
     const found = this.#originals(stack).get(workerOf(project, ''));
     if (found)
@@ -74,29 +79,29 @@ export class Registries {
     // The app gets unrelated Workers and Sealpost. The machine gets the app and Sealpost, where the names are free. The
     // stack gets the targets of its own service bindings.
     if (this.#app) for (const [name, entry] of [...others, ...sealpost]) wanted.set(join(this.#app, name), entry);
-    for (const [name, entry] of [...own, ...sealpost])
+    for (const [name, entry] of [...appEntries, ...sealpost])
       if (!machine.has(name)) wanted.set(join(this.#machine, name), entry);
     for (const { binding, service } of project.services ?? []) {
       // The stack runs the top level of wrangler.toml, but the app may run under any environment's name.
       const targets = environmentsOf(project).map(([, table]) => bindingIn(table, binding)?.service ?? '');
-      const entry = [own, others].flatMap((entries) => targets.flatMap((name) => entries.get(name) ?? []))[0];
+      const entry = [appEntries, others].flatMap((entries) => targets.flatMap((name) => entries.get(name) ?? []))[0];
       if (entry) wanted.set(join(stack, String(service)), entry);
-      else if (/^APP_EVENTS/.test(binding) && own.size > 0) {
+      else if (/^APP_EVENTS/.test(binding) && appEntries.size > 0) {
         warnings.push(
-          `${binding} names the Worker ${service}, which does not run here, so its events wait. Vite runs ${[...own.keys()].join(', ')}.`,
+          `${binding} names the Worker ${service}, which does not run here, so its events wait. Vite runs ${[...appEntries.keys()].join(', ')}.`,
         );
       }
     }
-    this.#keep(wanted);
+    this.#writeCopies(wanted);
     return warnings;
   }
 
   /** Removes the copies. If the process is killed instead, they expire after `STALE_MS`. */
   part(): void {
-    this.#keep(new Map());
+    this.#writeCopies(new Map());
   }
 
-  #keep(wanted: Map<string, Entry>): void {
+  #writeCopies(wanted: Map<string, Entry>): void {
     for (const [path, { text }] of this.#copies) {
       if (wanted.has(path)) continue;
       if (entryAt(path)?.text === text) rmSync(path, { force: true });
@@ -108,7 +113,7 @@ export class Registries {
       // one that started later keeps receiving the events.
       if (present && last?.text === entry.text && (present.text !== entry.text || +last.touched === +entry.touched))
         continue;
-      unlessGone(() => {
+      ignoringErrors(() => {
         mkdirSync(dirname(path), { recursive: true });
         if (present?.text !== entry.text) writeFileSync(path, entry.text);
         this.#copies.set(path, entry);
@@ -121,7 +126,7 @@ export class Registries {
   #originals(folder: string | undefined): Map<string, Entry> {
     const entries = new Map<string, Entry>();
     if (!folder) return entries;
-    for (const name of unlessGone(() => readdirSync(folder)) ?? []) {
+    for (const name of ignoringErrors(() => readdirSync(folder)) ?? []) {
       const entry = entryAt(join(folder, name));
       if (entry && entry.text !== this.#copies.get(join(folder, name))?.text) entries.set(name, entry);
     }
@@ -131,19 +136,19 @@ export class Registries {
 
 /** Reads an entry. Returns undefined if it is stale, half written, or left by a stack that was killed. */
 function entryAt(path: string): Entry | undefined {
-  const entry = unlessGone((): Entry => {
+  const entry = ignoringErrors((): Entry => {
     const [touched, text] = [statSync(path).mtime, readFileSync(path, 'utf8')];
     return { touched, text, owner: JSON.parse(text).sealpost };
   });
-  return entry && Date.now() - +entry.touched < STALE_MS && (!entry.owner || lives(entry.owner.pid))
+  return entry && Date.now() - +entry.touched < STALE_MS && (!entry.owner || isRunning(entry.owner.pid))
     ? entry
     : undefined;
 }
 
-export const lives = (pid: number): boolean => unlessGone(() => process.kill(pid, 0)) ?? false;
+export const isRunning = (pid: number): boolean => ignoringErrors(() => process.kill(pid, 0)) ?? false;
 
 /** Ignores errors, because other processes change these folders at any time. The next `join` sees the new state. */
-function unlessGone<Value>(step: () => Value): Value | undefined {
+function ignoringErrors<Value>(step: () => Value): Value | undefined {
   try {
     return step();
   } catch {

@@ -4,12 +4,21 @@ import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { compileProject, filesIn } from '../lib/project.mjs';
-import { type Content, changed, html, json, type Markup, type Reply } from './pages/html.ts';
+import { type Content, html, json, type Markup, type Reply, withQuery } from './pages/html.ts';
 import { link, type Page } from './pages/shell.ts';
-import { choice, chosen, clipping, framed, linked, SANDBOX, schemeOf, switches } from './pages/viewer.ts';
+import {
+  choice,
+  chosen,
+  clippingWarning,
+  frameReply,
+  SANDBOX,
+  schemeOf,
+  switches,
+  textWithLinks,
+} from './pages/viewer.ts';
 
 /** A sandbox that lets the page measure a frame's height. The HTML is the project's own, and still runs no script. */
-const MEASURED = `${SANDBOX} allow-same-origin`;
+const MEASURABLE_SANDBOX = `${SANDBOX} allow-same-origin`;
 
 /** All templates share one value of `?pictures=`, so allowing remote pictures once allows them for all. */
 const PICTURES = 'all';
@@ -33,42 +42,42 @@ export class Preview {
   #stamp: string | undefined;
   /** The result of the last successful compilation. */
   #compiled: { previews: Rendered[]; warnings: string[] } = { previews: [], warnings: [] };
-  #mistakes = '';
+  #errors = '';
 
   constructor(folder: string) {
     this.#folder = folder;
   }
 
   /** Handles `/preview`, `/preview/{family}`, and `/preview/{family}/html`, which the frames load. */
-  answer(url: URL): Page | Reply {
+  handle(url: URL): Page | Reply {
     this.#compile();
     const { previews, warnings } = this.#compiled;
     const [, , named, part] = url.pathname.split('/');
     const family = named || previews[0]?.family;
-    const own = previews.filter((each) => each.family === family);
-    const mail = pick(url, own);
+    const variants = previews.filter((each) => each.family === family);
+    const mail = pick(url, variants);
     if (part)
       return mail && part === 'html'
-        ? framed(url, mail.html, { key: PICTURES, sandbox: MEASURED })
+        ? frameReply(url, mail.html, { key: PICTURES, sandbox: MEASURABLE_SANDBOX })
         : json({ error: 'there is no such preview' }, 404);
 
     const families = [...Map.groupBy(previews, (each) => each.family)].map(([name, all]) => {
       const line = html`<strong>${name}</strong><span class="line soft" dir="auto">${pick(url, all)?.subject}</span>`;
-      return html`<li>${link(changed(url, { sample: undefined }, `/preview/${name}`), line, name === family)}</li>`;
+      return html`<li>${link(withQuery(url, { sample: undefined }, `/preview/${name}`), line, name === family)}</li>`;
     });
-    const mistakes = html`<div class="sheet bad" role="alert" tabindex="0"><p><strong>The templates do not build.</strong>
-${mail && 'Below is the last version that did.'}</p><pre>${this.#mistakes}</pre></div>`;
+    const errors = html`<div class="sheet bad" role="alert" tabindex="0"><p><strong>The templates do not build.</strong>
+${mail && 'Below is the last version that did.'}</p><pre>${this.#errors}</pre></div>`;
     const none = html`<div class="sheet"><h1>No template</h1><p>${named ? 'No family of this name' : 'No family'} in families.toml has a <code>template</code>.</p></div>`;
     return {
       title: family ?? 'Templates',
       kind: 'preview',
       side: html`<ul id="templates" class="list" data-live>${families}</ul>`,
       main: [
-        this.#mistakes && mistakes,
+        this.#errors && errors,
         warnings.map((warning) => html`<pre class="note">${warning}</pre>`),
-        mail ? shown(url, mail, own) : !this.#mistakes && none,
+        mail ? renderPreview(url, mail, variants) : !this.#errors && none,
       ],
-      status: mail || !named || this.#mistakes ? 200 : 404,
+      status: mail || !named || this.#errors ? 200 : 404,
     };
   }
 
@@ -79,9 +88,9 @@ ${mail && 'Below is the last version that did.'}</p><pre>${this.#mistakes}</pre>
     this.#stamp = stamp;
     try {
       this.#compiled = compileProject(this.#folder);
-      this.#mistakes = '';
+      this.#errors = '';
     } catch (error) {
-      this.#mistakes = (error as Error).message;
+      this.#errors = (error as Error).message;
     }
   }
 }
@@ -114,7 +123,7 @@ function values(all: Rendered[], name: 'sample' | 'lang'): string[] {
   return [...new Set(all.map((each) => each[name]))];
 }
 
-function shown(url: URL, mail: Rendered, all: Rendered[]): Markup {
+function renderPreview(url: URL, mail: Rendered, all: Rendered[]): Markup {
   const folder = `templates/${mail.template}/`;
   const choices = (['lang', 'sample'] as const).map((name) => {
     const labels = values(all, name).map((value): [string, string] => [value, value]);
@@ -124,17 +133,17 @@ function shown(url: URL, mail: Rendered, all: Rendered[]): Markup {
   return html`<div class="head"><h1 dir="${mail.dir}" lang="${mail.lang}">${mail.subject || mail.family}</h1><p class="soft">${folder}</p></div>
 <div class="tools">${choices[0] || html`<span class="tabs"></span>`}${choices[1]}${mail.html && switches(url, mail.html, PICTURES)}</div>
 ${mail.isPlaceholder && placeholder}${mail.html && frames(url, mail)}
-${mail.text && html`<section class="part"><h2>Text</h2>${linked(mail.text)}</section>`}`;
+${mail.text && html`<section class="part"><h2>Text</h2>${textWithLinks(mail.text)}</section>`}`;
 }
 
 function frames(url: URL, mail: Rendered): Content {
   // The hash changes the page's markup whenever the mail's HTML changes, which makes the frames reload.
   const version = createHash('sha256').update(mail.html).digest('base64url');
-  const source = changed(url, { version }, `/preview/${mail.family}/html`);
+  const source = withQuery(url, { version }, `/preview/${mail.family}/html`);
   const frame = (width: string, style: string) =>
-    html`<h2>${width}</h2><iframe class="whole ${style} ${schemeOf(url)}" title="${width}" sandbox="${MEASURED}" src="${source}"></iframe>`;
+    html`<h2>${width}</h2><iframe class="whole ${style} ${schemeOf(url)}" title="${width}" sandbox="${MEASURABLE_SANDBOX}" src="${source}"></iframe>`;
   return [
-    clipping(mail.html),
+    clippingWarning(mail.html),
     html`<div class="widths"><section class="wide">${frame('Desktop', '')}</section><section>${frame('Phone', 'phone')}</section></div>`,
   ];
 }

@@ -42,8 +42,8 @@ async function reply(inbox: Inbox, preview: Preview | undefined, request: Incomi
   if (!isOurs && (method !== 'GET' || isPreview || url.pathname.startsWith('/_/'))) {
     return json({ error: 'this is only answered at 127.0.0.1 or localhost, and not to a page of another origin' }, 403);
   }
-  const answer = isPreview ? preview?.answer(url) : await inbox.answer(method, url);
-  if (!answer)
+  const result = isPreview ? preview?.handle(url) : await inbox.handle(method, url);
+  if (!result)
     return json({ error: 'there is no project to preview: run sealpost dev, or name one with --project' }, 404);
-  return 'body' in answer ? answer : page(answer, preview !== undefined);
+  return 'body' in result ? result : page(result, preview !== undefined);
 }

@@ -45,7 +45,7 @@ interface Counts {
 }
 
 /** The Worker's response to one batch. `lifted` and `invalid` are indexes into the batch's addresses. */
-interface Answer extends Counts {
+interface BatchResponse extends Counts {
   lifted: number[];
   invalid: number[];
   undone?: number;
@@ -60,8 +60,8 @@ interface Report {
   leftOut: LeftOut[];
 }
 
-const tell = (text: string): boolean => process.stderr.write(`${text}\n`);
-const figure = (count: number): string => count.toLocaleString('en');
+const printNotice = (text: string): boolean => process.stderr.write(`${text}\n`);
+const formatCount = (count: number): string => count.toLocaleString('en');
 
 export const suppress = (options: Options): Promise<number> => run(options, sendImport);
 export const undoImport = (options: Options): Promise<number> => run(options, sendUndo);
@@ -69,10 +69,10 @@ export const undoImport = (options: Options): Promise<number> => run(options, se
 async function run(options: Options, send: (job: Job) => Promise<Outcome>): Promise<number> {
   const { file = '' } = options;
   const list = readList(bytesOf(file), basename(file), options.reason as Reason | undefined);
-  const worker = new Worker(options, (part, text) => tell(`${part} ${text}`));
+  const worker = new Worker(options, (part, text) => printNotice(`${part} ${text}`));
   const job = { list, options, worker, importId: idOf(list, options), dryRun: options['dry-run'] === 'true' };
   if (!job.dryRun && options.yes !== 'true' && !(await isConfirmed(() => send({ ...job, dryRun: true })))) {
-    tell('sealpost: nothing was changed. Say --yes to do it, or --dry-run to see what it would do.');
+    printNotice('sealpost: nothing was changed. Say --yes to do it, or --dry-run to see what it would do.');
     return EXIT.notConfirmed;
   }
   const { report, lines, code } = await send(job);
@@ -101,16 +101,16 @@ function bytesOf(file: string): Buffer {
 
 async function isConfirmed(dryRun: () => Promise<Outcome>): Promise<boolean> {
   if (!process.stdin.isTTY) return false;
-  const answer = await ask(`${(await dryRun()).lines.join('\n')}\nDo it? [y/N] `);
-  return /^y(es)?$/i.test(answer?.trim() ?? '');
+  const response = await ask(`${(await dryRun()).lines.join('\n')}\nDo it? [y/N] `);
+  return /^y(es)?$/i.test(response?.trim() ?? '');
 }
 
 /** Sends as many of the first entries as one request holds, and takes them out of `waiting`. */
-async function sendSome(job: Job, waiting: Entry[], undo?: true): Promise<[Entry[], Answer]> {
+async function sendBatch(job: Job, waiting: Entry[], undo?: true): Promise<[Entry[], BatchResponse]> {
   const { worker, options, importId, dryRun } = job;
   let addresses: string[] = [];
   try {
-    const answer = await worker.post<Answer>('suppressions/import', () => {
+    const response = await worker.post<BatchResponse>('suppressions/import', () => {
       addresses = fitting(waiting.slice(0, worker.rowsMax));
       return {
         addresses,
@@ -122,21 +122,23 @@ async function sendSome(job: Job, waiting: Entry[], undo?: true): Promise<[Entry
         dryRun,
       };
     });
-    return [waiting.splice(0, addresses.length), answer];
+    return [waiting.splice(0, addresses.length), response];
   } catch (error) {
     // A Worker up to 0.5.0 refuses `importId`.
     if (!(error instanceof Failure) || error.cause !== 'order_invalid' || !importId) throw error;
     if (undo)
       throw new Failure(`The Worker is of an earlier release, whose imports cannot be taken back. ${ONE_BY_ONE}`);
-    tell(`The Worker is of an earlier release. Only an import after ${worker.commands.deploy()} can be taken back.`);
+    printNotice(
+      `The Worker is of an earlier release. Only an import after ${worker.commands.deploy()} can be taken back.`,
+    );
     job.importId = undefined;
-    return sendSome(job, waiting);
+    return sendBatch(job, waiting);
   }
 }
 
 const interrupted = (error: unknown, done: number, { dryRun }: Job): unknown =>
   error instanceof Failure && !dryRun && done > 0
-    ? new Failure(`${error.message}\n${figure(done)} addresses are done. Run the command again for the rest.`)
+    ? new Failure(`${error.message}\n${formatCount(done)} addresses are done. Run the command again for the rest.`)
     : error;
 
 async function sendUndo(job: Job): Promise<Outcome> {
@@ -144,15 +146,18 @@ async function sendUndo(job: Job): Promise<Outcome> {
   const waiting = [...new Map(list.entries.map((entry) => [entry.address, entry])).values()];
   const report = { dryRun, addresses: waiting.length, undone: 0, stillSuppressed: 0 };
   while (waiting.length > 0) {
-    const [, { undone = 0, unchanged }] = await sendSome(job, waiting, true).catch((error) =>
+    const [, { undone = 0, unchanged }] = await sendBatch(job, waiting, true).catch((error) =>
       Promise.reject(interrupted(error, report.undone, job)),
     );
     report.undone += undone;
     report.stillSuppressed += unchanged;
-    worker.progress('checked', `${figure(report.addresses - waiting.length)} of ${figure(report.addresses)} addresses`);
+    worker.progress(
+      'checked',
+      `${formatCount(report.addresses - waiting.length)} of ${formatCount(report.addresses)} addresses`,
+    );
   }
   const lines = [
-    `${figure(report.addresses)} in the file: ${figure(report.undone)} ${dryRun ? 'would be ' : ''}taken back, ${figure(report.stillSuppressed)} still suppressed for another reason`,
+    `${formatCount(report.addresses)} in the file: ${formatCount(report.undone)} ${dryRun ? 'would be ' : ''}taken back, ${formatCount(report.stillSuppressed)} still suppressed for another reason`,
     report.undone > 0
       ? `Mails that the import has stopped stay unsent. Find them with ${worker.commands.command('search --state suppressed')}, and use send-again.`
       : `Nothing of this import is left. If you have not taken it back before, use the file as it was imported, with the same name, --reason and --family.\nAn import by a release up to 0.5.0 cannot be taken back. ${ONE_BY_ONE}`,
@@ -180,10 +185,13 @@ async function sendImport(job: Job): Promise<Outcome> {
     const waiting = entries.filter((entry) => entry.reason === reason);
     try {
       while (waiting.length > 0) {
-        const [sent, answer] = await sendSome(job, waiting);
-        add(report, reason, sent, answer);
+        const [sent, response] = await sendBatch(job, waiting);
+        add(report, reason, sent, response);
         done += sent.length;
-        worker.progress(dryRun ? 'checked' : 'imported', `${figure(done)} of ${figure(entries.length)} addresses`);
+        worker.progress(
+          dryRun ? 'checked' : 'imported',
+          `${formatCount(done)} of ${formatCount(entries.length)} addresses`,
+        );
       }
     } catch (error) {
       if (!(error instanceof Failure) || error.cause !== 'family_unknown' || options.family !== undefined)
@@ -201,7 +209,7 @@ async function sendImport(job: Job): Promise<Outcome> {
     job.importId && !dryRun && done > 0 ? [`To take it back, keep the file and run ${undoCommand(job)}.`] : [];
   return {
     report,
-    lines: [...shown(report), ...undo],
+    lines: [...reportLines(report), ...undo],
     code: report.leftOut.length > 0 ? EXIT.linesLeftOut : EXIT.done,
   };
 }
@@ -214,29 +222,29 @@ function fitting(entries: Entry[]): string[] {
     : fitting(entries.slice(0, entries.length / 2));
 }
 
-function add(report: Report, reason: Reason, sent: Entry[], answer: Answer): void {
+function add(report: Report, reason: Reason, sent: Entry[], response: BatchResponse): void {
   const { suppressed = 0, unchanged = 0 } = report.reasons[reason] ?? {};
   report.reasons[reason] = {
-    families: answer.families,
-    suppressed: suppressed + answer.suppressed,
-    unchanged: unchanged + answer.unchanged,
+    families: response.families,
+    suppressed: suppressed + response.suppressed,
+    unchanged: unchanged + response.unchanged,
   };
   for (const [position, { at }] of sent.entries()) {
-    if (answer.lifted.includes(position)) report.lifted.push(at);
-    if (answer.invalid.includes(position)) report.leftOut.push({ at, why: 'its address is not valid' });
+    if (response.lifted.includes(position)) report.lifted.push(at);
+    if (response.invalid.includes(position)) report.leftOut.push({ at, why: 'its address is not valid' });
   }
 }
 
-function shown({ dryRun, reasons, repeated, unit, lifted, leftOut }: Report): string[] {
+function reportLines({ dryRun, reasons, repeated, unit, lifted, leftOut }: Report): string[] {
   const counts = Object.entries(reasons).map(([reason, { families, suppressed, unchanged }]) => {
     const all = reason === 'complained' ? 'all but requested families' : 'all mail';
     const stopped = families.includes('*') ? all : families.join(', ');
-    return `${reason}: ${figure(suppressed)} ${dryRun ? 'would be ' : ''}suppressed, ${figure(unchanged)} suppressed before; stops ${stopped}`;
+    return `${reason}: ${formatCount(suppressed)} ${dryRun ? 'would be ' : ''}suppressed, ${formatCount(unchanged)} suppressed before; stops ${stopped}`;
   });
   return [
     ...leftOut.map(({ at, why }) => `${unit} ${at} is left out: ${why}`),
     ...lifted.map((at) => `${unit} ${at}: this suppression was lifted in Sealpost, and stays lifted`),
     ...(counts.length > 0 ? counts : ['There is no address to suppress.']),
-    `${figure(leftOut.length)} left out, ${figure(lifted.length)} lifted before, ${figure(repeated)} repeated in the file`,
+    `${formatCount(leftOut.length)} left out, ${formatCount(lifted.length)} lifted before, ${formatCount(repeated)} repeated in the file`,
   ];
 }

@@ -6,8 +6,8 @@ import { decoded, type LeftOut, type Row, refuseTooMany, rowsOf } from './rows.t
 import {
   COLUMNS,
   FILES,
-  folded,
   MENTIONED_REASON,
+  normalise,
   REASON_WORDS,
   REASONS,
   REPLIES,
@@ -142,36 +142,36 @@ function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { wh
     ? layout.names.map((name, column) => ({ name, role: layout.roles[column], text: cells[column] ?? '' }))
     : cells.filter((text) => text && mailboxes(text).length === 0).map((text) => ({ name: '', role: 'reason', text }));
   const of = (role: keyof typeof COLUMNS) =>
-    fields.filter((field) => field.role === role).map(({ name, text }) => ({ name, text, word: folded(text) }));
+    fields.filter((field) => field.role === role).map(({ name, text }) => ({ name, text, word: normalise(text) }));
   const isYes = ({ word }: { word: string }): boolean => WORDS.yes.test(word);
   const mayBeYes = ({ word }: { word: string }): boolean => word !== '' && !WORDS.no.test(word);
-  const told = [...of('state'), ...of('reason')];
+  const statedReasons = [...of('state'), ...of('reason')];
 
   // First look for any sign that the address must not be suppressed. `SuppressSending` is Postmark's column.
   const isSwitchedOff = of('inForce').some((field) => field.name === 'suppresssending' && !isYes(field));
-  if (isSwitchedOff || of('ended').some(mayBeYes) || told.some(({ word }) => WORDS.ended.test(word)))
+  if (isSwitchedOff || of('ended').some(mayBeYes) || statedReasons.some(({ word }) => WORDS.ended.test(word)))
     return { why: REACTIVATED };
-  if (told.some(({ text }) => REPLIES.passing.test(text)))
+  if (statedReasons.some(({ text }) => REPLIES.passing.test(text)))
     return { why: 'it is a soft bounce or a block, so the address may be good' };
-  const harmless = told.find(({ word }) => WORDS.harmless.test(word));
+  const harmless = statedReasons.find(({ word }) => WORDS.harmless.test(word));
   if (harmless) return { why: `"${harmless.word}" is no reason to suppress an address` };
   const unknown = of('state').find(({ word }) => word && !reasonNamed(word) && !WORDS.neutral.test(word));
   if (unknown) return { why: `its column "${unknown.name}" names no hard bounce, complaint or unsubscription` };
   if (!of('inForce').every(isYes) || of('reachable').some(mayBeYes)) return { why: NOT_SUPPRESSED };
 
   // Then use the most specific evidence: a named reason, a yes/no column, a mail server's reply, the default.
-  const named = REASONS.find((reason) => told.some(({ word }) => REASON_WORDS[reason].test(word)));
+  const named = REASONS.find((reason) => statedReasons.some(({ word }) => REASON_WORDS[reason].test(word)));
   // "Manual" can describe an unsubscription: one may be entered by hand, and Postmark exports each as a manual
   // suppression whose origin is the recipient.
   if (
     named === 'manual' &&
-    ((given ?? layout.reason) === 'unsubscribed' || told.some(({ word }) => word === 'recipient'))
+    ((given ?? layout.reason) === 'unsubscribed' || statedReasons.some(({ word }) => word === 'recipient'))
   )
     return 'unsubscribed';
   if (named) return named;
   const flags = of('happened');
   const flagged = flags.filter(isYes).map(({ name }) => reasonNamed(name.replace(/^(is|has)|(at|on)$/g, '')));
   if (flags.length > 0) return REASONS.findLast((reason) => flagged.includes(reason)) ?? { why: NOT_SUPPRESSED };
-  if (told.some(({ text }) => REPLIES.noSuchAddress.test(text))) return 'bounced';
-  return given ?? layout.reason ?? (layout.isPlain && told.length === 0 ? 'manual' : { why: NO_REASON });
+  if (statedReasons.some(({ text }) => REPLIES.noSuchAddress.test(text))) return 'bounced';
+  return given ?? layout.reason ?? (layout.isPlain && statedReasons.length === 0 ? 'manual' : { why: NO_REASON });
 }

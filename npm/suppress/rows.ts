@@ -3,7 +3,7 @@
 import { isUtf8 } from 'node:buffer';
 import { type CsvError, parse } from 'csv-parse/sync';
 import { WrongArguments } from '../lib/say.mjs';
-import { COLUMNS, folded } from './words.ts';
+import { COLUMNS, normalise } from './words.ts';
 
 const DELIMITERS = [',', ';', '\t', '|'];
 /** How many lines one quoted field may span. */
@@ -59,7 +59,7 @@ function* jsonRows(text: string): Iterable<Row | LeftOut> {
   refuseTooMany(entries.length);
   for (const entry of entries) {
     const isObject = typeof entry === 'object' && entry !== null;
-    const names = isObject && !Array.isArray(entry) ? Object.keys(entry).map(folded) : [];
+    const names = isObject && !Array.isArray(entry) ? Object.keys(entry).map(normalise) : [];
     const cells = (isObject ? Object.values(entry) : [entry]).map((value) =>
       typeof value === 'string' ? value.trim() : JSON.stringify(value),
     );
@@ -84,7 +84,7 @@ function entriesOf(page: unknown): unknown[] {
   if (Array.isArray(page)) return page;
   const members = Object.entries(Object(page));
   const lists = members.map(([, value]) => value).filter(Array.isArray);
-  const isEntry = members.some(([name, value]) => COLUMNS.address.test(folded(name)) && typeof value === 'string');
+  const isEntry = members.some(([name, value]) => COLUMNS.address.test(normalise(name)) && typeof value === 'string');
   return isEntry || lists.length !== 1 ? [page] : lists.flat();
 }
 
@@ -142,7 +142,7 @@ function headerOf(
   if (line.includes('@')) return undefined;
   const readings = delimiters.map((delimiter) => ({
     delimiter,
-    names: (cellsOf(line, [delimiter]) ?? []).map(folded),
+    names: (cellsOf(line, [delimiter]) ?? []).map(normalise),
   }));
   const { names, delimiter } = readings.reduce((best, one) => (one.names.length > best.names.length ? one : best));
   const known = names.filter((name) => Object.values(COLUMNS).some((column) => column.test(name)));

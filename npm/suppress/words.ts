@@ -5,7 +5,7 @@
 export const REASONS = ['unsubscribed', 'complained', 'bounced', 'manual'] as const;
 export type Reason = (typeof REASONS)[number];
 
-export const folded = (text: string): string => text.toLowerCase().replace(/[^\p{L}\d]/gu, '');
+export const normalise = (text: string): string => text.toLowerCase().replace(/[^\p{L}\d]/gu, '');
 
 /** Builds a pattern that matches any one of these space-separated patterns in full. */
 const oneOf = (words: string): RegExp => new RegExp(`^(${words.trim().split(/\s+/).join('|')})$`);

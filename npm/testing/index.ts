@@ -85,15 +85,15 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   const { producerToken: token, webhookSecret: providerSecret, appWebhookSecret } = host.secrets;
   const secret = settings.secret ?? appWebhookSecret;
   const mails: TestMail[] = [];
-  const inTurn = oneAtATime();
+  const withLock = oneAtATime();
   const [boundApp] = parseSettings({ BINDING_APPS: host.setting('BINDING_APPS') }).boundApps;
   // This client bypasses the lock, because `deliver` uses it while the lock is already held.
-  const direct = createClient({ token, fetcher: { fetch: (url, init) => answer(new Request(url, init), boundApp) } });
+  const direct = createClient({ token, fetcher: { fetch: (url, init) => respond(new Request(url, init), boundApp) } });
   const handlersFeed = settings.onEvent ? direct.events() : [];
   const unhandled: MailEvent[] = [];
   const thrown: unknown[] = [];
 
-  async function answer(request: Request, app: string | undefined): Promise<Response> {
+  async function respond(request: Request, app: string | undefined): Promise<Response> {
     const { pathname, search } = new URL(request.url);
     const bytes = new Uint8Array(await request.arrayBuffer());
     const text = await core.respond(
@@ -129,11 +129,11 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
 
   function fetchAs(app: string | undefined): TestClient['fetch'] {
     return async (input, init) => {
-      const response = await inTurn(async () => {
+      const response = await withLock(async () => {
         const request = new Request(input, init);
-        const answered = await answer(request, app);
+        const result = await respond(request, app);
         if (request.method !== 'GET') await deliver();
-        return answered;
+        return result;
       });
       await handleEvents();
       return response;
@@ -155,12 +155,12 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     // Give each provider event its own timestamp, so that their order is defined.
     host.pass(1);
     const at = new Date(host.nowMs()).toISOString();
-    const usual = {
+    const defaults = {
       bounce: { type: 'Permanent', subType: 'General' },
       click: { link: linksOf(mail.html, mail.text)[0], timestamp: at },
     };
     const tags = Object.fromEntries(mail.tags.map(({ name, value }) => [name, value]));
-    const data = { email_id: mail.messageId, to: [mail.to].flat(), tags, ...usual, ...(details as object) };
+    const data = { email_id: mail.messageId, to: [mail.to].flat(), tags, ...defaults, ...(details as object) };
     const feed = client.events();
     // Skip the existing events, so that the loop below sees only new ones.
     for await (const _ of feed);
@@ -180,7 +180,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
 
   function advance(ms: number): Promise<void> {
     if (!(ms >= 0 && Number.isFinite(ms))) throw new TypeError('advance needs a number of milliseconds, 0 or more.');
-    const delivered = inTurn(() => {
+    const delivered = withLock(() => {
       host.pass(ms);
       return deliver();
     });

@@ -65,7 +65,7 @@ export class Host {
   readonly accepted: (Accepted & { messageId: string })[] = [];
   readonly #database = new Hrana(':memory:');
   /** Requests run one at a time, because a second connection to `:memory:` would open another database. */
-  readonly #inTurn = oneAtATime();
+  readonly #withLock = oneAtATime();
   readonly #settings: Record<string, unknown>;
   #nowMs: number;
 
@@ -104,7 +104,7 @@ export class Host {
 
   /** Handles one request to the database. */
   pipeline(body: string): Promise<string> {
-    return this.#inTurn(async () => JSON.stringify(await this.#database.pipeline(JSON.parse(body) as Pipeline)));
+    return this.#withLock(async () => JSON.stringify(await this.#database.pipeline(JSON.parse(body) as Pipeline)));
   }
 
   /** Handles one request to Resend, with one mail or a batch. */

@@ -98,10 +98,10 @@ export class Guard {
   }
 }
 
-function refuse(path: string | undefined, cure: string): void {
+function refuse(path: string | undefined, advice: string): void {
   if (path)
     throw new Error(
-      `${relative('', path)} holds Sealpost's secrets or mails, and must not become part of the app. ${cure}`,
+      `${relative('', path)} holds Sealpost's secrets or mails, and must not become part of the app. ${advice}`,
     );
 }
 

@@ -13,7 +13,7 @@ export interface Options {
 }
 
 /** The files that Sealpost generates in its project, apart from the folder of secrets and local data (`home`). */
-const WRITTEN = ['build', 'sealpost.d.ts', '.wrangler', '.dev.vars'];
+const GENERATED = ['build', 'sealpost.d.ts', '.wrangler', '.dev.vars'];
 
 /** The state is global so that it survives Vite's restarts, each of which may load this module again. */
 const state: { stack?: Stack; hasBuilt?: boolean } = Reflect.get(globalThis, Symbol.for('sealpost/vite')) ?? {};
@@ -57,7 +57,7 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
       folders = { project, home: resolve(process.env.SEALPOST_HOME || homeOf(project)) };
       guard = new Guard(resolve(root), folders);
       // Hide Sealpost's files from the watcher. Tailwind scans every file, and would reload the page on each change.
-      const own = [folders.home, ...[...SOURCES, ...WRITTEN].map((name) => join(project, name))];
+      const own = [folders.home, ...[...SOURCES, ...GENERATED].map((name) => join(project, name))];
       const isOwn = (path: string): boolean => own.some((each) => (resolve(path) + sep).startsWith(each + sep));
       return {
         worker: { plugins: () => [{ ...guarding }] },

@@ -17,7 +17,7 @@ import { clearStaleRecord, isUp, readRecord } from '../lib/record.mjs';
 import { addressLines } from '../lib/welcome.mjs';
 import { registryOf } from '../lib/wrangler.mjs';
 import { configIn, POLL_MS, readiness, registriesOf, remoteBinding, stampOf } from '../link/index.ts';
-import { lives, Registries } from '../link/registry.ts';
+import { isRunning, Registries } from '../link/registry.ts';
 import { redirectRegistry } from './cloudflare.ts';
 import type { Config, Server } from './vite.ts';
 
@@ -28,7 +28,7 @@ export interface Folders {
 }
 
 /** The options with which a stack is started. */
-interface Order extends Folders {
+interface Target extends Folders {
   appPort: number;
 }
 
@@ -44,7 +44,7 @@ export class Stack {
   #logger: Config['logger'];
   /** On a restart, Vite configures the new server before it closes the old one, which must not stop the stack. */
   #newest: Server['httpServer'] = null;
-  #order: Order | undefined;
+  #target: Target | undefined;
   #child: (ChildProcess & { home: string }) | undefined;
   #running = Promise.resolve();
   #isStarting = false;
@@ -55,7 +55,7 @@ export class Stack {
     const machine = redirectRegistry(config, registry);
     this.#registries = machine ? [new Registries(machine, registry)] : registriesOf(config.root);
     this.#root = config.root;
-    setInterval(() => this.#join(), POLL_MS).unref();
+    setInterval(() => this.#syncRegistries(), POLL_MS).unref();
     process.once('exit', () => {
       for (const each of this.#registries) each.part();
       rmSync(registry, { recursive: true, force: true });
@@ -76,43 +76,43 @@ export class Stack {
     middlewares.use((_request, _response, next) => void until(() => !this.#isStarting).then(next));
     httpServer?.once('listening', () => {
       this.#logger = config.logger;
-      this.#want({ ...folders, appPort: (httpServer.address() as AddressInfo).port });
-      httpServer.once('close', () => this.#newest === httpServer && this.#want(undefined));
+      this.#setTarget({ ...folders, appPort: (httpServer.address() as AddressInfo).port });
+      httpServer.once('close', () => this.#newest === httpServer && this.#setTarget(undefined));
     });
   }
 
   /** Starts or restarts the stack with these options, or stops it if they are undefined. */
-  #want(order: Order | undefined): void {
-    if (this.#child?.connected && isDeepStrictEqual(order, this.#order)) return;
-    [this.#order, this.#isStarting] = [order, Boolean(order)];
+  #setTarget(target: Target | undefined): void {
+    if (this.#child?.connected && isDeepStrictEqual(target, this.#target)) return;
+    [this.#target, this.#isStarting] = [target, Boolean(target)];
     if (this.#child?.connected) this.#child.disconnect();
-    if (!order) return;
+    if (!target) return;
     this.#running = this.#running
-      .then(() => this.#run(order))
+      .then(() => this.#run(target))
       .catch((error) => this.#giveUp(`${error.message} Restart Vite.`));
   }
 
   /** Keeps a stack running until `#setTarget` replaces this target. */
-  async #run(order: Order): Promise<void> {
-    const { project, home } = order;
-    const isOver = (): boolean => this.#order !== order;
-    while (!isOver()) {
+  async #run(target: Target): Promise<void> {
+    const { project, home } = target;
+    const isReplaced = (): boolean => this.#target !== target;
+    while (!isReplaced()) {
       this.#isStarting = true;
       const other = supervisorOf(home);
       if (await isUp(home)) {
         this.#logger.info(`Sealpost runs already (process ${other}), and the app uses it.`);
         await this.#announce(home);
-        await until(() => isOver() || supervisorOf(home) !== other || !lives(Number(other)));
-      } else if (!isOver()) {
-        const sources = await this.#runChild(order);
-        if (isOver()) return;
+        await until(() => isReplaced() || supervisorOf(home) !== other || !isRunning(Number(other)));
+      } else if (!isReplaced()) {
+        const sources = await this.#runChild(target);
+        if (isReplaced()) return;
         // The child may have exited because another stack started at the same time.
         if (await isUp(home)) continue;
         await clearStaleRecord(home);
         this.#giveUp(
           `It starts again when you save a template or a setting in ${relative('', project) || '.'}/, or restart Vite.`,
         );
-        await until(() => isOver() || sourcesStamp(project) !== sources || Boolean(supervisorOf(home)));
+        await until(() => isReplaced() || sourcesStamp(project) !== sources || Boolean(supervisorOf(home)));
       }
     }
   }
@@ -121,7 +121,7 @@ export class Stack {
    * Runs `sealpost dev` until it exits. Returns the `sourcesStamp` of the last sources that it can have read, so that
    * the caller can wait for an edit before it retries.
    */
-  async #runChild({ project, home, appPort }: Order): Promise<string> {
+  async #runChild({ project, home, appPort }: Target): Promise<string> {
     const sources = sourcesStamp(project);
     this.#logger.info('Sealpost is starting; requests wait for it.');
     const env = {
@@ -150,7 +150,7 @@ export class Stack {
     ]);
     if (isReady) await this.#announce(home);
     child.on('message', (state) => {
-      this.#join();
+      this.#syncRegistries();
       this.#isStarting = state !== 'ready';
     });
     await ended;
@@ -163,7 +163,7 @@ export class Stack {
   }
 
   async #announce(home: string): Promise<void> {
-    for (const warning of this.#join()) this.#logger.warn(warning);
+    for (const warning of this.#syncRegistries()) this.#logger.warn(warning);
     // Give the app's Miniflare time to read its registry. Sealpost's client would retry, but a plain `fetch` does not.
     await sleep(POLL_MS);
     const record = readRecord(home);
@@ -176,8 +176,8 @@ export class Stack {
     this.#isStarting = false;
   }
 
-  #join(): string[] {
-    const home = this.#order?.home;
+  #syncRegistries(): string[] {
+    const home = this.#target?.home;
     if (home) return this.#registries.flatMap((each) => each.join(registryOf(home), configIn(home)));
     for (const each of this.#registries) each.part();
     return [];
@@ -206,6 +206,6 @@ function sourcesStamp(project: string): string {
     .join();
 }
 
-async function until(isSo: () => boolean): Promise<void> {
-  while (!isSo()) await sleep(POLL_MS, undefined, { ref: false });
+async function until(condition: () => boolean): Promise<void> {
+  while (!condition()) await sleep(POLL_MS, undefined, { ref: false });
 }

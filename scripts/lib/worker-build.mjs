@@ -78,7 +78,7 @@ export async function buildWorker(purpose = 'release') {
     'build',
     `compiling the Worker for ${purpose} (about ${purpose === 'development' ? 3 : 5} min the first time)`,
   );
-  const [wasm, bindgen] = await allEnded([
+  const [wasm, bindgen] = await waitForAll([
     compileWasm(purpose !== 'development'),
     compileBindgen(),
     ensureNodeModules(),
@@ -86,7 +86,7 @@ export async function buildWorker(purpose = 'release') {
   const folder = mkdtempSync(join(wasmTargetDir, 'bindings-'));
   try {
     const [worker, node] = [join(folder, 'worker'), join(folder, 'node')];
-    await allEnded([
+    await waitForAll([
       mustRun('wasm-bindgen', bindgen, ['worker', wasm.worker, worker]),
       mustRun('wasm-bindgen', bindgen, ['node', wasm.node, node]),
     ]);
@@ -107,7 +107,7 @@ export async function buildWorker(purpose = 'release') {
  * @template {unknown[] | []} T
  * @param {T} steps
  */
-async function allEnded(steps) {
+async function waitForAll(steps) {
   await Promise.allSettled(steps);
   return Promise.all(steps);
 }

@@ -14,7 +14,7 @@ const VERSION = '27.1.0';
 
 /** The mutants of `SHARDED` are divided into this many shards, one for each day. */
 const DAYS = 14;
-const SHARED = ['src/mail/**', 'src/provider/**', 'src/render/**', 'src/config/policy.rs'];
+const SHARDED = ['src/mail/**', 'src/provider/**', 'src/render/**', 'src/config/policy.rs'];
 
 /** The folder for the generated crates and the results. */
 const FOLDER = join(nativeTargetDir, 'mutants');
@@ -56,9 +56,9 @@ async function decisions(): Promise<object> {
   return { passed };
 }
 
-async function share(): Promise<object> {
+async function todaysShard(): Promise<object> {
   const day = Math.floor(Date.now() / 86_400_000) % DAYS;
-  const files = [...SHARED.flatMap((path) => ['--file', path]), '--exclude', 'src/{provider/smtp,mail/route}/**'];
+  const files = [...SHARDED.flatMap((path) => ['--file', path]), '--exclude', 'src/{provider/smtp,mail/route}/**'];
   const { passed, survivors } = await mutate(['--shard', `${day}/${DAYS}`, '--jobs', '2', ...files]);
   // Some mutants do not change behaviour, so survivors are listed for review instead of failing the run.
   return {
@@ -70,4 +70,4 @@ async function share(): Promise<object> {
   };
 }
 
-await main(async () => say(JSON.stringify(await (process.argv[2] === 'decisions' ? decisions() : share()))));
+await main(async () => say(JSON.stringify(await (process.argv[2] === 'decisions' ? decisions() : todaysShard()))));

@@ -8,6 +8,6 @@ export class MailEvents extends WorkerEntrypoint {
   /** If this throws, the outbox sends the event again. */
   async onEvent(event: MailEvent): Promise<void> {
     // An app with users would also mark the address here, after a permanent bounce without `data.sealpost.recipientUnclear`.
-    await news().tell(event.data.email_id);
+    await news().broadcast(event.data.email_id);
   }
 }

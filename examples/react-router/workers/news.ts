@@ -5,13 +5,13 @@ import { DurableObject, env } from 'cloudflare:workers';
 export class News extends DurableObject {
   /** Accepts a page's WebSocket. */
   fetch(): Response {
-    const [page, ours] = Object.values(new WebSocketPair()) as [WebSocket, WebSocket];
-    this.ctx.acceptWebSocket(ours);
+    const [page, server] = Object.values(new WebSocketPair()) as [WebSocket, WebSocket];
+    this.ctx.acceptWebSocket(server);
     return new Response(null, { status: 101, webSocket: page });
   }
 
   /** Notifies each page that this mail has a new event. */
-  tell(mailId: string): void {
+  broadcast(mailId: string): void {
     for (const socket of this.ctx.getWebSockets()) if (socket.readyState === WebSocket.OPEN) socket.send(mailId);
   }
 }

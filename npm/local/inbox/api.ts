@@ -9,7 +9,7 @@ const LIMIT_MAILS = { usual: 50, most: 1_000 };
 const WAIT_MS_MAX = 120_000;
 
 const FILTERS = ['to', 'subject', 'search', 'since'];
-const OF_A_LIST = ['before', 'limit', 'waitMs'];
+const LIST_PARAMETERS = ['before', 'limit', 'waitMs'];
 
 class Refusal extends Error {}
 
@@ -17,7 +17,7 @@ class Refusal extends Error {}
 export type UntilChanged = (signal: AbortSignal) => Promise<unknown>;
 
 /** Handles `GET` and `DELETE`, either for the mail with this `id` or for the mails that match the query. */
-export async function answerJson(
+export async function handleJson(
   store: Store,
   untilChanged: UntilChanged,
   remove: Inbox['delete'],
@@ -29,23 +29,23 @@ export async function answerJson(
   if (id !== undefined) {
     const mail = store.find(id);
     if (!mail) return json({ error: 'the inbox has no mail with this id; GET /_/mails lists its mails' }, 404);
-    return json(method === 'GET' ? whole(store, url, mail) : { deleted: store.delete({ id }) });
+    return json(method === 'GET' ? fullMail(store, url, mail) : { deleted: store.delete({ id }) });
   }
   try {
     if (method === 'DELETE') return json({ deleted: await remove(filterOf(url, FILTERS)) });
-    const filter = filterOf(url, [...FILTERS, ...OF_A_LIST]);
-    const limit = number(url, 'limit', 1, LIMIT_MAILS.most) ?? LIMIT_MAILS.usual;
-    const waitMs = number(url, 'waitMs', 0, WAIT_MS_MAX);
-    const over = waitMs ? AbortSignal.timeout(waitMs) : AbortSignal.abort();
-    while (!over.aborted && store.list(filter, 1).length === 0) await untilChanged(over);
-    return json(store.list(filter, limit).map((mail) => whole(store, url, mail)));
+    const filter = filterOf(url, [...FILTERS, ...LIST_PARAMETERS]);
+    const limit = integerParameter(url, 'limit', 1, LIMIT_MAILS.most) ?? LIMIT_MAILS.usual;
+    const waitMs = integerParameter(url, 'waitMs', 0, WAIT_MS_MAX);
+    const deadline = waitMs ? AbortSignal.timeout(waitMs) : AbortSignal.abort();
+    while (!deadline.aborted && store.list(filter, 1).length === 0) await untilChanged(deadline);
+    return json(store.list(filter, limit).map((mail) => fullMail(store, url, mail)));
   } catch (error) {
     if (error instanceof Refusal) return json({ error: error.message }, 400);
     throw error;
   }
 }
 
-function whole(store: Store, { origin }: URL, mail: Mail) {
+function fullMail(store: Store, { origin }: URL, mail: Mail) {
   const { snippet: _, attachments = [], ...head } = mail;
   const { html, text } = store.body(mail);
   return {
@@ -54,9 +54,9 @@ function whole(store: Store, { origin }: URL, mail: Mail) {
     html,
     text,
     links: linksOf(html ?? '', text ?? ''),
-    attachments: attachments.map((file, place) => ({
+    attachments: attachments.map((file, index) => ({
       ...file,
-      url: file.bytes === null ? null : origin + filesPath(mail) + place,
+      url: file.bytes === null ? null : origin + filesPath(mail) + index,
     })),
   };
 }
@@ -73,7 +73,7 @@ function filterOf({ searchParams }: URL, known: string[]): Filter {
   return { to: to?.includes('<') ? to : to?.trim().replaceAll(' ', '+'), subject, search, sinceMs, before };
 }
 
-function number({ searchParams }: URL, name: string, least: number, most: number): number | undefined {
+function integerParameter({ searchParams }: URL, name: string, least: number, most: number): number | undefined {
   if (!searchParams.has(name)) return undefined;
   const value = Number(searchParams.get(name));
   if (!Number.isInteger(value) || value < least || value > most)

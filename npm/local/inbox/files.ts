@@ -8,7 +8,7 @@ const PDF = 'application/pdf';
 const TEXT = 'text/plain; charset=utf-8';
 
 /** The formats that a browser can display: [the type to serve, the sender's content types, the file extensions]. */
-const SHOWN: [string, RegExp, RegExp][] = [
+const DISPLAYABLE: [string, RegExp, RegExp][] = [
   [PDF, /^application\/pdf/, /\.pdf$/],
   ['image/png', /^image\/png/, /\.png$/],
   ['image/jpeg', /^image\/jpe?g/, /\.jpe?g$/],
@@ -21,22 +21,22 @@ const SHOWN: [string, RegExp, RegExp][] = [
 ];
 
 /** Returns the content type with which a browser can display the file, if any. The sender's is never echoed. */
-export function shownAs({ contentType, filename }: Attachment): string | undefined {
-  const named = SHOWN.find(([, types]) => types.test(contentType?.toLowerCase() ?? ''));
-  return (named ?? SHOWN.find(([, , endings]) => endings.test(filename.toLowerCase())))?.[0];
+export function displayType({ contentType, filename }: Attachment): string | undefined {
+  const named = DISPLAYABLE.find(([, types]) => types.test(contentType?.toLowerCase() ?? ''));
+  return (named ?? DISPLAYABLE.find(([, , extensions]) => extensions.test(filename.toLowerCase())))?.[0];
 }
 
 export function filesPath({ id }: Mail): string {
   return `/inbox/${id}/files/`;
 }
 
-export function fileReply(file: Attachment, content: Uint8Array, toSave: boolean): Reply {
-  const type = shownAs(file);
+export function fileReply(file: Attachment, content: Uint8Array, isDownload: boolean): Reply {
+  const type = displayType(file);
   // RFC 8187 allows any byte to be percent-encoded.
   const name = Buffer.from(file.filename).toString('hex').toUpperCase().replace(/../g, '%$&');
   const headers = {
     'content-type': type ?? 'application/octet-stream',
-    'content-disposition': `${type && !toSave ? 'inline' : 'attachment'}; filename*=UTF-8''${name}`,
+    'content-disposition': `${type && !isDownload ? 'inline' : 'attachment'}; filename*=UTF-8''${name}`,
     // The sandbox keeps an attachment from acting as a page of this origin. A PDF cannot do that anyway, and browsers
     // refuse to display it in a sandbox.
     ...(type !== PDF && {
@@ -53,9 +53,9 @@ export function withImages(mail: Mail, html: string): { html: string; missing: s
   // Match only at the start of an attribute value or a `url()`. Elsewhere, "cid:" is ordinary text.
   const shown = html.replace(/((?:=|url\()\s?["']?)cid:([^\s"'()<>]+)/gi, (whole, before: string, written: string) => {
     const id = unescaped(written);
-    const place = ids.findIndex((each) => each !== undefined && (each === id || encodeURIComponent(each) === id));
-    if (place < 0) missing.add(id);
-    return place < 0 ? whole : before + filesPath(mail) + place;
+    const index = ids.findIndex((each) => each !== undefined && (each === id || encodeURIComponent(each) === id));
+    if (index < 0) missing.add(id);
+    return index < 0 ? whole : before + filesPath(mail) + index;
   });
   return { html: shown, missing: [...missing] };
 }

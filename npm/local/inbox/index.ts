@@ -4,10 +4,10 @@ import { EventEmitter, once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { Failure } from '../../lib/say.mjs';
-import { changed, counted, json, type Reply } from '../pages/html.ts';
+import { json, pluralise, type Reply, withQuery } from '../pages/html.ts';
 import type { Page } from '../pages/shell.ts';
-import { framed } from '../pages/viewer.ts';
-import { answerJson } from './api.ts';
+import { frameReply } from '../pages/viewer.ts';
+import { handleJson } from './api.ts';
 import { fileReply, filesPath, withImages } from './files.ts';
 import { Limits } from './limits.ts';
 import { inboxPage } from './page.ts';
@@ -72,14 +72,14 @@ export class Inbox {
   }
 
   /** Handles a request for `/`, or below `/inbox` or `/_/mails`. */
-  async answer(method: string, url: URL): Promise<Reply | Page> {
+  async handle(method: string, url: URL): Promise<Reply | Page> {
     this.#isUsed = true;
     this.keepUp();
     const store = this.#store;
     const [, first, second, ...rest] = url.pathname.split('/');
     if (first === '_') {
       const untilChanged = (signal: AbortSignal) => once(this.#changes, 'change', { signal }).catch(() => {});
-      return answerJson(
+      return handleJson(
         store,
         untilChanged,
         (filter) => this.delete(filter),
@@ -89,20 +89,25 @@ export class Inbox {
       );
     }
     // The remaining paths are /inbox/delete and /inbox/{id}, which /delete, /html or /files/{index} may follow.
-    const below = rest.join('/');
-    if (method === 'POST' && (below || second) === 'delete') {
-      await this.delete(below ? { id: second } : { search: url.searchParams.get('search')?.trim() || undefined });
-      return { status: 303, headers: { location: changed(url, below ? {} : { search: undefined }, '/') }, body: '' };
+    const subpath = rest.join('/');
+    if (method === 'POST' && (subpath || second) === 'delete') {
+      await this.delete(subpath ? { id: second } : { search: url.searchParams.get('search')?.trim() || undefined });
+      return {
+        status: 303,
+        headers: { location: withQuery(url, subpath ? {} : { search: undefined }, '/') },
+        body: '',
+      };
     }
     if (method !== 'GET') return json({ error: 'use GET' }, 405);
-    if (!below) return inboxPage(store, url, await this.#notes(), this.#limits?.notes ?? [], second || undefined);
+    if (!subpath) return inboxPage(store, url, await this.#notes(), this.#limits?.notes ?? [], second || undefined);
 
     const mail = store.find(second ?? '');
-    const body = mail && below === 'html' && store.body(mail).html;
-    if (body) return framed(url, withImages(mail, body).html, { key: mail.id, sources: url.origin + filesPath(mail) });
-    const place = Number(/^files\/(\d+)$/.exec(below)?.[1]);
-    const file = mail?.attachments?.[place];
-    const content = file && store.file(mail, place);
+    const body = mail && subpath === 'html' && store.body(mail).html;
+    if (body)
+      return frameReply(url, withImages(mail, body).html, { key: mail.id, sources: url.origin + filesPath(mail) });
+    const index = Number(/^files\/(\d+)$/.exec(subpath)?.[1]);
+    const file = mail?.attachments?.[index];
+    const content = file && store.file(mail, index);
     return content
       ? fileReply(file, content, url.searchParams.has('download'))
       : json({ error: 'the inbox has no such mail, or the mail no such part' }, 404);
@@ -116,11 +121,13 @@ export class Inbox {
     return [
       ...(active > 0
         ? [
-            `${counted(active, 'fault rule')} ${active === 1 ? 'is' : 'are'} active: some requests will fail on purpose.`,
+            `${pluralise(active, 'fault rule')} ${active === 1 ? 'is' : 'are'} active: some requests will fail on purpose.`,
           ]
         : []),
       ...(news.givenUp > 0
-        ? [`The provider gave up on ${counted(news.givenUp, 'event')}: the receiver of the webhook did not answer 2xx.`]
+        ? [
+            `The provider gave up on ${pluralise(news.givenUp, 'event')}: the receiver of the webhook did not answer 2xx.`,
+          ]
         : []),
     ];
   }

@@ -8,9 +8,9 @@ import { readRecord } from '../../lib/record.mjs';
 import { Failure, sayPart } from '../../lib/say.mjs';
 import { loadSecrets } from '../../lib/secrets.mjs';
 import { readSettings } from '../../lib/settings.mjs';
-import { counted } from '../pages/html.ts';
+import { pluralise } from '../pages/html.ts';
 
-const ANSWER_MS = 15_000;
+const TIMEOUT_MS = 15_000;
 const NOTES_MAX = 5;
 /** How long a stopped mail is reported. The Worker's alarm lasts equally long. */
 const NOTE_MS = 3_600_000;
@@ -37,13 +37,13 @@ export class Limits {
   readonly #home: string;
   readonly #project: string;
   readonly #startedAt = Date.now();
-  readonly #told = new Set<string>();
+  readonly #printed = new Set<string>();
 
   constructor(home: string, project: string) {
     this.#home = home;
     this.#project = project;
     // Errors are ignored, because the stack's cron ticker already reports a Worker that does not respond.
-    setInterval(() => this.#look().catch(() => {}), readSettings().tickMs).unref();
+    setInterval(() => this.#refresh().catch(() => {}), readSettings().tickMs).unref();
   }
 
   /** Resets the counts of one address, or of all. */
@@ -63,7 +63,7 @@ export class Limits {
         if (!recipientHash) throw new Error(`HTTP ${status}`);
         await this.#run(stack, 'DELETE FROM outbox_recipient_counts WHERE recipient_hash = ?', recipientHash);
       }
-      await this.#look();
+      await this.#refresh();
     } catch (error) {
       throw new Failure(
         `no mail was deleted, because the counts of max_per_recipient could not be reset (${(error as Error).message}); try again`,
@@ -71,15 +71,15 @@ export class Limits {
     }
   }
 
-  async #look(): Promise<void> {
+  async #refresh(): Promise<void> {
     const stack = this.#stack();
     const rows = stack ? await this.#run(stack, STOPPED, String(Date.now() - NOTE_MS)) : [];
-    this.notes = rows.map(([id, at, family, mails, position, letter]) => {
-      const { to, moreTo = [], cc = [], bcc = [] } = JSON.parse(String(letter));
+    this.notes = rows.map(([id, at, family, mails, position, content]) => {
+      const { to, moreTo = [], cc = [], bcc = [] } = JSON.parse(String(content));
       const { email } = [to, ...moreTo, ...cc, ...bcc][Number(position)];
-      const note = `Not sent: ${counted(Number(mails), 'mail')} to ${email}, who has reached max_per_recipient of ${family}.`;
-      const isNew = Number(at) >= this.#startedAt && !this.#told.has(id + note);
-      this.#told.add(id + note);
+      const note = `Not sent: ${pluralise(Number(mails), 'mail')} to ${email}, who has reached max_per_recipient of ${family}.`;
+      const isNew = Number(at) >= this.#startedAt && !this.#printed.has(id + note);
+      this.#printed.add(id + note);
       if (isNew) sayPart('limit', `${note} To reset the count, choose "Delete all" at ${stack?.inboxUrl}`);
       return note;
     });
@@ -117,6 +117,6 @@ export class Limits {
 async function post(url: string, token: string, body: object) {
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
   return JSON.parse(
-    (await exchange(url, { method: 'POST', headers, body: JSON.stringify(body), timeoutMs: ANSWER_MS })).text,
+    (await exchange(url, { method: 'POST', headers, body: JSON.stringify(body), timeoutMs: TIMEOUT_MS })).text,
   );
 }

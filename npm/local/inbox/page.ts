@@ -1,9 +1,18 @@
 // Renders the HTML page of the local inbox: the list of mails at the side, and the selected mail.
 import { linksOf } from '../../testing/links.ts';
-import { type Content, changed, counted, html, type Markup, size } from '../pages/html.ts';
-import { facts, link, type Page } from '../pages/shell.ts';
-import { choice, chosen, clipping, linked, outward, SANDBOX, schemeOf, switches } from '../pages/viewer.ts';
-import { filesPath, shownAs, withImages } from './files.ts';
+import { type Content, html, type Markup, pluralise, size, withQuery } from '../pages/html.ts';
+import { definitionList, link, type Page } from '../pages/shell.ts';
+import {
+  choice,
+  chosen,
+  clippingWarning,
+  externalLink,
+  SANDBOX,
+  schemeOf,
+  switches,
+  textWithLinks,
+} from '../pages/viewer.ts';
+import { displayType, filesPath, withImages } from './files.ts';
 import type { Attachment, Mail, Store } from './store.ts';
 
 /** Mails on one page. */
@@ -29,59 +38,59 @@ export function inboxPage(store: Store, url: URL, notes: string[], stopped: stri
   const mails = found.slice(0, PAGE_MAILS);
   const mail = id === undefined ? mails[0] : store.find(id);
   const count = store.count({ search });
-  const [doing, question] = search.trim()
+  const [deleteLabel, question] = search.trim()
     ? ['Delete these', 'Delete the mails that were found?']
     : ['Delete all', 'Delete all mails?'];
   const side = html`<form class="pad" role="search" action="/">
 <input id="search" type="search" name="search" value="${search}" aria-label="Search" placeholder="Search" title="${SEARCH_HELP}" autocomplete="off">
 </form>
 <div id="mails" data-live>
-<div class="row pad"><h1 class="soft">${counted(count, 'mail')}${search.trim() && ' found'}</h1>
-${(count > 0 || (stopped.length > 0 && !search.trim())) && html`<form method="post" action="${changed(url, { before: undefined }, '/inbox/delete')}" data-confirm="${question}"><button>${doing}</button></form>`}</div>
+<div class="row pad"><h1 class="soft">${pluralise(count, 'mail')}${search.trim() && ' found'}</h1>
+${(count > 0 || (stopped.length > 0 && !search.trim())) && html`<form method="post" action="${withQuery(url, { before: undefined }, '/inbox/delete')}" data-confirm="${question}"><button>${deleteLabel}</button></form>`}</div>
 ${[...notes, ...stopped].map((note) => html`<p class="note">${note}</p>`)}
 ${stopped.length > 0 && html`<p class="note">To reset the count, ${search.trim() && 'clear the search and '}choose <strong>Delete all</strong>. Then ask for a new mail.</p>`}
-<ol class="list">${mails.map((each) => html`<li>${link(changed(url, {}, `/inbox/${each.id}`), line(each), each.id === mail?.id, `m-${each.id}`)}</li>`)}</ol>
-<p class="row pad">${before && html`<a href="${changed(url, { before: undefined }, '/')}">Newest mails</a>`}
-${found.length > PAGE_MAILS && html`<a href="${changed(url, { before: mails.at(-1)?.id }, '/')}">Older mails</a>`}</p>
+<ol class="list">${mails.map((each) => html`<li>${link(withQuery(url, {}, `/inbox/${each.id}`), listItem(each), each.id === mail?.id, `m-${each.id}`)}</li>`)}</ol>
+<p class="row pad">${before && html`<a href="${withQuery(url, { before: undefined }, '/')}">Newest mails</a>`}
+${found.length > PAGE_MAILS && html`<a href="${withQuery(url, { before: mails.at(-1)?.id }, '/')}">Older mails</a>`}</p>
 </div>`;
   if (id === undefined)
     return {
       title: `Inbox (${count})`,
       kind: 'listing',
       side,
-      main: mail ? reading(store, url, mail) : nothing(url, search),
+      main: mail ? mailView(store, url, mail) : emptyView(url, search),
     };
-  if (mail) return { title: mail.subject, kind: 'reading', side, main: reading(store, url, mail) };
+  if (mail) return { title: mail.subject, kind: 'reading', side, main: mailView(store, url, mail) };
   const gone = html`<div class="sheet"><h1>No such mail</h1><p>It was deleted, or it never was in this <a href="/">inbox</a>.</p></div>`;
   return { title: 'No such mail', kind: 'reading', side, main: gone, status: 404 };
 }
 
-function line({ subject, to, cc, bcc, snippet, acceptedAt, lastEvent, attachments = [] }: Mail): Markup {
+function listItem({ subject, to, cc, bcc, snippet, acceptedAt, lastEvent, attachments = [] }: Mail): Markup {
   const at = new Date(acceptedAt);
   const isToday = at.toDateString() === new Date().toDateString();
   const files = attachments.filter(({ contentId }) => !contentId).length;
   const people = Object.entries({ To: to, Cc: cc, Bcc: bcc }).filter(([, list]) => list.length > 0);
-  return html`<span class="row"><strong dir="auto">${subject}</strong> <time class="soft" datetime="${acceptedAt}">${written(at, isToday ? TIME : DAY)}</time></span>
+  return html`<span class="row"><strong dir="auto">${subject}</strong> <time class="soft" datetime="${acceptedAt}">${formatDate(at, isToday ? TIME : DAY)}</time></span>
 ${people.map(([name, list]) => html`<span class="who"><span class="soft">${name}</span> <span>${mailboxes(list)}</span></span>`)}
-<span class="row"><span class="line soft" style="flex:1" dir="auto">${snippet}</span> ${files > 0 && html`<span class="chip">${counted(files, 'file')}</span>`}
+<span class="row"><span class="line soft" style="flex:1" dir="auto">${snippet}</span> ${files > 0 && html`<span class="chip">${pluralise(files, 'file')}</span>`}
 <span class="chip${BAD_EVENTS.includes(lastEvent) && ' bad'}">${lastEvent}</span></span>`;
 }
 
 /** The date may be invalid, because tests can set the provider model's clock beyond the range of `Date`. */
-function written(at: Date, format: Intl.DateTimeFormat): string {
+function formatDate(at: Date, format: Intl.DateTimeFormat): string {
   return Number.isNaN(at.getTime()) ? '' : format.format(at);
 }
 
 /** Renders mailboxes. `<bdi>` keeps a right-to-left name from reordering the address after it. */
 function mailboxes(list: string[]): Content {
-  const shown = list.map((mailbox, place) => {
+  const shown = list.map((mailbox, index) => {
     const [, name, address] = /^(.*) (<[^<>]*>)$/.exec(mailbox) ?? [];
-    return html`${place > 0 && ', '}${name ? html`<bdi>${name}</bdi> ${address}` : html`<bdi>${mailbox}</bdi>`}`;
+    return html`${index > 0 && ', '}${name ? html`<bdi>${name}</bdi> ${address}` : html`<bdi>${mailbox}</bdi>`}`;
   });
   return list.length > 0 && shown;
 }
 
-function reading(store: Store, url: URL, mail: Mail): Markup {
+function mailView(store: Store, url: URL, mail: Mail): Markup {
   const { html: body, text } = store.body(mail);
   const links = linksOf(body ?? '', text ?? '');
   const labels = {
@@ -93,19 +102,19 @@ function reading(store: Store, url: URL, mail: Mail): Markup {
   };
   const parts = {
     html: () => frame(url, mail, body ?? ''),
-    text: () => linked(text ?? ''),
+    text: () => textWithLinks(text ?? ''),
     source: () => html`<pre class="sheet">${body}</pre>`,
-    links: () => html`<ol class="sheet links">${links.map((address) => html`<li>${outward(address)}</li>`)}</ol>`,
+    links: () => html`<ol class="sheet links">${links.map((address) => html`<li>${externalLink(address)}</li>`)}</ol>`,
     details: () => details(mail, body, text),
   };
   const part = chosen(url, 'part', Object.keys(labels) as (keyof typeof parts)[]) ?? 'details';
   const people = { From: [mail.from], To: mail.to, Cc: mail.cc, Bcc: mail.bcc, 'Reply-To': mail.replyTo };
   return html`<div class="head">
-<a class="back" href="${changed(url, {}, '/')}">All mails</a>
+<a class="back" href="${withQuery(url, {}, '/')}">All mails</a>
 <div class="row"><h1 dir="auto">${mail.subject}</h1>
-<form method="post" action="${changed(url, {}, `/inbox/${mail.id}/delete`)}"><button>Delete</button></form></div>
-${facts(Object.entries(people).map(([name, list]) => [name, mailboxes(list)]))}
-${mail.attachments && html`<ul class="files" aria-label="Files">${mail.attachments.map((file, place) => html`<li>${attachment(file, filesPath(mail) + place)}</li>`)}</ul>`}
+<form method="post" action="${withQuery(url, {}, `/inbox/${mail.id}/delete`)}"><button>Delete</button></form></div>
+${definitionList(Object.entries(people).map(([name, list]) => [name, mailboxes(list)]))}
+${mail.attachments && html`<ul class="files" aria-label="Files">${mail.attachments.map((file, index) => html`<li>${attachment(file, filesPath(mail) + index)}</li>`)}</ul>`}
 </div>
 <div class="tools">${choice(url, 'part', Object.entries(labels), 'tabs')}
 ${part === 'html' && [switches(url, body ?? '', mail.id), choice(url, 'width', Object.entries({ desktop: 'Desktop', phone: 'Phone' }), 'choice wide')]}</div>
@@ -114,16 +123,16 @@ ${parts[part]()}`;
 
 function frame(url: URL, mail: Mail, body: string): Markup {
   const { missing } = withImages(mail, body);
-  const source = changed(url, { search: undefined, before: undefined, width: undefined }, `/inbox/${mail.id}/html`);
+  const source = withQuery(url, { search: undefined, before: undefined, width: undefined }, `/inbox/${mail.id}/html`);
   const style = `${schemeOf(url)} ${chosen(url, 'width', ['desktop', 'phone'])}`;
-  return html`${clipping(body)}${missing.length > 0 && html`<p class="note">The mail has no file for ${missing.map((id) => `cid:${id}`).join(', ')}. Give an attachment this content id.</p>`}
+  return html`${clippingWarning(body)}${missing.length > 0 && html`<p class="note">The mail has no file for ${missing.map((id) => `cid:${id}`).join(', ')}. Give an attachment this content id.</p>`}
 <iframe class="${style}" title="The HTML of this mail" sandbox="${SANDBOX}" src="${source}"></iframe>`;
 }
 
 function attachment(file: Attachment, path: string): Markup {
   if (file.bytes === null)
     return html`<bdi>${file.filename}</bdi> <span class="soft">not fetched: <bdi>${file.path}</bdi></span>`;
-  const opens = shownAs(file) !== undefined;
+  const opens = displayType(file) !== undefined;
   return html`<a dir="auto" href="${path}"${opens && html` target="_blank"`}>${file.filename}</a>
 <span class="soft">${size(file.bytes)}${file.contentId && ', inline'}</span>
 ${opens && html`<a href="${path}?download" aria-label="Save ${file.filename}">Save</a>`}`;
@@ -133,8 +142,8 @@ function details(mail: Mail, body: string | null, text: string | null): Markup {
   const at = new Date(mail.acceptedAt);
   const kind = ({ contentType, contentId }: Attachment) =>
     [contentType ?? 'no type', contentId && `cid:${contentId}`].filter(Boolean).join(', ');
-  return html`<div class="sheet">${facts([
-    ['Accepted', `${written(at, DAY)}, ${written(at, TIME)}`],
+  return html`<div class="sheet">${definitionList([
+    ['Accepted', `${formatDate(at, DAY)}, ${formatDate(at, TIME)}`],
     ['Scheduled for', mail.scheduledAt],
     ['Last event', mail.lastEvent],
     ['HTML', body && size(Buffer.byteLength(body))],
@@ -152,7 +161,7 @@ function details(mail: Mail, body: string | null, text: string | null): Markup {
   ])}</div>`;
 }
 
-function nothing({ origin }: URL, search: string): Markup {
+function emptyView({ origin }: URL, search: string): Markup {
   if (search.trim())
     return html`<div class="sheet first"><h1>No mail was found</h1><p>A search takes: ${SEARCH_HELP}</p></div>`;
   const mail = {

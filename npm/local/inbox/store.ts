@@ -139,10 +139,10 @@ export class Store {
     ) as Body;
   }
 
-  file({ id }: Mail, place: number): Buffer | undefined {
+  file({ id }: Mail, index: number): Buffer | undefined {
     const [row] = this.#rows<[string]>('SELECT base64 FROM files JOIN mails USING (seq) WHERE id = ? AND place = ?', [
       id,
-      place,
+      index,
     ]);
     return row && Buffer.from(row[0], 'base64');
   }
@@ -184,7 +184,7 @@ export class Store {
       tags,
       files,
       words,
-    ].map((texts) => texts.map(folded).join('\n'));
+    ].map((texts) => texts.map(normalise).join('\n'));
     const bytes = contents.reduce((sum, content) => sum + (content?.length ?? 0), Buffer.byteLength(body));
     const snippet = (visible || plain(text ?? '')).slice(0, SNIPPET_CHARS).toWellFormed();
     const values = [id, Date.parse(mail.acceptedAt) || 0, bytes, lastEvent, JSON.stringify(mail), snippet, ...searched];
@@ -192,8 +192,8 @@ export class Store {
       this.#run(`INSERT INTO mails VALUES (NULL${', ?'.repeat(values.length)})`, values).lastInsertRowid,
     );
     this.#run('INSERT INTO bodies VALUES (?, ?)', [seq, body]);
-    for (const [place, content] of contents.entries())
-      if (content) this.#run('INSERT INTO files VALUES (?, ?, ?)', [seq, place, content]);
+    for (const [index, content] of contents.entries())
+      if (content) this.#run('INSERT INTO files VALUES (?, ?, ?)', [seq, index, content]);
   }
 
   /** Deletes the oldest mails until both limits are met. The newest mail stays, however large it is. */
@@ -220,11 +220,11 @@ export class Store {
 function conditions({ id, to, subject, search = '', sinceMs, before }: Filter): [string, unknown[]] {
   const found: [string, unknown][] = [];
   if (id !== undefined) found.push(['id = ?', id]);
-  if (to !== undefined) found.push(['instr(addresses, ?)', `\n${folded(addressOf(to))}\n`]);
-  if (subject !== undefined) found.push(['instr(subject, ?)', folded(subject)]);
+  if (to !== undefined) found.push(['instr(addresses, ?)', `\n${normalise(addressOf(to))}\n`]);
+  if (subject !== undefined) found.push(['instr(subject, ?)', normalise(subject)]);
   if (sinceMs !== undefined) found.push(['at >= ?', sinceMs]);
   if (before !== undefined) found.push(['coalesce(seq < (SELECT seq FROM mails WHERE id = ?), 1)', before]);
-  const terms = folded(search).matchAll(
+  const terms = normalise(search).matchAll(
     new RegExp(`(-?)(?:(${Object.keys(FIELDS).join('|')}):)?(?:"([^"]*)"?|(\\S+))`, 'g'),
   );
   for (const [, not, field = '', phrase, word] of [...terms].slice(0, TERMS_MAX)) {
@@ -251,6 +251,6 @@ function plain(text: string): string {
     .trim();
 }
 
-function folded(text: string): string {
+function normalise(text: string): string {
   return plain(text).normalize().toLowerCase().toWellFormed();
 }

@@ -7,7 +7,7 @@ import type { Change } from '../inbox/store.ts';
 import type { Ask } from '../program.ts';
 import type { Running } from '../serve.ts';
 import { type Outcome, type Recipients, requestOf } from './request.ts';
-import { answerSes, type SesCall } from './ses.ts';
+import { respondAsSes, type SesCall } from './ses.ts';
 import { startSmtp } from './smtp.ts';
 import { type ResendEvent, Topic } from './sns.ts';
 
@@ -28,13 +28,13 @@ interface Rule {
 }
 
 export class MimeProviders {
-  readonly #ask: Ask;
+  readonly #callModel: Ask;
   /** The original recipients of each SES mail, by idempotency key, until `restore` passes them to the inbox. */
   readonly #recipients = new Map<string | null, Recipients>();
   #topic: Topic | undefined;
 
-  constructor(ask: Ask) {
-    this.#ask = ask;
+  constructor(callModel: Ask) {
+    this.#callModel = callModel;
     // The model posts Resend events for every mail with the global `fetch`. Intercept them: an SES mail's events become
     // SNS notifications, and an SMTP mail's are dropped, since SMTP has none.
     const post = fetch;
@@ -54,7 +54,7 @@ export class MimeProviders {
   listenForSmtp(port: number): Promise<Running> {
     return startSmtp(
       port,
-      (mime, envelope) => this.#take('smtp', mime, envelope),
+      (mime, envelope) => this.#submit('smtp', mime, envelope),
       () => this.#smtpOutage(),
     );
   }
@@ -69,8 +69,8 @@ export class MimeProviders {
     this.#topic ??= new Topic(`http://${headers.host}/ses`);
     const { Content, Destination, EmailTags = [] } = JSON.parse(body.toString()) as SesCall;
     const tags = EmailTags.map(({ Name, Value }) => ({ name: Name, value: Value }));
-    return answerSes(
-      await this.#take('ses', Buffer.from(Content.Raw.Data, 'base64'), Object.values(Destination).flat(), tags),
+    return respondAsSes(
+      await this.#submit('ses', Buffer.from(Content.Raw.Data, 'base64'), Object.values(Destination).flat(), tags),
       response,
     );
   }
@@ -82,7 +82,7 @@ export class MimeProviders {
     this.#recipients.delete(mail.idempotencyKey);
   }
 
-  async #take(provider: string, mime: Buffer, envelope: string[], tags: object[] = []): Promise<Outcome> {
+  async #submit(provider: string, mime: Buffer, envelope: string[], tags: object[] = []): Promise<Outcome> {
     // The prefix lets a fault rule select one provider by matching the key.
     const key = `${provider}-${randomUUID()}`;
     const { to, cc, bcc, ...mail } = await requestOf(mime, envelope);
@@ -91,16 +91,16 @@ export class MimeProviders {
     const recipients = provider === 'ses' ? { to: [...to, ...cc, ...bcc] } : { to, cc, bcc };
     const body = JSON.stringify({ ...mail, ...recipients, tags: [...tags, { name: TAG, value: provider }] });
     const headers = ['authorization', `Bearer re_${provider}`, 'user-agent', provider, 'idempotency-key', key];
-    const { status, json } = await this.#ask('POST', '/emails', headers, body);
+    const { status, json } = await this.#callModel('POST', '/emails', headers, body);
     const { id, name, message } = (json ?? {}) as Record<string, string | undefined>;
-    const isTaken = Boolean(id) || (await this.#hasTaken(key));
+    const isTaken = Boolean(id) || (await this.#wasAccepted(key));
     if (!isTaken) this.#recipients.delete(key);
     return { status, isTaken, id, name, message };
   }
 
   /** If a permanent fault rule refuses all SMTP mail, returns its refusal, obtained by submitting an empty mail. */
   async #smtpOutage(): Promise<Outcome | undefined> {
-    const { rules } = (await this.#ask('GET', '/_/faults')).json as { rules: Rule[] };
+    const { rules } = (await this.#callModel('GET', '/_/faults')).json as { rules: Rule[] };
     const refusesAll = ({ kind, count, skip, skipped, accepts, match }: Rule): boolean =>
       OUTAGE.test(kind) &&
       count === -1 &&
@@ -108,11 +108,11 @@ export class MimeProviders {
       !accepts &&
       !match?.to &&
       'smtp-'.includes(match?.key ?? '');
-    return rules.some(refusesAll) ? this.#take('smtp', Buffer.alloc(0), []) : undefined;
+    return rules.some(refusesAll) ? this.#submit('smtp', Buffer.alloc(0), []) : undefined;
   }
 
-  async #hasTaken(key: string): Promise<boolean> {
-    const requests = (await this.#ask('GET', '/_/requests')).json as {
+  async #wasAccepted(key: string): Promise<boolean> {
+    const requests = (await this.#callModel('GET', '/_/requests')).json as {
       idempotencyKey: string | null;
       outcome: string;
     }[];

@@ -34,11 +34,11 @@ export async function requestOf(mime: Buffer, envelope: string[]): Promise<Recip
   const named = mailboxes([...to, ...cc]).map(({ address }) => address.toLowerCase());
   const others = headers.filter(({ key }) => !OWN_HEADERS.test(key));
   return {
-    from: written(from ? [from] : [])[0],
-    to: written(to),
-    cc: written(cc),
+    from: formatAddresses(from ? [from] : [])[0],
+    to: formatAddresses(to),
+    cc: formatAddresses(cc),
     bcc: envelope.filter((one) => !named.includes(bare(one).toLowerCase())),
-    reply_to: written(replyTo),
+    reply_to: formatAddresses(replyTo),
     subject,
     html,
     text,
@@ -63,7 +63,7 @@ function mailboxes(list: Address[]): Mailbox[] {
   return list.flatMap((one) => one.group ?? one);
 }
 
-function written(list: Address[]): string[] {
+function formatAddresses(list: Address[]): string[] {
   return mailboxes(list).map(({ name, address }) =>
     name ? `${/[()<>[\]:;@\\,"]/.test(name) ? JSON.stringify(name) : name} <${address}>` : address,
   );

@@ -9,7 +9,7 @@ export interface SesCall {
   EmailTags?: { Name: string; Value: string }[];
 }
 
-export function answerSes({ status, id, name, message = '' }: Outcome, response: ServerResponse): unknown {
+export function respondAsSes({ status, id, name, message = '' }: Outcome, response: ServerResponse): unknown {
   // The model is simulating a lost response, so drop the connection.
   if (status === undefined) return response.destroy();
   const [code, type, text = message] = status < 300 ? [200] : errorOf(status, name, message);

@@ -33,7 +33,7 @@ function refusal(outcome: Outcome): Error {
  */
 export async function startSmtp(
   port: number,
-  take: (mime: Buffer, envelope: string[]) => Promise<Outcome>,
+  submit: (mime: Buffer, envelope: string[]) => Promise<Outcome>,
   outage: () => Promise<Outcome | undefined>,
 ): Promise<Running> {
   const server: SMTPServer = new SMTPServer({
@@ -45,19 +45,19 @@ export async function startSmtp(
       outage().then((outcome) => reply(outcome && refusal(outcome)), reply);
     },
     onData(stream, session, reply) {
-      const answer = async (): Promise<void> => {
+      const respond = async (): Promise<void> => {
         // smtp-server decodes international domains. Encode them as Punycode again, so that they match the headers.
         const envelope = session.envelope.rcptTo.map(({ address }) =>
           address.replace(/[^@]+$/, (domain) => domainToASCII(domain)),
         );
-        const outcome = await take(Buffer.concat(await stream.toArray()), envelope);
+        const outcome = await submit(Buffer.concat(await stream.toArray()), envelope);
         if (outcome.id) return reply(null, `Queued as ${outcome.id}`);
         if (!outcome.isTaken) return reply(refusal(outcome));
         // The model accepted the mail, but simulates a failure. An SMTP refusal would mean that the mail was not
         // accepted, so drop the connection without a reply.
         for (const connection of server.connections) if (connection.session === session) connection.close();
       };
-      answer().catch((error: Error) => reply(Object.assign(error, { responseCode: 554 })));
+      respond().catch((error: Error) => reply(Object.assign(error, { responseCode: 554 })));
     },
   });
   // The server emits an error whenever a client disconnects abruptly, which is harmless here.

@@ -14,12 +14,12 @@ export type Content = Markup | string | number | false | null | undefined | read
 
 /** A template tag that escapes each value, unless it is markup. Attributes must have quotes. */
 export function html(texts: TemplateStringsArray, ...values: Content[]): Markup {
-  return new Markup(texts.map((text, place) => text + written(values[place])).join(''));
+  return new Markup(texts.map((text, index) => text + render(values[index])).join(''));
 }
 
-function written(value: Content): string {
+function render(value: Content): string {
   if (value instanceof Markup) return value.text;
-  if (Array.isArray(value)) return value.map(written).join('');
+  if (Array.isArray(value)) return value.map(render).join('');
   return value === false ? '' : String(value ?? '').replace(/[&<>"']/g, (mark) => `&#${mark.charCodeAt(0)};`);
 }
 
@@ -34,7 +34,7 @@ export function json(value: unknown, status = 200): Reply {
 }
 
 /** Returns the URL's path and query with these parameters set. A parameter without a value is removed. */
-export function changed(url: URL, parameters: Record<string, string | undefined>, path = url.pathname): string {
+export function withQuery(url: URL, parameters: Record<string, string | undefined>, path = url.pathname): string {
   const query = new URLSearchParams(url.search);
   for (const [name, value] of Object.entries(parameters)) {
     if (value) query.set(name, value);
@@ -43,11 +43,11 @@ export function changed(url: URL, parameters: Record<string, string | undefined>
   return query.size > 0 ? `${path}?${query}` : path;
 }
 
-export function counted(count: number, thing: string): string {
+export function pluralise(count: number, thing: string): string {
   return `${count} ${thing}${count === 1 ? '' : 's'}`;
 }
 
 export function size(bytes: number): string {
-  if (bytes < 2 ** 10) return counted(bytes, 'byte');
+  if (bytes < 2 ** 10) return pluralise(bytes, 'byte');
   return bytes < 2 ** 20 ? `${(bytes / 2 ** 10).toFixed(1)} KiB` : `${(bytes / 2 ** 20).toFixed(1)} MiB`;
 }

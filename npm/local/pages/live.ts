@@ -7,17 +7,17 @@ export function live(): void {
   const INTERVAL_MS = 700;
   const partsOf = (page: Document) => [...page.querySelectorAll('[data-live]')];
   const drawn = new Map(partsOf(document).map((part) => [part.id, part.outerHTML]));
-  let asked = 0;
+  let latestRequest = 0;
 
-  async function look() {
-    const mine = ++asked;
+  async function refresh() {
+    const thisRequest = ++latestRequest;
     let text = '';
     try {
       text = await (await fetch(location.href)).text();
     } catch {
       // The server is down. The notice `#away` is shown until a later request succeeds.
     }
-    if (mine !== asked) return;
+    if (thisRequest !== latestRequest) return;
     document.getElementById('away')?.toggleAttribute('hidden', text !== '');
     const fresh = new DOMParser().parseFromString(text, 'text/html');
     const focused = document.activeElement;
@@ -27,8 +27,8 @@ export function live(): void {
       drawn.set(part.id, part.outerHTML);
       // The new frames keep the old heights until they have loaded, which preserves the scroll position.
       const heights = [...old.querySelectorAll('iframe')].map((frame) => frame.style.height);
-      for (const [place, frame] of [...part.querySelectorAll('iframe')].entries())
-        frame.style.height = heights[place] ?? '';
+      for (const [index, frame] of [...part.querySelectorAll('iframe')].entries())
+        frame.style.height = heights[index] ?? '';
       old.replaceWith(part);
     }
     if (focused?.id && !focused.isConnected) document.getElementById(focused.id)?.focus({ preventScroll: true });
@@ -46,12 +46,12 @@ export function live(): void {
     }
   }
 
-  async function round() {
-    if (document.visibilityState === 'visible') await look();
-    setTimeout(round, INTERVAL_MS);
+  async function poll() {
+    if (document.visibilityState === 'visible') await refresh();
+    setTimeout(poll, INTERVAL_MS);
   }
 
-  setTimeout(round, INTERVAL_MS);
+  setTimeout(poll, INTERVAL_MS);
   fit();
   document.addEventListener('load', fit, true);
   addEventListener('resize', fit);
@@ -60,7 +60,7 @@ export function live(): void {
     url.searchParams.set('search', (target as HTMLInputElement).value);
     url.searchParams.delete('before');
     history.replaceState(null, '', url);
-    look();
+    refresh();
   });
   document.addEventListener('submit', (event) => {
     const question = (event.target as HTMLElement).dataset.confirm;

@@ -68,6 +68,6 @@ export function link(href: string, content: Content, isCurrent: boolean, id?: st
 }
 
 /** Renders a definition list, without the rows whose value is empty. */
-export function facts(rows: [string, Content][]): Markup {
+export function definitionList(rows: [string, Content][]): Markup {
   return html`<dl>${rows.map(([name, value]) => Boolean(value) && html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
 }

@@ -1,6 +1,6 @@
 // Displays a mail's HTML in a sandboxed frame, for the local inbox and the template preview. The switches above the
 // frame, such as dark mode, are links that keep their state in the URL's query.
-import { changed, html, type Markup, type Reply, size } from './html.ts';
+import { html, type Markup, type Reply, size, withQuery } from './html.ts';
 import { link } from './shell.ts';
 
 /** A mail may open windows, and nothing else. */
@@ -17,7 +17,7 @@ const REMOTE =
 export function choice(url: URL, name: string, labels: [value: string, label: string][], style = 'choice'): Markup {
   const values = labels.map(([value]) => value);
   const current = chosen(url, name, values);
-  const links = labels.map(([value, label]) => link(changed(url, { [name]: value }), label, value === current));
+  const links = labels.map(([value, label]) => link(withQuery(url, { [name]: value }), label, value === current));
   return html`<nav class="${style}" aria-label="${name}">${links}</nav>`;
 }
 
@@ -31,11 +31,11 @@ export function chosen<Value extends string>(url: URL, name: string, values: Val
  */
 export function switches(url: URL, body: string, key: string): Markup {
   const loads = url.searchParams.get('pictures') === key;
-  const pictures = html`<a class="button" href="${changed(url, { pictures: loads ? undefined : key })}">${loads ? 'Block' : 'Load'} remote pictures</a>`;
+  const pictures = html`<a class="button" href="${withQuery(url, { pictures: loads ? undefined : key })}">${loads ? 'Block' : 'Load'} remote pictures</a>`;
   return html`${REMOTE.test(body) && pictures}${choice(url, 'scheme', Object.entries({ light: 'Light', dark: 'Dark' }))}`;
 }
 
-export function clipping(body: string): Markup | false {
+export function clippingWarning(body: string): Markup | false {
   const bytes = Buffer.byteLength(body);
   return (
     bytes > CLIPPED_BYTES &&
@@ -51,7 +51,7 @@ export function schemeOf(url: URL): 'light' | 'dark' {
  * Returns the response for a frame: the mail's HTML, which may run no script. It may load images from `sources`, and
  * remote resources only if the reader has allowed them.
  */
-export function framed(
+export function frameReply(
   url: URL,
   body: string,
   { key, sources = '', sandbox = SANDBOX }: { key: string; sources?: string; sandbox?: string },
@@ -75,12 +75,12 @@ export function framed(
 }
 
 /** Renders plain text with its URLs as links. */
-export function linked(text: string): Markup {
+export function textWithLinks(text: string): Markup {
   const pieces = text.split(/(https?:\/\/[^\s<>"\p{Cf}]*[^\s<>"\p{Cf}.,;:!?)\]])/u);
-  return html`<pre class="sheet">${pieces.map((piece, place) => (place % 2 ? outward(piece) : piece))}</pre>`;
+  return html`<pre class="sheet">${pieces.map((piece, index) => (index % 2 ? externalLink(piece) : piece))}</pre>`;
 }
 
 /** Renders a link that opens in a new tab. The caller must ensure that the URL is http or https. */
-export function outward(address: string): Markup {
+export function externalLink(address: string): Markup {
   return html`<a href="${address}" target="_blank" rel="noreferrer">${address}</a>`;
 }

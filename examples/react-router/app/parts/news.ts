@@ -19,20 +19,20 @@ export function follow(ids: string[], show: (mails: Mail[]) => void): () => void
   const end = new AbortController();
   const stale = new Set<string>();
   let socket: WebSocket;
-  let isAsking = false;
+  let isRefreshing = false;
   let pauseMs = PAUSE_MS_MIN;
 
-  async function ask(more: string[]) {
+  async function refresh(more: string[]) {
     for (const id of more) stale.add(id);
-    if (isAsking) return;
-    isAsking = true;
+    if (isRefreshing) return;
+    isRefreshing = true;
     try {
       while (stale.size > 0) {
-        const some = [...stale].slice(0, IDS_MAX);
-        for (const id of some) stale.delete(id);
-        const answer = await fetch(`/status?ids=${some.join(',')}`, { signal: end.signal });
-        if (!answer.ok) throw new Error(`the app answered ${answer.status}`);
-        show(await answer.json());
+        const batch = [...stale].slice(0, IDS_MAX);
+        for (const id of batch) stale.delete(id);
+        const response = await fetch(`/status?ids=${batch.join(',')}`, { signal: end.signal });
+        if (!response.ok) throw new Error(`the app answered ${response.status}`);
+        show(await response.json());
         pauseMs = PAUSE_MS_MIN;
         await new Promise((resolve) => setTimeout(resolve, GATHER_MS));
       }
@@ -40,14 +40,14 @@ export function follow(ids: string[], show: (mails: Mail[]) => void): () => void
       // Closing causes a reconnect, which fetches the status of all mails.
       socket.close();
     }
-    isAsking = false;
+    isRefreshing = false;
   }
 
   function connect() {
     if (end.signal.aborted) return;
     socket = new WebSocket(`${location.origin.replace('http', 'ws')}/news`);
-    socket.onopen = () => ask(ids);
-    socket.onmessage = ({ data }) => ask(ids.filter((id) => id === data));
+    socket.onopen = () => refresh(ids);
+    socket.onmessage = ({ data }) => refresh(ids.filter((id) => id === data));
     socket.onclose = () => {
       setTimeout(connect, pauseMs);
       pauseMs = Math.min(pauseMs * 2, PAUSE_MS_MAX);
