@@ -160,7 +160,7 @@ export async function databaseThroughput(stack: Stack): Promise<Line[]> {
   await stack.stop();
   const sqldUrl = await stack.sqld();
   const line = async (how: string, mails: number, requests: Recorded[]): Promise<Line> => ({
-    what: `Mails a second at which one database ends: ${how}`,
+    what: `Maximum mails a second for one database: ${how}`,
     unit: '',
     sealpost: (mails * 1_000) / (await playBack(sqldUrl, requests)),
   });

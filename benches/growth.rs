@@ -45,13 +45,13 @@ async fn main() {
 async fn in_a_backlog() {
     let mut most = Vec::new();
     for waiting in BACKLOGS {
-        println!("draining {waiting} mails at a pace");
+        println!("draining {waiting} mails under a rate limit");
         let drained = release(waiting).await;
         assert_eq!((drained.unsent, drained.twice), (0, 0));
         let tenths = drained.parts.iter();
         let rows: Vec<u64> = tenths.map(|part| part.visited / part.rows as u64).collect();
         let percent = 100.0 * drained.share();
-        println!("{percent:.1} % of the pace used; rows for a mail in each tenth: {rows:?}");
+        println!("{percent:.1} % of the rate limit used; rows for a mail in each tenth: {rows:?}");
         most.push(rows.into_iter().max().expect("tenths"));
     }
     assert!(most[1] * 10 <= most[0] * 11, "{most:?}");

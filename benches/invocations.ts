@@ -127,7 +127,7 @@ export async function start(stack: Stack): Promise<Line[]> {
       return outbox.cpuMs() - before - emptyMs;
     });
     lines.push({
-      what: `CPU time until the first answer, workerd's own start included: ${what}`,
+      what: `CPU time until the first response, workerd's own start included: ${what}`,
       unit: 'ms',
       sealpost: median(starts.flat()),
     });

@@ -82,7 +82,7 @@ export async function load(stack: Stack, isolates: number): Promise<Line[]> {
     sealpost,
   });
   return [
-    line('mails a second at which one database ends', (ROUND_MAILS * 1_000) / median(times)),
+    line('maximum mails a second for one database', (ROUND_MAILS * 1_000) / median(times)),
     line('mails a second with everything on this machine', (ROUND_MAILS * 1_000) / wallMs),
     line('requests to the database for a mail', measured.length / ROUND_MAILS),
     line('statements for a mail', statements.length / ROUND_MAILS),

@@ -113,7 +113,7 @@ export class Outbox {
         body: { queue: 'sealpost-outbox', messages },
       });
       if (status !== 200)
-        throw new Error(`${this.name}: the queue's consumer answered ${status}: ${JSON.stringify(body)}`);
+        throw new Error(`${this.name}: the queue's consumer responded with ${status}: ${JSON.stringify(body)}`);
       return body;
     } catch (error) {
       if (worker && worker === this.#worker) throw error;
@@ -131,13 +131,14 @@ export class Outbox {
         headers,
         body: { intents: mails.slice(at, at + REQUEST_MAILS) },
       });
-      if (status !== 202) throw new Error(`${this.name} answered ${status}: ${JSON.stringify(body).slice(0, 500)}`);
+      if (status !== 202)
+        throw new Error(`${this.name} responded with ${status}: ${JSON.stringify(body).slice(0, 500)}`);
     }
   }
 
   async postEvent(event: Event): Promise<void> {
     const { status } = await request(this.webhook.url, { method: 'POST', ...event });
-    if (status >= 300) throw new Error(`${this.name} answered an event with ${status}`);
+    if (status >= 300) throw new Error(`${this.name} responded to an event with ${status}`);
   }
 
   /** Requests a path that does not exist, which starts the Worker but gives it almost no work. */
@@ -156,7 +157,7 @@ export class Outbox {
     const cookie = signedIn.headers.get('set-cookie')?.split(';')[0] ?? '';
     return async () => {
       const { status } = await request(`${this.#url}/dashboard`, { headers: { cookie } });
-      if (status !== 200) throw new Error(`the dashboard answered ${status}`);
+      if (status !== 200) throw new Error(`the dashboard responded with ${status}`);
     };
   }
 
@@ -165,7 +166,7 @@ export class Outbox {
     const headers = { authorization: `Bearer ${this.#secrets.operatorToken}` };
     const { status, body } = await request(`${this.#url}/v1/mails/find`, { method: 'POST', headers, body: { q } });
     if (status !== 200 || body.next !== null)
-      throw new Error(`the search answered ${status}: ${JSON.stringify(body).slice(0, 500)}`);
+      throw new Error(`the search responded with ${status}: ${JSON.stringify(body).slice(0, 500)}`);
     return body.items.map(({ id }: { id: string }) => id);
   }
 

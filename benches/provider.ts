@@ -65,7 +65,7 @@ export class Provider {
         headers,
         body: { from: 'mail@sealpost.example', to: [to], ...content },
       });
-      if (status !== 200) throw new Error(`the provider answered ${status}`);
+      if (status !== 200) throw new Error(`the provider responded with ${status}`);
     }
   }
 
@@ -121,7 +121,7 @@ export class Provider {
 export async function until(what: string, holds: () => Promise<boolean>): Promise<void> {
   const deadline = performance.now() + TIMEOUT_MS;
   while (!(await holds())) {
-    if (performance.now() > deadline) throw new Error(`the bench waited in vain until ${what}`);
+    if (performance.now() > deadline) throw new Error(`timed out waiting until ${what}`);
     await sleep(POLL_MS);
   }
 }

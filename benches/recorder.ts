@@ -47,7 +47,7 @@ export async function startRecorder(sqldUrl: string): Promise<Recorder> {
 /** Sends one request of Turso's protocol, and returns the response's body. */
 export async function pipeline(sqldUrl: string, body: string): Promise<string> {
   const response = await fetch(`${sqldUrl}/v3/pipeline`, { method: 'POST', body });
-  if (!response.ok) throw new Error(`sqld answered ${response.status}: ${await response.text()}`);
+  if (!response.ok) throw new Error(`sqld responded with ${response.status}: ${await response.text()}`);
   return response.text();
 }
 

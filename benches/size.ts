@@ -35,7 +35,7 @@ export async function size(stack: Stack): Promise<Line[]> {
   const object = await measure(await stack.sealpost(provider, { isObject: true, variables: NO_RATE_LIMITS }));
   const kB = (bytes = Number.NaN): number => bytes / 1_000;
   return ['with 600 bytes of text', 'with 30 kB of HTML', 'after its retention'].map((what, index) => ({
-    what: `Room for a mail ${what}`,
+    what: `Storage for a mail ${what}`,
     unit: 'kB',
     sealpost: kB(turso[index]),
     object: kB(object[index]),

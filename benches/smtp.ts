@@ -37,7 +37,14 @@ export async function smtp(stack: Stack): Promise<Line[]> {
   const [direct, ...rates] = (await inTurns(ROUNDS, senders, round)).map(median);
   return ['one consumer', 'two consumers, the default'].map((consumers) => {
     const [sealpost = Number.NaN, object] = rates.splice(0, outboxes.length / 2);
-    return { what: `Mails a second by SMTP, no pace: ${consumers}`, unit: '', isRate: true, sealpost, object, direct };
+    return {
+      what: `Mails a second by SMTP, no rate limit: ${consumers}`,
+      unit: '',
+      isRate: true,
+      sealpost,
+      object,
+      direct,
+    };
   });
 }
 

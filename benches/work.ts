@@ -44,7 +44,7 @@ export async function sending(stack: Stack): Promise<Line[]> {
     return { sealpost, object, peer };
   };
   return [
-    { what: 'Mails a second, one call each, no pace', unit: '', isRate: true, ...medians('perSecond') },
+    { what: 'Mails a second, one call each, no rate limit', unit: '', isRate: true, ...medians('perSecond') },
     { what: 'CPU time for a mail', unit: 'ms', ...medians('cpuMs') },
   ];
 }

@@ -9,11 +9,11 @@ const REASONS = {
   headers_missing:
     'The request lacks svix-id, svix-timestamp or svix-signature: it is not from Sealpost, or a proxy removed them.',
   signature_invalid:
-    "No signature fits. Use this endpoint's secret from APP_WEBHOOK_SECRETS, and pass the request with its body unchanged.",
+    "No signature matches. Use this endpoint's secret from APP_WEBHOOK_SECRETS, and pass the request with its body unchanged.",
   timestamp_invalid:
     "The request was signed more than 5 minutes from now: it is a replay, or this machine's clock is wrong.",
   body_invalid:
-    'The request is signed, but its body is no event. Use this secret for Sealpost alone, and pass { forwarded: true } if APP_WEBHOOK_FORWARD is on.',
+    'The request is signed, but its body is not an event. Use this secret for Sealpost alone, and pass { forwarded: true } if APP_WEBHOOK_FORWARD is on.',
 };
 
 /** The request is not a valid event from Sealpost. Respond with 400. */

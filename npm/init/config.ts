@@ -60,7 +60,7 @@ export function parseConfig(path: string, text: string): RawConfig | string {
   const value = parse(withoutBom(text), errors, { allowTrailingComma: true });
   const [first] = errors;
   if (first) return `${printParseErrorCode(first.error)} in line ${text.slice(0, first.offset).split('\n').length}`;
-  return value?.constructor === Object ? value : 'it is no object';
+  return value?.constructor === Object ? value : 'it is not an object';
 }
 
 export function readWrangler(path: string): RawConfig {

@@ -52,7 +52,7 @@ export function whyNoHandler(
   const code = textOf(main);
   // A module with such an import already cannot run in plain Node.js.
   if (/['"](cloudflare|virtual):/.test(code) || hasExport(code, HANDLER_CLASS)) return undefined;
-  if (!/\bexport\b/.test(code)) return 'its main module is no ES module';
+  if (!/\bexport\b/.test(code)) return 'its main module is not an ES module';
   if (/\bexport type \w+ = typeof\b/.test(code))
     return "a front end without Workers' types may import a type of its main module";
   const hasTests = Object.entries(manifestIn(folder).scripts ?? {}).some(

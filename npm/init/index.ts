@@ -185,7 +185,7 @@ function checkApp(app: WorkerApp, folder: string, worker: string): void {
     !(statSync(folder).isDirectory() && readdirSync(folder).every((name) => name.startsWith('.')))
   ) {
     throw new Failure(
-      `${relative('', folder)} is there, and is no Sealpost project. Nothing was written. Move it away, or take another folder: ${withVariables({ SEALPOST_PROJECT: 'outbox' }, 'npx sealpost init --in-app')}`,
+      `${relative('', folder)} exists, and is not a Sealpost project. Nothing was written. Move it away, or choose another folder: ${withVariables({ SEALPOST_PROJECT: 'outbox' }, 'npx sealpost init --in-app')}`,
     );
   }
   const settings = readdirSync(app.folder, { withFileTypes: true }).filter(

@@ -60,7 +60,7 @@ command = "npx sealpost build"
 [triggers]
 crons = ["* * * * *"]
 
-# Sealpost's own lines name nobody. Invocation logs and traces would hold visitors' addresses, and the links in their mails.
+# Sealpost's log has no personal data. Invocation logs and traces would hold visitors' addresses, and the links in their mails.
 [observability]
 enabled = true
 logs = { enabled = true, head_sampling_rate = 1, invocation_logs = false }
@@ -121,7 +121,7 @@ export function environmentToml(
     hasObject &&
       jurisdiction &&
       withComment(
-        'Another value is another database: the mails would have to move.',
+        'Changing this selects another database, so the mails would have to move.',
         `DATABASE_JURISDICTION = ${quoted(jurisdiction)}`,
       ),
     providerVariables(worker, region)[provider],
@@ -168,11 +168,11 @@ export function environmentToml(
       max_batch_timeout: 1,
       retry_delay: 30,
     }),
-    consumer('Takes the messages that the first queue has given up.', { queue: dead, ...batches }),
+    consumer('Receives the messages that have used up their retries in the first queue.', { queue: dead, ...batches }),
     provider === 'cloudflare' &&
       lines(
         table('send_email', 'Cloudflare Email Service.', 'name = "EMAIL"'),
-        consumer('Its events say what became of each mail.', {
+        consumer('Receives the events of Email Service, such as deliveries and bounces.', {
           queue: `"${worker}-email-events"`,
           ...batches,
           max_batch_size: 10,
@@ -190,7 +190,7 @@ export function environmentToml(
       declaresObject &&
       table(
         'migrations',
-        'Has Cloudflare create the object. Sealpost migrates the schema within it.',
+        'Creates the Durable Object. Sealpost migrates the schema within it.',
         'tag = "v1"',
         'new_sqlite_classes = ["SealpostDatabase"]',
       ),

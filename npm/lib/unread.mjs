@@ -31,7 +31,7 @@ function unknown(name, where) {
   const shown = name.replace(/[^!-~]/gu, (character) => `<${codeOf(character)}>`);
   return isKnown
     ? []
-    : `${shown} ${where} is no setting of Sealpost, and has no effect${nearest ? `. Did you mean ${nearest}?` : ''}`;
+    : `${shown} ${where} is not a setting of Sealpost, and has no effect${nearest ? `. Did you mean ${nearest}?` : ''}`;
 }
 
 /**

@@ -31,7 +31,7 @@ export async function answerSite(
 async function reply(inbox: Inbox, preview: Preview | undefined, request: IncomingMessage): Promise<Reply> {
   const { host = '127.0.0.1', origin } = request.headers;
   const url = /^[\w.:[\]-]+$/.test(host) && URL.parse(`http://${host}${request.url}`);
-  if (!url) return json({ error: 'the Host header is no host' }, 400);
+  if (!url) return json({ error: 'the Host header is invalid' }, 400);
   if (url.pathname === SCRIPT_PATH) return script;
   const method = request.method === 'HEAD' ? 'GET' : (request.method ?? '');
   const isPreview = url.pathname.startsWith('/preview');
@@ -40,7 +40,7 @@ async function reply(inbox: Inbox, preview: Preview | undefined, request: Incomi
   const isOurs =
     ['127.0.0.1', 'localhost', '[::1]'].includes(url.hostname) && (origin === undefined || origin === url.origin);
   if (!isOurs && (method !== 'GET' || isPreview || url.pathname.startsWith('/_/'))) {
-    return json({ error: 'this is only answered at 127.0.0.1 or localhost, and not to a page of another origin' }, 403);
+    return json({ error: 'this is only served at 127.0.0.1 or localhost, and not to a page of another origin' }, 403);
   }
   const result = isPreview ? preview?.handle(url) : await inbox.handle(method, url);
   if (!result)

@@ -150,7 +150,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     const mail = host.accepted.find((each) => idOf(each) === id);
     if (!mail)
       throw new Error(
-        `No mail with the id ${id} has gone out, so no provider can report on it. \`status\` says where it stands.`,
+        `No mail with the id ${id} has gone out, so no provider can report on it. \`status\` returns its state.`,
       );
     // Give each provider event its own timestamp, so that their order is defined.
     host.pass(1);
@@ -175,7 +175,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     );
     if (thrown.length > 0) throw thrown.shift();
     for await (const event of feed) if (event.type === type && event.data.email_id === id) return sign(event);
-    throw new Error(`Sealpost makes no event "${type}" of this report: ${await response.text()}`);
+    throw new Error(`Sealpost created no event "${type}" from this report: ${await response.text()}`);
   }
 
   function advance(ms: number): Promise<void> {

@@ -126,7 +126,7 @@ export async function openMemory(
   const configPath = resolve(folder, 'wrangler.toml');
   if (!existsSync(join(folder, 'families.toml')) || !existsSync(configPath)) {
     throw new Error(
-      `${resolve(folder)} is no Sealpost project. Name the folder with wrangler.toml and families.toml in the settings: { project: 'mail' }.`,
+      `${resolve(folder)} is not a Sealpost project. Name the folder with wrangler.toml and families.toml in the settings: { project: 'mail' }.`,
     );
   }
   const program = createRequire(import.meta.url)(join(programDir, 'index.js')) as Program;

@@ -13,7 +13,7 @@ const STRICT = ['--', '-D', 'warnings'];
 /** The folders with a tsconfig.json. */
 const TYPED = ['npm', 'benches', 'scripts', 'crates/worker'];
 
-/** Stages of one `lane` run in order, and lanes run in parallel. `fast` stages are part of `--fast`; see stages.mjs. */
+/** Stages of one `lane` run in order, and lanes run in parallel. `npm run check` runs the `fast` stages. */
 export const lintStages = [
   { name: 'lints', run: () => cargo('lints', ['clippy', '--locked', '--all-targets', ...STRICT]) },
   {

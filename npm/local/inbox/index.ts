@@ -126,7 +126,7 @@ export class Inbox {
         : []),
       ...(news.givenUp > 0
         ? [
-            `The provider gave up on ${pluralise(news.givenUp, 'event')}: the receiver of the webhook did not answer 2xx.`,
+            `The provider gave up on ${pluralise(news.givenUp, 'event')}: the receiver of the webhook did not respond with 2xx.`,
           ]
         : []),
     ];

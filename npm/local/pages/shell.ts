@@ -41,7 +41,7 @@ export function page({ title, kind, side, main, status = 200 }: Page, hasPreview
 <header>
 <strong>Sealpost</strong>
 <nav class="tabs" aria-label="Pages">${link('/', 'Inbox', !isPreview)}${hasPreview && link('/preview', 'Templates', isPreview)}</nav>
-<p id="away" class="note" role="status" hidden>The local stack does not answer. This page goes on when it is started again.</p>
+<p id="away" class="note" role="status" hidden>The local stack does not respond. This page reconnects when it is started again.</p>
 </header>
 <main>
 <section class="side" aria-label="${isPreview ? 'Templates' : 'Mails'}">${side}</section>

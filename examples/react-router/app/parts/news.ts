@@ -31,7 +31,7 @@ export function follow(ids: string[], show: (mails: Mail[]) => void): () => void
         const batch = [...stale].slice(0, IDS_MAX);
         for (const id of batch) stale.delete(id);
         const response = await fetch(`/status?ids=${batch.join(',')}`, { signal: end.signal });
-        if (!response.ok) throw new Error(`the app answered ${response.status}`);
+        if (!response.ok) throw new Error(`the app responded with ${response.status}`);
         show(await response.json());
         pauseMs = PAUSE_MS_MIN;
         await new Promise((resolve) => setTimeout(resolve, GATHER_MS));
