@@ -34,8 +34,8 @@ export function verifyEvent(
   options: { forwarded: true },
 ): Promise<MailEvent | ForwardedEvent>;
 /**
- * Reads a webhook's request and returns its event, or throws an `EventError`. While a secret is rotated, give both: as a list, or
- * separated by a comma. A secret that is missing or malformed is the app's mistake, and a `TypeError`.
+ * Reads a webhook request and returns its event, or throws an `EventError`. While rotating a secret, pass both, as a
+ * list or separated by a comma. A missing or malformed secret is the app's mistake, and throws a `TypeError`.
  */
 export function verifyEvent(request: Request, secret: string | readonly string[]): Promise<MailEvent>;
 export async function verifyEvent(

@@ -28,7 +28,7 @@ export function handlersOf({ vars, services = [] }) {
 }
 
 /**
- * `APP_WEBHOOK_SECRETS` for these endpoints: the secrets of the `known` list, and a new one for each endpoint that has none.
+ * Returns `APP_WEBHOOK_SECRETS`: the `known` list, plus a new secret for each endpoint that has none.
  * @param {Endpoint[]} endpoints
  * @param {string} [known]
  */

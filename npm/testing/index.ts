@@ -75,7 +75,10 @@ export interface TestClient extends Client {
 /** The URL of signed requests. It is arbitrary, because tests call their handler directly. */
 const WEBHOOK_URL = 'http://localhost/webhooks/sealpost';
 
-/** Makes a client whose Sealpost is new, empty and in memory. It runs the Worker's own code, and uses no port and no file of its own. */
+/**
+ * Creates a client with a new, empty, in-memory Sealpost. It runs the Worker's real code, and opens no port and writes
+ * no file.
+ */
 export async function createTestClient(settings: TestSettings = {}): Promise<TestClient> {
   const { core, host } = await openMemory(
     settings.project ?? findProject(),

@@ -59,7 +59,8 @@ export function serves(stamp, inputs, purpose) {
 }
 
 /**
- * Installs the npm packages, builds the Worker and compiles the project, each where needed. Returns whether the build has changed.
+ * Installs the npm packages, builds the Worker and compiles the project, each only if needed. Returns whether the build
+ * has changed.
  * @param {Purpose} purpose
  * @returns {Promise<boolean>}
  */

@@ -7,7 +7,8 @@ import { news } from './news';
 export class MailEvents extends WorkerEntrypoint {
   /** If this throws, the outbox sends the event again. */
   async onEvent(event: MailEvent): Promise<void> {
-    // An app with users would also mark the address here, after a permanent bounce without `data.sealpost.recipientUnclear`.
+    // An app with users would also mark the address as bad here, after a permanent bounce without
+    // `data.sealpost.recipientUnclear`.
     await news().broadcast(event.data.email_id);
   }
 }
