@@ -1,8 +1,9 @@
-// What an app writes that has only docs/openapi.json. The test generates `sealpost-api` and compiles this file against it.
+// Example code of an app that uses a client generated from docs/openapi.json. openapi.test.mjs generates the types
+// (`sealpost-api`), compiles this file against them, and runs it.
 import createClient from 'openapi-fetch';
 import type { paths } from 'sealpost-api';
 
-/** Sends one mail as an intent and one through Resend's API, and has a third one refused. */
+/** Sends one mail through `/v1/intents` and one through `/emails`, then makes an invalid request for its error code. */
 export async function send(
   baseUrl: string,
   token: string,
@@ -14,8 +15,8 @@ export async function send(
     body: { intents: [{ family: 'notice', idempotencyKey: to, to, content }] },
   });
   const email = await client.POST('/emails', { body: { to, ...content } });
-  // @ts-expect-error: an intent has a recipient.
   const { error } = await client.POST('/v1/intents', {
+    // @ts-expect-error: the required field `to` is missing on purpose.
     body: { intents: [{ family: 'notice', idempotencyKey: to, content }] },
   });
   return { ids: [intent.data?.intents[0]?.id, email.data?.id], refused: error?.errors?.[0]?.code };
