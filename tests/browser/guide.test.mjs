@@ -1,5 +1,6 @@
-// docs/first-app.md and docs/better-auth.md, followed line by line with the packed package.
-// The tests are their steps, and build on each other.
+// Follows the guides docs/first-app.md and docs/better-auth.md with the packed package, as a new user would: it runs
+// their commands, writes their files and opens the app in Chromium. Each test continues where the previous one stopped,
+// so the tests cannot run alone.
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
@@ -18,13 +19,15 @@ import { deployBoth } from '../package/in-app.ts';
 import { pack } from '../package/tarball.ts';
 import { Reader, stepsOf, TEMPLATE } from './guide/reader.ts';
 
+/** The most shell commands that first-app.md may contain. */
 const COMMANDS_MAX = 7;
+/** How long the app may take to show a page or to load an edit. */
 const SHOWN_MS_MAX = 120_000;
-/** The starter's `max_per_recipient`. */
+/** The limit on sign-in codes for one recipient (`max_per_recipient`) in a new project. */
 const CODES_MAX = 10;
 const ADA = 'ada@example.com';
 
-/** The same in each run of this clone, since Node's compile cache knows a file by its path. */
+/** The folder has the same name in every run of this clone, because Node's compile cache is keyed by file path. */
 const folder = join(tmpdir(), `sealpost-guide-${hash('sha256', root).slice(0, 8)}`);
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { mode: 0o700 });
@@ -39,7 +42,7 @@ const [reader, former] = ['my-app', 'former-app'].map((name) => new Reader(join(
 const [steps, authSteps] = ['first-app', 'better-auth'].map((name) =>
   stepsOf(new URL(`../../docs/${name}.md`, import.meta.url)),
 );
-/** Later steps overwrite these, so the typecheck gets copies. */
+/** The guide's versions of the home page. Each overwrites the one before, so the type check gets a copy of each. */
 const homePages = steps.filter(({ file }) => file === 'app/routes/home.tsx');
 let appUrl, browser, page, printed, stack;
 let visitors = 0;
@@ -55,7 +58,7 @@ after(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Follows the page up to this command, and returns it. */
+/** Performs the guide's remaining steps up to `command`, and returns that command without running it. */
 async function followUpTo(command, left = steps) {
   for (let step = left.shift(); step.text !== command; step = left.shift()) {
     if (step.file) reader.write(step);
@@ -68,12 +71,12 @@ async function followUpTo(command, left = steps) {
 async function open(url) {
   const opened = await browser.newPage();
   opened.setDefaultTimeout(SHOWN_MS_MAX);
-  // Vite learns at the first visit what a page needs, and may then load it anew.
+  // Vite discovers a page's dependencies on the first visit, and may then reload the page.
   await opened.goto(url, { waitUntil: 'networkidle' });
   return opened;
 }
 
-/** Follows a page until its dev server is ready, and returns the app's address. */
+/** Follows a guide until its dev server is ready, and returns the app's URL. */
 async function serve(left) {
   printed = reader.start(await followUpTo('npm run dev', left));
   await printed(/sealpost ready/);
@@ -93,6 +96,7 @@ async function submit() {
   return /<\/button>(.*?)<\/form>/.exec(html)?.[1].replaceAll('<!-- -->', '').trim();
 }
 
+/** Waits until React has attached its handlers to the form. */
 const hydrated = () =>
   page.waitForFunction(() =>
     Object.keys(document.querySelector('form') ?? {}).some((key) => key.startsWith('__reactProps')),
@@ -118,7 +122,7 @@ async function inInbox(subject, count = 1) {
 }
 
 async function askForCode(email, answer) {
-  // Each time as another visitor, so that Better Auth's own limit plays no part.
+  // Use a new IP address each time, so that Better Auth's own rate limit does not apply.
   await page.setExtraHTTPHeaders({ 'cf-connecting-ip': `192.0.2.${++visitors}` });
   await hydrated();
   await page.getByLabel('Email').fill(email);
@@ -129,12 +133,12 @@ async function askForCode(email, answer) {
   await page.getByText(answer).waitFor();
 }
 
-test('the page has at most seven commands, and no `any`', () => {
+test('the first guide has at most seven commands, and neither guide chains commands or bypasses types', () => {
   assert.ok(steps.filter(({ file }) => !file).length <= COMMANDS_MAX);
   for (const { file, text } of [...steps, ...authSteps]) assert.doesNotMatch(text, file ? /\bany\b|@ts-/ : /[;&|>]/);
 });
 
-test('one terminal and one file send the first mail, once', async () => {
+test('the app sends its first mail, and submitting again sends no second one', async () => {
   appUrl = await serve(steps);
   assert.equal(await submit(), 'on_its_way');
   assert.match(await inInbox('Welcome'), /example\.com\/start/);
@@ -142,7 +146,7 @@ test('one terminal and one file send the first mail, once', async () => {
   assert.equal((await recorded('welcome')).length, 1);
 });
 
-test('a bounce reaches the handler, and the next order is told of it', async () => {
+test('a bounce reaches the event handler, and the next order reports the suppressed recipient', async () => {
   while (steps[0].file !== 'vitest.config.ts') reader.write(steps.shift());
   await until(async () => (await (await fetch(appUrl)).text()).includes('<button>Order<'), { timeoutMs: SHOWN_MS_MAX });
   // Sealpost refuses the order until it has loaded the changed family.
@@ -152,23 +156,24 @@ test('a bounce reaches the handler, and the next order is told of it', async () 
   await until(async () => (await submit()) === 'will_not_send recipient_suppressed');
 });
 
-test("after Ctrl-C, the page's test passes", async () => {
+test("after Ctrl-C, the guide's Vitest test passes", async () => {
   await pressCtrlC();
   assert.match(await reader.run(await followUpTo('npx vitest run')), /Tests +1 passed/);
 });
 
-test('the app gets Better Auth, and has no secret', async () => {
-  // A reader's installation changes the lock, which makes Vite drop this cache. Our lock has Better Auth already.
+test('the app starts with Better Auth and needs no secrets file', async () => {
+  // When a user installs Better Auth, the lockfile changes and Vite drops this cache. Our lockfile already contains
+  // Better Auth, so the test drops the cache itself.
   rmSync(join(reader.app, 'node_modules/.vite'), { recursive: true });
   const url = await serve(authSteps);
   assert.deepEqual(authSteps, []);
-  // Each of the first requests finds an empty database.
+  // Three concurrent first requests must all succeed, although the database is still empty.
   for (const { status } of await Promise.all([url, url, url].map((each) => fetch(each)))) assert.equal(status, 200);
   page = await open(url);
   for (const file of ['.dev.vars', '.env']) assert.ok(!existsSync(join(reader.app, file)), file);
 });
 
-test('the lock of the template has all that the page installs', () => {
+test("the template's lockfile has every package that the guides install, except Sealpost", () => {
   const [locked, installed] = [TEMPLATE, reader.app].map(
     (each) => JSON.parse(readFileSync(join(each, 'package-lock.json'), 'utf8')).packages,
   );
@@ -189,14 +194,14 @@ test('a code is resent, is hidden from operators, and still signs in once the re
   await page.getByRole('button', { name: `Order as ${ADA}` }).waitFor();
 });
 
-test('the page says so when a code will not go out, or is refused', async () => {
+test('the sign-in page shows an error for a suppressed or invalid address', async () => {
   await askForCode('bounced@resend.dev', 'That did not work.');
   await page.reload();
   await askForCode(`${'a'.repeat(65)}@guide.example`, 'That did not work.');
   await printed(/SealpostError/);
 });
 
-test('an order has one receipt, also in new wording, and a different order has its own', async () => {
+test('a repeated order sends no second receipt even after rewording, but a changed amount does', async () => {
   const button = page.getByRole('button', { name: 'Order as' });
   const orderId = await button.getAttribute('value');
   await button.click();
@@ -207,7 +212,7 @@ test('an order has one receipt, also in new wording, and a different order has i
       await page.request.post(new URL('/?index', page.url()).href, { form: { orderId }, failOnStatusCode: true })
     ).text();
   reader.edit('app/mail.server.tsx', 'Thank you.', 'Many thanks.');
-  // Shows when the server has both edits.
+  // This second edit is visible in the response, which shows when the server has loaded both edits.
   reader.edit('app/routes/home.tsx', 'Thank you for your order.', 'Ordered anew.');
   await until(async () => (await repeat()).includes('Ordered anew.'));
   assert.equal((await recorded('receipt')).length, 1);
@@ -228,7 +233,7 @@ test('the typecheck passes, also for the code of events.md and the README', asyn
   await reader.run('npm run typecheck');
 });
 
-test('both uploaded Workers sign somebody in, send and hear a bounce', async (context) => {
+test('the deployed app and Sealpost sign a user in, send a receipt and handle a bounce', async (context) => {
   const command = await followUpTo('npx sealpost deploy');
   assert.deepEqual(steps, []);
   async function send(url, sent) {
@@ -245,6 +250,7 @@ test('both uploaded Workers sign somebody in, send and hear a bounce', async (co
     const arrived = (pattern) =>
       until(() => sent.flat().flatMap(({ to, text }) => (String(to) === ADA && pattern.exec(text)) || [])[0]);
 
+    // Better Auth's rate limit refuses the fourth request from one IP address.
     for (const status of [200, 200, 200, 429])
       assert.equal((await auth('email-otp/send-verification-otp', { type: 'sign-in' })).status, status);
     const signedIn = await auth('sign-in/email-otp', { otp: await arrived(/\b\d{6}\b/) });

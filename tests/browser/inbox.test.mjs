@@ -1,4 +1,5 @@
-// The inbox and the preview, as somebody who designs a mail uses them.
+// Browser tests of two pages of the local stack: the inbox, which shows the mails sent during development, and the
+// template preview. Both are served by the provider model, our local imitation of Resend.
 import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,10 +10,12 @@ import { serve } from '../../npm/local/serve.ts';
 import { until } from '../e2e/harness.mjs';
 import { look, pages } from './browser.mjs';
 
+/** A PNG of 1 by 1 pixel, in base64. */
 const PIXEL = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
+/** A long unbreakable word, to check that the layout does not overflow. */
 const LONG = 'W'.repeat(120);
 
-/** A provider model of the test's own, with a copy of the starter as its project. */
+/** Starts a provider model for one test. Its preview shows a copy of the starter project. */
 async function started(context) {
   const home = mkdtempSync(join(pages.stack.home, 'inbox-'));
   cpSync(join(root, 'npm', 'starter'), home, { recursive: true });
@@ -29,6 +32,7 @@ async function started(context) {
   return { home, send, visit: (path) => pages.visit(path, { baseURL: provider.url }) };
 }
 
+/** Returns 1 if the browser has loaded the `PIXEL` image, and 0 if not. */
 const widthOf = (image) => image.evaluate((each) => each.naturalWidth);
 
 test('a mail shows its inline logo, remote pictures on request, and its files', async (context) => {
@@ -75,7 +79,7 @@ test('a mail shows its inline logo, remote pictures on request, and its files', 
   await look(page, 'inbox-mail');
 });
 
-test('the inbox follows the newest mail, searches while one types, and deletes what it found', async (context) => {
+test('the inbox shows the newest mail, searches while the user types, and deletes the search results', async (context) => {
   const { send, visit } = await started(context);
   const page = await visit('/');
   for (const subject of ['Apples', 'Pears']) await send({ subject, text: 'Fresh' });

@@ -1,4 +1,5 @@
-// Events in the client: the check of a webhook's request, against Svix's own signer, and the loop over the feed.
+// Tests the two ways in which the client receives events: `verifyEvent`, which validates a webhook request, and
+// `events()`, which iterates over the event feed. The requests are signed by Svix's own library.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
@@ -9,6 +10,7 @@ const NOW_MS = Date.parse('2026-12-17T09:00:00Z');
 const EVENT = { id: 'evt_1', type: 'email.sent', data: { email_id: 'ntc_1', subject: 'Grüße 💌' } };
 const [SECRET, OTHER] = [32, 25].map((bytes) => `whsec_${randomBytes(bytes).toString('base64')}`);
 
+/** Builds a webhook request whose `body` was signed `ageS` seconds ago. `sent` replaces the body after signing. */
 function signed({ secrets = [SECRET], ageS = 0, body = JSON.stringify(EVENT), sent = body, headers } = {}) {
   const at = new Date(NOW_MS - ageS * 1_000);
   const signature = secrets.map((secret) => new Webhook(secret).sign('evt_1', at, body)).join(' ');
@@ -16,7 +18,7 @@ function signed({ secrets = [SECRET], ageS = 0, body = JSON.stringify(EVENT), se
   return new Request('http://127.0.0.1/', { method: 'POST', headers: { ...usual, ...headers }, body: sent });
 }
 
-test('an event is taken if one of its signatures fits one of the secrets, within five minutes', async (context) => {
+test('an event is accepted if any signature matches any secret and its timestamp is within five minutes', async (context) => {
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
   for (const [how, secret] of [
     [{}, SECRET],
@@ -30,7 +32,7 @@ test('an event is taken if one of its signatures fits one of the secrets, within
   }
 });
 
-test('an event without an id gets that of its header, and one of Resend is taken on request', async (context) => {
+test('a missing event id is read from the header, and forwarded Resend events need an option', async (context) => {
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
   const { id: _, ...bare } = EVENT;
   const [id, contact] = [
@@ -45,7 +47,7 @@ test('an event without an id gets that of its header, and one of Resend is taken
   });
 });
 
-test('any other request is refused with its reason', async (context) => {
+test('an invalid request is rejected with a code that names the reason', async (context) => {
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
   const right = signed().headers.get('svix-signature');
   const withSignature = (signature) => ({ headers: { 'svix-signature': signature } });
@@ -67,7 +69,7 @@ test('any other request is refused with its reason', async (context) => {
   }
 });
 
-test("the app's own mistakes are no refusal of the request, and repeat no secret", async () => {
+test('a malformed secret or an already read body throws a TypeError that does not reveal the secret', async () => {
   for (const secret of [undefined, '', [], 'whsec_', `shop:${SECRET}`, `${SECRET}!`]) {
     await assert.rejects(client.verifyEvent(signed(), secret), {
       name: 'TypeError',
@@ -81,7 +83,7 @@ test("the app's own mistakes are no refusal of the request, and repeat no secret
 
 const page = (ids, next, hasMore) => answer(200, { items: ids.map((id) => ({ id })), next, hasMore });
 
-test('the feed goes on past an empty page, its cursor never passes an event that was not handled, and it says when it has expired', async () => {
+test('the feed continues past an empty page, never skips an unhandled event, and reports an expired cursor', async () => {
   const first = page(['a', 'b'], '2', true);
   const { sealpost, seen } = against([
     first,

@@ -1,4 +1,6 @@
-// What `send` makes of responses that the test client cannot produce. tests/package/testing.test.mjs has the others.
+// Tests how the client's `send` turns the Worker's response into an outcome. `against` creates a client that receives
+// the listed responses in order. This file has only the cases that `sealpost/testing` cannot produce;
+// tests/package/testing.test.mjs has the others.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
@@ -12,7 +14,7 @@ const mail = {
   content: { subject: 'Hello', text: 'Hi.' },
 };
 
-test('send makes one request, and claims no more than its receipt says', async () => {
+test('send makes one request, and derives the outcome from the returned status', async () => {
   for (const [receipt, expected] of [
     [{ status: 'processing' }, { outcome: 'on_its_way' }],
     [{ status: 'dead_letter' }, { outcome: 'waiting', reason: 'dead_letter' }],
@@ -36,7 +38,7 @@ test('send makes one request, and claims no more than its receipt says', async (
   }
 });
 
-test('after a response without a receipt, the mail may have been recorded', async () => {
+test('a response that lists no mail throws an error saying that the mail may have been recorded', async () => {
   const { sealpost } = against([answer(202, { intents: [] })]);
   await assert.rejects(sealpost.send(mail), { code: 'answer_unreadable', mayHaveHappened: true });
 });
@@ -46,9 +48,10 @@ test("wrangler's 503 for a binding without its Worker says what to start", async
   await assert.rejects(sealpost.send(mail), { code: 'answer_unreadable', message: /npx sealpost dev/ });
 });
 
-test('a mail to a suppressed recipient is waiting until its end is stored', async () => {
+test('a mail to a suppressed recipient is reported as waiting until its final state is stored', async () => {
   const recorded = answer(202, { intents: [{ id: 'a', status: 'pending', waitsFor: 'recipient_suppressed' }] });
   const is = (status) => answer(200, { intents: [{ status }] });
+  // Columns: the responses to the status requests that `send` then makes, and the expected outcome.
   for (const [later, outcome] of [
     [[is('enqueued'), is('suppressed')], 'will_not_send'],
     [[is('enqueued'), is('sent')], 'sent'],
@@ -59,7 +62,7 @@ test('a mail to a suppressed recipient is waiting until its end is stored', asyn
   }
 });
 
-test('slow status requests do not prolong the wait for a stored end', async () => {
+test('slow status requests count towards the time limit for waiting on a final state', async () => {
   const { withStoredEnd } = await import(new URL('outcome.js', pathToFileURL(clientModule)));
   let now = 0;
   const world = { now: () => now, after: (_, then) => then() };
@@ -68,5 +71,6 @@ test('slow status requests do not prolong the wait for a stored end', async () =
     return [{ status: 'enqueued' }];
   };
   await withStoredEnd({ status: 'pending', waitsFor: 'recipient_suppressed' }, slowLook, world);
+  // `withStoredEnd` gave up after two requests of 1,800 ms each.
   assert.equal(now, 3_600);
 });

@@ -1,4 +1,6 @@
-// Signing in with Cloudflare Access (docs/team.md). The library jose makes the tokens, and a server on this machine has the team's keys.
+// Tests dashboard sign-in through Cloudflare Access (docs/team.md). Access adds a signed JWT to each request, and the
+// Worker verifies it with the public keys at the team's domain. Here the library jose creates the tokens, and a local
+// server publishes the keys.
 import assert from 'node:assert/strict';
 import { createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -28,9 +30,10 @@ const encoded = (value) => base64url.encode(JSON.stringify(value));
 const fieldOf = (page, name) => page.body.match(new RegExp(`name="${name}" value="([^"]*)"`))[1];
 
 describe('Cloudflare Access', () => {
+  // Key pairs: the published one, its successor, and an unpublished one that reuses the key id of `current`.
   let [current, next, foreign] = [];
   let issuer;
-  /** How the team's server answers a request for its keys. */
+  /** Responds to a request for the team's public keys. Tests replace it to rotate keys or to inject failures. */
   let answerKeys;
   const publish = (...pairs) => {
     answerKeys = (answer) =>
@@ -38,7 +41,7 @@ describe('Cloudflare Access', () => {
         .writeHead(200, { 'content-type': 'application/json' })
         .end(JSON.stringify({ keys: pairs.map(({ jwk }) => jwk) }));
   };
-  /** The paths that it was asked for in this test. */
+  /** The paths requested from the key server during the current test. */
   const asked = [];
   const team = createServer(({ url }, answer) => {
     asked.push(url);
@@ -62,7 +65,7 @@ describe('Cloudflare Access', () => {
     team.close();
   });
 
-  /** The claims that Access gives an admin; `more` is laid over them. */
+  /** Returns the JWT claims of an admin, with `more` overriding single claims. */
   const claims = (more) => ({
     aud: [AUDIENCE],
     email: 'ada@acme.example',
@@ -95,6 +98,7 @@ describe('Cloudflare Access', () => {
   }
 
   test('a person has the role of their address, or else of their domain', async () => {
+    // The statuses are for the viewer's, support's and admin's page, in that order.
     for (const [email, statuses] of [
       ['ada@acme.example', [200, 200, 200]],
       ['Ada@ACME.example', [200, 200, 200]],
@@ -117,7 +121,7 @@ describe('Cloudflare Access', () => {
     for (const aud of [AUDIENCE, ['another', AUDIENCE]]) assert.equal(await statusWith(await token({ aud })), 200);
   });
 
-  test('a person without a rule is told whom to ask', async () => {
+  test('a person without a rule gets a 403 page that mentions OPERATOR_RULES', async () => {
     for (const email of [
       'eve@other.example',
       'eve@sub.acme.example',
@@ -129,7 +133,7 @@ describe('Cloudflare Access', () => {
     }
   });
 
-  test('a form is taken from the person who opened it, and the operator log names them', async () => {
+  test('a form is accepted only from the person who opened it, and the operator log names that person', async () => {
     const [ada, bo] = [await token({ email: 'Ada@acme.example' }), await token({ email: 'bo@acme.example' })];
     const address = somebody('access');
     const entries = async () =>
@@ -140,7 +144,7 @@ describe('Cloudflare Access', () => {
     };
 
     const suppress = await confirmed('/dashboard/suppress', ada);
-    // Access adds its header to a form that another site posts, too.
+    // Access also adds its header to cross-site posts, so the Worker must check the CSRF token (`formWord`).
     for (const formWord of ['', fieldOf(await open(PAGES.viewer, bo), 'formWord')])
       assert.equal((await post('/dashboard/suppress', ada, { ...suppress, formWord })).status, 403);
     assert.equal(await entries(), 0);
@@ -158,6 +162,7 @@ describe('Cloudflare Access', () => {
     assert.deepEqual(named, ['bo@acme.example suppression_lifted', 'ada@acme.example recipient_suppressed']);
   });
 
+  // The next two tests do not depend on the database, so they are not repeated on the Durable Object.
   if (!isObject)
     test('a forged, expired or foreign token signs nobody in', async () => {
       const [header, payload, signature] = (await token({ email: 'vic@acme.example' })).split('.');
@@ -240,7 +245,7 @@ describe('Cloudflare Access', () => {
     );
   });
 
-  test("without the keys the answer is 503, and an operator's token still signs in", async () => {
+  test('if the keys cannot be fetched the response is 503, and an operator token still signs in', async () => {
     const jwt = await token({}, { ...current, kid: 'not-cached' });
     const failures = {
       'an error': (answer) => answer.writeHead(500).end(JSON.stringify({ keys: [current.jwk] })),
@@ -262,7 +267,7 @@ describe('Cloudflare Access', () => {
     );
   });
 
-  test('its token opens nothing outside the dashboard', async () => {
+  test('an Access token grants nothing outside the dashboard', async () => {
     const jwt = await token();
     for (const headers of [{ [HEADER]: jwt }, { authorization: `Bearer ${jwt}` }]) {
       for (const route of [

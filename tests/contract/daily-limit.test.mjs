@@ -1,4 +1,5 @@
-// `per_day` under concurrent requests and consumers in workerd. Its rules: tests/paths/daily_limit.rs.
+// Tests an app's daily sending limit (`per_day`) with concurrent requests and queue consumers in workerd.
+// tests/paths/daily_limit.rs tests the detailed rules.
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
 import { test } from 'node:test';
@@ -16,6 +17,7 @@ test('a flood sends as many mails as the limit allows, more when that is raised,
     const body = { from: 'shop@example.com', to: `daily-flood-${number}@example.org`, subject: 'Hello', text: 'Hello' };
     return stack.fetch('/emails', { method: 'POST', token: 'flood', body });
   };
+  /** Runs the scheduled job that queues due mails, and returns how many of this test's mails were sent so far. */
   const sentAfterTick = async () => {
     await drained();
     await stack.tick();
@@ -34,6 +36,7 @@ test('a flood sends as many mails as the limit allows, more when that is raised,
   await limit(12);
   assert.equal(await sentAfterTick(), 12);
   const purge = { method: 'POST', token: stack.secrets.operatorToken, body: { app: 'flood', note: 'a test' } };
+  // Of the 41 mails submitted, 12 were sent and 29 are still waiting.
   assert.equal((await stack.fetch('/v1/queues/main/purge', purge)).body.purged, 29);
   const intents = { method: 'POST', token: 'flood', body: { intents: notices('daily-flood-intent', 1) } };
   const [{ status, cause }] = (await stack.fetch('/v1/intents', intents)).body.intents;

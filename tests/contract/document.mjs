@@ -1,4 +1,5 @@
-// docs/openapi.json, and what of a request and its answer does not fit it.
+// Loads docs/openapi.json and validates requests and responses against it. The contract tests use this to check that
+// the document describes what the Worker really does.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Ajv from 'ajv/dist/2020.js';
@@ -12,7 +13,7 @@ export const routes = Object.entries(paths).flatMap(([path, methods]) =>
   Object.entries(methods).map(([method, described]) => ({ name: `${method.toUpperCase()} ${path}`, path, described })),
 );
 
-/** The route behind a call; one without a parameter at this place comes first. */
+/** Finds the route of a request such as `GET /v1/queues`. If several match, the one with fewest parameters wins. */
 export function routeOf(request) {
   const [method, path] = request.split(/[ ?]/);
   const fits = (route) =>
@@ -23,11 +24,16 @@ export function routeOf(request) {
 /** The schema that a reference names, or the schema itself. */
 export const resolved = (schema) => (schema.$ref ? components.schemas[schema.$ref.split('/').at(-1)] : schema);
 
-/** The document lets an answer gain members, so that generated clients go on working. Here each member must be described. */
+/**
+ * Makes a schema reject undescribed fields. The document itself allows extra fields in responses, so that generated
+ * clients survive additions, but the tests require every field to be documented.
+ */
 const closed = (schema) => (schema === true ? schema : { ...closedInside(schema), unevaluatedProperties: false });
 
+/** Leaves a schema as permissive as published, and adds the components that its references need. */
 const open = (schema) => ({ ...schema, components });
 
+/** Applies `closed` to the properties and items nested in a schema, but not to the schema's own level. */
 function closedInside(schema) {
   const copy = {
     ...schema,
@@ -42,7 +48,7 @@ function closedInside(schema) {
 const mapValues = (object, change) =>
   Object.fromEntries(Object.entries(object).map(([name, value]) => [name, change(value)]));
 
-// Each validator runs a few times only, so compiling is what takes the time.
+// Each validator runs only a few times, so these options favour fast compilation over fast validation.
 const ajv = addFormats(
   new Ajv({ strictTypes: false, keywords: ['components'], inlineRefs: false, code: { optimize: false } }),
 );
@@ -50,7 +56,7 @@ ajv.addSchema({ $defs: mapValues(components.schemas, closedInside) }, 'closed');
 
 const validators = new Map();
 
-/** What is wrong with a value, in words; nothing where it fits. */
+/** Returns the validation errors of `value`, if any. `prepare` is `closed` or `open`. */
 function errorsOf(schema, value, prepare) {
   const key = prepare.name + JSON.stringify(schema);
   if (!validators.has(key)) validators.set(key, ajv.compile(prepare(schema)));
@@ -62,7 +68,7 @@ function errorsOf(schema, value, prepare) {
       );
 }
 
-/** What the document does not allow of an answer and, where the Worker took it, of the request's JSON. */
+/** Lists the ways in which a response violates the document. Also checks the JSON body of an accepted request. */
 export function misfits(request, body, answer) {
   const route = routeOf(request);
   if (!route) return [];

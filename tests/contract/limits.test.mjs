@@ -1,5 +1,5 @@
-// The statements of max_per_recipient and pause_on_bounces run in the built Worker, on either database. Their rules are
-// tested in tests/paths/ and in the simulation.
+// Checks that the SQL behind `max_per_recipient` and `pause_on_bounces` works in the built Worker, on either database.
+// The test family `guarded` has both settings. tests/paths/ and the simulation test the detailed rules.
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { arrived, call, record, recorded, settled } from './calls.mjs';
@@ -13,7 +13,7 @@ describe('limits', () => {
     return (await stack.sql('SELECT code FROM alarms')).map(({ code }) => code);
   };
 
-  test('a person over the limit gets no mail, and is left out of one to others', async () => {
+  test('a recipient over the limit gets no mail, and is left out of a mail to several people', async () => {
     const to = somebody('flooded');
     const mails = await recorded([guarded(to), guarded(to), guarded([somebody('other'), to])]);
     const ids = mails.map(({ id }) => id);
@@ -24,7 +24,7 @@ describe('limits', () => {
     assert.ok((await alarms()).includes('recipient_limit'));
   });
 
-  test('bounces pause their family once', async () => {
+  test('bounces pause their family, and the same bounces do not pause it again after a lift', async () => {
     const ids = await record(Array.from({ length: 50 }, () => guarded(somebody('bouncing'))));
     await settled(ids);
     for (const [{ id, to }] of await arrived(ids.slice(0, 5))) {

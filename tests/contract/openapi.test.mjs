@@ -1,5 +1,5 @@
-// docs/openapi.json as its readers use it. That every answer fits it, and every request that the Worker takes, is checked for all
-// tests of this folder in calls.mjs.
+// Tests docs/openapi.json from a user's side: a generated client works, and the Worker enforces the documented
+// constraints. Separately, calls.mjs validates every response and accepted request of the contract tests.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -14,16 +14,22 @@ import { isObject, stack } from './stack.mjs';
 
 const GENERATED = join(import.meta.dirname, 'generated');
 
-/** Members of a form that count only where they are text. One that the parser did not know would be refused. */
+/**
+ * Form fields that the Worker ignores unless they are strings, so a wrong type still gets a 202. That status also
+ * proves that the parser recognises the field, because unknown fields are refused.
+ */
 const TEXT_OR_IGNORED = ['leaveEmpty', 'redirectTo', 'turnstileToken', 'cf-turnstile-response', '_charset_'];
 
-/** A schema without the choice of null, which every optional member has; of several forms, the last. */
+/** Resolves a schema to its last `anyOf` alternative other than null. Every optional field allows null. */
 function formOf(schema) {
   const forms = resolved(schema).anyOf?.filter(({ type }) => type !== 'null');
   return forms ? formOf(forms.at(-1)) : resolved(schema);
 }
 
-/** Each way to break one rule of a schema, as `[the member's name, the changed value]`. `value` fits the schema, or is not there. */
+/**
+ * Yields `[field name, changed value]` for each way to violate one constraint of a schema. `value` is a valid value to
+ * start from, or undefined.
+ */
 function* breaches(schema, value, name) {
   const {
     properties = {},
@@ -36,8 +42,8 @@ function* breaches(schema, value, name) {
     enum: words,
   } = formOf(schema);
   const many = (count, make) => Array.from({ length: count + 1 }, (_, index) => make(index));
-  // No member takes a fraction. A parser that does not know the member would ignore it, or call it unknown.
-  // Only `/emails` mends it: as a subject or a file's name it is text, and a `content_type` that is none is left out.
+  // 0.5 is an invalid value for every field, so an error about it proves that the parser reads the field. `/emails` has
+  // exceptions: it converts a numeric subject or file name to text, and drops an invalid `content_type`.
   if (name && name !== 'content_type') yield [name, ['subject', 'filename'].includes(name) ? {} : 0.5];
   if (words) yield [name, 'other'];
   if (maxLength) yield [name, 'x'.repeat(maxLength + 1)];
@@ -54,6 +60,7 @@ function* breaches(schema, value, name) {
   }
 }
 
+// These tests do not depend on the database, so they are not repeated on the Durable Object.
 if (!isObject)
   describe('the OpenAPI document', () => {
     test('a client that is generated from it sends mails', async (t) => {
@@ -88,7 +95,7 @@ if (!isObject)
       assert.deepEqual([await settled(ids), refused], [['sent', 'sent'], 'required']);
     });
 
-    test('the parsers take its examples, know each member, and refuse what breaks a rule', async () => {
+    test('the Worker accepts its examples, reads every field, and refuses each violated constraint', async () => {
       const producer = (request, body) => call(request, body, { as: 'producer' });
       const application = await producer('POST /v1/flows/applications', {
         id: randomUUID(),
@@ -113,12 +120,12 @@ if (!isObject)
         const taken = await producer(request, example);
         if (taken.status >= 300) wrong.push(`${name}: ${JSON.stringify(taken.body)}`);
         for (const [member = '', body] of breaches(schema, withParts(name, example))) {
-          // `/emails` takes a secret of any shape, as it does a `content_type`.
+          // `/emails` accepts a `secret` of any type.
           if (member === 'secret' && name.includes('/emails')) continue;
-          // Only a family with a template knows a subject outside of the content.
+          // Only a family with a template accepts a `subject` outside `content`.
           if (body?.intents?.[0]?.subject) body.intents[0].family = 'invitation';
           const { status, body: answer } = await producer(request, body);
-          // Resend's shape has only a message.
+          // Errors in Resend's format have only a message, so look for the field's name there.
           const errors = answer.errors ?? [{ path: answer.message }];
           const isNamed = errors.some(
             ({ path, code }) => path?.includes(member.replace('inline_', '')) && code !== 'field_unknown',
@@ -132,7 +139,7 @@ if (!isObject)
       assert.ok(tried.includes('POST /v1/intents'));
     });
 
-    test('an answer with another member, type or status does not pass', async () => {
+    test('validation fails for a response with a missing or extra field, a wrong type or a wrong status', async () => {
       const answer = await call('GET /v1/queues/main/stats');
       const { dead, ...without } = answer.body;
       const bodies = [without, { ...without, dead: { ...dead, colour: 1 } }, { ...answer.body, ready: '1' }];
@@ -146,7 +153,7 @@ if (!isObject)
     });
   });
 
-/** An example with a file, so that the members of files are tried, too. */
+/** Adds an attachment to a route's example, so that the fields of attachments are tested too. */
 function withParts(name, example) {
   const attachments = [{ filename: 'note.txt', content: 'SGk=' }];
   if (name === 'POST /emails') return { ...example, attachments };

@@ -1,4 +1,6 @@
-// Resend's own SDK reaches contacts through the Worker in workerd. What is passed on and what is not: tests/paths/passed_on.rs.
+// The Worker can forward requests for other parts of Resend's API, such as contacts, to Resend. This tests the
+// forwarding in workerd, with Resend's SDK as the caller and a local server in place of Resend.
+// tests/paths/passed_on.rs tests which requests are forwarded.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
@@ -6,7 +8,7 @@ import { Resend } from 'resend';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { stack } from './stack.mjs';
 
-test('requests for contacts reach Resend whole, and its answers the app', async (context) => {
+test('contact requests are forwarded to Resend, and its responses are returned to the app', async (context) => {
   const calls = [];
   const account = await serve('127.0.0.1:0', async (request, response) => {
     const { authorization, 'content-type': type, 'user-agent': agent } = request.headers;

@@ -1,4 +1,5 @@
-// Runs schemathesis over docs/openapi.json, against a stack of its own. The first argument is its Python; the others go to `st run`.
+// Starts a local stack and fuzzes it with schemathesis, which generates requests from docs/openapi.json. The first
+// argument is a Python interpreter that has schemathesis installed. Further arguments go to `schemathesis run`.
 import { join } from 'node:path';
 import { run } from '../../npm/lib/run.mjs';
 import { STEADY } from '../e2e/checks.mjs';
@@ -9,7 +10,7 @@ import { DOCUMENT } from './document.mjs';
 const [python, ...more] = process.argv.slice(2);
 const stack = await startStack({ vars: STEADY, build: buildUsual() });
 try {
-  // Until the relay has run, /health answers 503.
+  // /health responds with 503 until the Worker's scheduled job has run once.
   await stack.tick();
   const config = join(import.meta.dirname, 'schemathesis.toml');
   const args = [

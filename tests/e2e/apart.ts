@@ -1,5 +1,6 @@
-// Calls the functions of a module in a second process, which lives as long as this one. Loading the module takes most of a
-// second, and a call then takes next to nothing.
+// Lets tests call a module's exported functions in a child process. The child is reused until the test process exits,
+// because loading the module takes most of a second while a call is almost free. This file is also the child's entry
+// point.
 import { type ChildProcess, fork } from 'node:child_process';
 import { pinnedNode } from '../../npm/lib/paths.mjs';
 
@@ -9,7 +10,7 @@ interface Reply {
   error?: unknown;
 }
 
-/** Returns what calls an export of the module at this URL. The first call starts the process. */
+/** Returns a function that calls an export, by name, of the module at this URL. The first call starts the child. */
 export function apart(module: string): <Result>(name: string, ...args: unknown[]) => Promise<Result> {
   const waiting = new Map<number, (reply: Reply) => void>();
   let child: ChildProcess | undefined;
@@ -34,7 +35,7 @@ export function apart(module: string): <Result>(name: string, ...args: unknown[]
   return async <Result>(name: string, ...args: unknown[]) => {
     const id = calls++;
     child ??= start();
-    // It keeps this process alive only while a call is open.
+    // The child keeps this process alive only while a call is pending.
     child.ref();
     child.send({ id, name, args });
     const { value, error } = await new Promise<Reply>((settle) => waiting.set(id, settle));
@@ -45,6 +46,7 @@ export function apart(module: string): <Result>(name: string, ...args: unknown[]
   };
 }
 
+// In the child process: load the module, and respond to calls from the parent.
 if (process.argv[1] === import.meta.filename) {
   const loading = import(process.argv[2] ?? '');
   process.on('disconnect', () => process.exit());

@@ -1,4 +1,6 @@
-// What `init --in-app` inserts into the files of an app.
+// Tests the text edits with which `sealpost init --in-app` adds Sealpost to an existing app's source and configuration
+// files. In the fixtures, « and » enclose the text that an edit must insert. An edit returns undefined if it cannot
+// change a file safely.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseConfig, withItem } from '../../npm/init/config.ts';
@@ -16,13 +18,13 @@ import {
 const IMPORT = "import { cloudflare } from '@cloudflare/vite-plugin';";
 const IMPORTS = `${IMPORT}«\nimport { sealpost } from 'sealpost/vite';»\n`;
 
-/** `change` adds what stands between « and », also as Windows saves the file. */
+/** Asserts that `change` inserts exactly the text between « and », also in a file with a BOM and CRLF line ends. */
 function inserts(marked, change) {
   for (const text of [marked, `\ufeff${marked.replaceAll('\n', '\r\n')}`])
     assert.equal(change(text.replace(/«.*?»/gs, '')), text.replace(/[«»]/g, ''));
 }
 
-test("the plugin goes before Cloudflare's, outside its conditions", () => {
+test("the Vite plugin is inserted before Cloudflare's plugin, outside any condition around it", () => {
   for (const marked of [
     `${IMPORTS}export default { plugins: [a(), «sealpost(), »cloudflare()] } satisfies Config;`,
     `${IMPORTS}export default define(async () => ({ plugins: [\n\ta(), // 📬\n\t«sealpost(),\n\t»// Why.\n\tcloudflare(),\n] }));`,
@@ -49,7 +51,7 @@ test('a Vite configuration that is not understood stays as it is', () => {
   assert.equal(hasPlugin("import { sealpost } from 'sealpost/vite';\n[/* sealpost() */]"), false);
 });
 
-test('the wrangler file is known only where the text says it', () => {
+test('the path of the wrangler file is detected only if it is a literal or the default', () => {
   const pathOf = (options, more = '') =>
     configPathIn(`${IMPORT} export default { ${more} plugins: [cloudflare(${options})] }`);
   assert.deepEqual(
@@ -60,7 +62,7 @@ test('the wrangler file is known only where the text says it', () => {
     assert.equal(pathOf(...given), undefined, given.join());
 });
 
-test('the main module exports the handler in its own style', () => {
+test("the event handler's export follows the code style of the main module", () => {
   const marked = 'import a from "./a.js"\nexport default <p /> // End.«\n\nexport { Events } from "./events.js"\n»';
   inserts(marked, (text) => withExport(text, 'Events', './events'));
   assert.match(withExport('export default {};', 'Events', './events', '.js'), /\.\/events\.js/);
@@ -91,7 +93,7 @@ test('the tests in workerd get a binding, unless their options are computed', ()
     assert.equal(add(`import a from 'a'; a({ ${options} });`), undefined);
 });
 
-test('ESLint skips the project, where its entries are found', () => {
+test("the mail folder is added to ESLint's ignores if the config's list of entries can be found", () => {
   const add = (text) => withIgnored(text, 'mail/');
   for (const marked of [
     'export default [@...a] satisfies B',
@@ -125,6 +127,7 @@ test('a binding is added, and comments stay where they are', () => {
 
 test('any spaces and comments between the tokens of JSON are kept', () => {
   let seed = 1;
+  // A Lehmer random number generator with a fixed seed, so every run tests the same cases.
   const pick = (...all) => {
     seed = (seed * 48_271) % 2_147_483_647;
     return all[seed % all.length];
@@ -134,6 +137,7 @@ test('any spaces and comments between the tokens of JSON are kept', () => {
     const text = tokens.replace(/ /g, () => pick('', ' ', '\n', '\r\n\t', '/* ,] */', ' // ,}\n', '\n/*\n*/'));
     const changed = withItem('a.jsonc', text, ['list'], 'new') ?? assert.fail(text);
     assert.equal(parseConfig('a.jsonc', changed).list.at(-1), 'new');
+    // The original text must be a subsequence of the result, which means that the edit only inserted.
     assert.equal(
       [...changed].reduce((at, character) => at + Number(character === text[at]), 0),
       text.length,
@@ -141,7 +145,7 @@ test('any spaces and comments between the tokens of JSON are kept', () => {
   }
 });
 
-test('different Workers get different names that an app and a queue may have', () => {
+test('different Worker names give different app names that are also valid queue names', () => {
   const names = ['my-app', 'my_app', 'My-App', '日本', 'a'.repeat(40), 'a'.repeat(41)].map(appName);
   assert.deepEqual([names[0], new Set(names).size], ['my-app', names.length]);
   for (const name of names) assert.match(name, /^[a-z0-9][a-z0-9-]{0,31}$/);

@@ -1,5 +1,5 @@
-// The built Worker with Miniflare's own `send_email` binding instead of our stand-in: what that binding is given, and what a wrong
-// binding does to mails.
+// Tests sending through Cloudflare's `send_email` binding, using Miniflare's implementation instead of our own mock. It
+// checks what the built Worker passes to the binding, and that a misconfigured binding loses no mail.
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
@@ -18,7 +18,7 @@ const SENT_PATH = '/cdn-cgi/local/explorer/api/local/email/sending';
 
 const MODULE_TYPES = { '.js': 'ESModule', '.wasm': 'CompiledWasm' };
 
-/** A Worker that has no `send`. */
+/** A Worker without a `send` method, used as a wrong target for the `EMAIL` binding. */
 const OTHER = {
   name: 'other',
   modules: true,
@@ -29,7 +29,10 @@ const OTHER = {
 const stack = await startStack({ hasWorker: false });
 after(() => stack.stop());
 
-/** A test with an empty database, and a Worker with the Miniflare options that `bind` returns. `run` gets the folder of sent files. */
+/**
+ * Defines a test with an empty database and a new Worker. `bind` returns Miniflare options to override, and `run`
+ * receives the folder where Miniflare saves sent files. `listsSent` enables the endpoint at `SENT_PATH`.
+ */
 function bindingTest(title, bind, run, { listsSent = true } = {}) {
   test(title, async (context) => {
     await stack.database.reset({ data: true });
@@ -76,7 +79,7 @@ const report = (content, more) => ({
   ...more,
 });
 
-/** Records a mail, and resolves with its intent once its call has an answer. */
+/** Submits a mail, waits until its first attempt has an outcome, and returns the mail's state. */
 async function called(intent) {
   const [id] = await record(stack, [intent]);
   await until(async () => (await stack.intent(id)).attempts[0].outcome, { what: 'the call has an answer' });
@@ -94,7 +97,7 @@ async function sent(intent) {
 }
 
 suite("Miniflare's own binding", () => {
-  bindingTest('it gets every member of a mail as the app gave it', sendEmail(), async (files) => {
+  bindingTest('the binding receives every field of a mail as the app submitted it', sendEmail(), async (files) => {
     const bytes = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(100_000)]);
     const content = {
       subject: 'Grüße, 你好 🎉',
@@ -115,7 +118,7 @@ suite("Miniflare's own binding", () => {
     assert.deepEqual(mail.attachments, [
       { filename: 'Übersicht.pdf', contentType: 'application/pdf', disposition: 'attachment', size: bytes.length },
     ]);
-    // Miniflare writes the file after it has answered.
+    // Miniflare writes the file only after it has responded.
     const file = () => readdirSync(files, { recursive: true }).find((name) => name.endsWith('.pdf'));
     await until(() => readFileSync(join(files, file())).equals(bytes), { what: 'the file has its own bytes' });
 
@@ -128,6 +131,7 @@ suite("Miniflare's own binding", () => {
     assert.deepEqual([rich.text, rich.html], ['Hi', '<p>Hi</p>']);
   });
 
+  // Columns: the misconfiguration, the Miniflare options that cause it, and the attempt's expected error code.
   for (const [mistake, bind, code] of [
     [
       'a binding that excludes the recipient',
@@ -152,7 +156,7 @@ suite("Miniflare's own binding", () => {
     ['a service named EMAIL', () => ({ serviceBindings: { EMAIL: OTHER.name } }), 'endpoint_wrong'],
   ]) {
     bindingTest(
-      `${mistake} keeps the mail`,
+      `${mistake} leaves the mail waiting for a retry`,
       bind,
       async () => {
         const { status, cause, attempts } = await called(report({ subject: 'Hello', text: 'Hi' }));

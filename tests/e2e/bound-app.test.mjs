@@ -1,4 +1,5 @@
-// An app beside the Worker in workerd, with real bindings in both directions and no secret.
+// Runs an app's Worker next to Sealpost in workerd. The app sends mails through one service binding and receives events
+// through another, so it needs no token or webhook secret.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { buildClient, clientModule } from '../../scripts/lib/client-build.mjs';
@@ -8,7 +9,7 @@ import { startStack, until } from './harness.mjs';
 await buildClient();
 const { createClient } = await import(clientModule);
 
-/** It passes a request on through the binding that a header names, and otherwise tells what it has heard. */
+/** The app forwards a request to the binding named in its `through` header, or else returns the events received. */
 const APP = `import { WorkerEntrypoint } from 'cloudflare:workers';
 const heard = [];
 export class MailEvents extends WorkerEntrypoint {
@@ -20,6 +21,10 @@ export class MailEvents extends WorkerEntrypoint {
 export class Empty extends WorkerEntrypoint {}
 export default { fetch: (request, env) => env[request.headers.get('through')]?.fetch(request) ?? Response.json(heard) };`;
 
+/**
+ * The `props` of each binding from the app to Sealpost, which identify the app. `shop` is set up correctly, `empty` and
+ * `text` have a broken event handler, and the other three must be refused.
+ */
 const PROPS = {
   shop: { app: 'shop' },
   empty: { app: 'empty' },
@@ -32,6 +37,7 @@ const bindings = Object.entries(PROPS).map(([binding, props]) => [
   binding,
   { name: 'sealpost', entrypoint: 'SealpostBinding', props },
 ]);
+// `public` lacks the entrypoint, so it reaches Sealpost's public HTTP handler.
 const serviceBindings = { ...Object.fromEntries(bindings), public: { name: 'sealpost', props: PROPS.shop } };
 const stack = await startStack({
   isObject: true,
@@ -56,7 +62,7 @@ const send = (through, subject = through) =>
   ]);
 const admin = { authorization: `Bearer ${stack.secrets.operatorToken}` };
 
-test('it sends by both APIs, and onEvent gets what the feed has', async () => {
+test('a bound app sends through both APIs, and onEvent receives the same events as the feed', async () => {
   await send('shop');
   const body = JSON.stringify({
     from: 'shop@example.org',
@@ -77,7 +83,7 @@ test('it sends by both APIs, and onEvent gets what the feed has', async () => {
   assert.deepEqual(new Set(heard), new Set(await Array.fromAsync(client('shop').events())));
 });
 
-test('each mistake in a binding is refused with its cure, while the right one works', async () => {
+test('each misconfigured binding gets an error that names the fix, while the correct one works', async () => {
   await Promise.all([
     send('shop'),
     assert.rejects(send('public'), /401 token_required\n.*"entrypoint": "SealpostBinding"/),
@@ -86,7 +92,7 @@ test('each mistake in a binding is refused with its cure, while the right one wo
   ]);
 });
 
-test('what the Worker answers before its router is closed to the binding', async () => {
+test('the binding cannot reach event delivery or backups, which bypass the router', async () => {
   const statusOf = async (through, url) =>
     (await binding(through).fetch(url, { method: 'HEAD', headers: admin })).status;
   const both = (url) => Promise.all(['public', 'shop'].map((through) => statusOf(through, url)));
@@ -94,7 +100,7 @@ test('what the Worker answers before its router is closed to the binding', async
   assert.equal(await statusOf('shop', 'https://sealpost/v1/backup/file'), 401);
 });
 
-test('a handler that throws or is missing accepts nothing', async () => {
+test('an event stays undelivered if the handler throws or is missing', async () => {
   await Promise.all([send('shop', 'throws'), send('empty'), send('text')]);
   const errors = await until(async () => {
     const { items } = (await stack.fetch('/v1/webhook/undelivered', { headers: admin })).body;

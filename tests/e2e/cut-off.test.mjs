@@ -1,5 +1,6 @@
-// The platform ends an invocation that has used up its CPU time, and goes on with the same isolate. The local workerd has no such limit,
-// so the built Worker runs in Node's V8 here, which is told to terminate it in the same way: no `finally` runs.
+// Tests that the Worker replaces its Wasm instance after an invocation was terminated midway. Cloudflare terminates an
+// invocation that exceeds its CPU time, but reuses the isolate. The local workerd has no such limit, so this test runs
+// the built Worker in Node and has V8 terminate it in the same way, without running `finally` blocks.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
@@ -36,9 +37,10 @@ const { default: Worker } = await import(pathToFileURL(join(buildDir, 'index.js'
 
 const log = mock.method(console, 'log', () => {});
 mock.method(console, 'error', () => {});
+/** Counts how often the Worker has replaced its Wasm instance. */
 const replacements = () => log.mock.calls.filter((call) => /Reinitializing/.test(call.arguments[0])).length;
 
-/** Runs `work` so that `terminate` can end it; says whether that happened. */
+/** Runs `work` so that `terminate` can interrupt it, and returns whether it was interrupted. */
 function isTerminated(work) {
   globalThis.work = work;
   try {
@@ -50,12 +52,13 @@ function isTerminated(work) {
   }
 }
 
+/** Sends SIGINT to this process, and spins until V8 interrupts the script (see `breakOnSigint` above). */
 function terminate() {
   process.kill(process.pid, 'SIGINT');
   for (;;);
 }
 
-/** The three events. Without settings each has an answer that needs no network. */
+/** Invokes each of the Worker's three handlers. Without settings, they all finish without using the network. */
 const EVENTS = {
   fetch: async (env) =>
     assert.equal((await new Worker({}, env).fetch(new Request('http://127.0.0.1/health'))).status, 503),
@@ -67,7 +70,10 @@ const EVENTS = {
   scheduled: (env) => new Worker({}, env).scheduled({ cron: '* * * * *', type: 'scheduled', scheduledTime: 0 }),
 };
 
-/** Starts an event that never ends, with `queue` in place of `queueMicrotask`, and resolves when `queue` says so. */
+/**
+ * Starts an invocation that will never finish, with `queueMicrotask` replaced by `queue`. `queue` receives the task,
+ * the real `queueMicrotask`, and a callback to call once it has interrupted the invocation.
+ */
 async function cutOff(event, env, queue) {
   const { promise, resolve } = Promise.withResolvers();
   const real = queueMicrotask;
@@ -89,7 +95,8 @@ const WAYS = {
     await assert.rejects(event({}), WebAssembly.RuntimeError);
   },
   async 'while a promise wakes Rust'() {
-    // Rust waits for the body's first piece. The callback that it hands to that promise is terminated before it can queue a step.
+    // Rust awaits the first chunk of the request body. Capture the callback that it registers on that promise, and
+    // terminate the callback when it tries to queue Rust's next step.
     const { promise, resolve } = Promise.withResolvers();
     const env = {
       ENVIRONMENT: 'test',
@@ -129,17 +136,17 @@ for (const [way, cut] of Object.entries(WAYS)) {
   }
 }
 
-test('a new instance repeats no warm-up', async () => {
+test('a replacement instance does not repeat the warm-up', async () => {
   const before = replacements();
   await Object.values(WAYS)[0](EVENTS.fetch);
-  // The warm-up asks for the clock, and the answer to a request without settings does not.
+  // The warm-up calls `Date.now`, whereas a request without settings does not.
   const now = mock.method(Date, 'now');
   await EVENTS.fetch({});
   assert.deepEqual([replacements(), now.mock.callCount()], [before + 1, 0]);
   now.mock.restore();
 });
 
-test('events that overlap keep their instance', async () => {
+test('overlapping invocations do not cause the instance to be replaced', async () => {
   const before = replacements();
   const started = [];
   for (let turn = 0; turn < 30; turn += 1) {

@@ -1,4 +1,5 @@
-// What of the dashboard depends on the runtime: files that stream from R2, and an answer with several cookies.
+// Tests the dashboard features that need the real runtime: streaming attachments from R2, and setting several cookies
+// in one response.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -12,9 +13,10 @@ import { startStack } from './harness.mjs';
 const stack = await startStack({ vars: STEADY });
 after(() => stack.stop());
 
-/** Signs in, and returns what opens a page or posts a form with this session's cookies. */
+/** Signs in, and returns a function that gets a page in this session, or posts a form if it is given fields. */
 async function signIn() {
   const cookies = [];
+  // The dashboard's CSRF token, which is sent with every form.
   let formWord = '';
   async function ask(path, fields) {
     const form = fields && { method: 'POST', body: String(new URLSearchParams({ ...fields, formWord })) };
@@ -46,7 +48,7 @@ async function fileCommand(id, position, ...more) {
   return [await sealpost(machine, ['file', id, '--position', String(position), ...more]), said.join('')];
 }
 
-test('files download byte for byte, from R2 and from the database, and no browser shows them', async () => {
+test('attachments download byte for byte from R2 and the database, with headers that prevent rendering', async () => {
   const files = [
     ['large.pdf', randomBytes(5 * 2 ** 20 + 1)],
     ['middle.svg', randomBytes(200_000)],
@@ -63,6 +65,7 @@ test('files download byte for byte, from R2 and from the database, and no browse
   );
 
   const ask = await signIn();
+  // Attachments are personal data, so a download is redirected until the operator chooses to show such data.
   const hidden = await ask(`/dashboard/file?id=${id}&position=0`);
   assert.deepEqual([hidden.status, hidden.headers.get('location')], [303, `/dashboard/mail/${id}`]);
   await ask('/dashboard/show', {});

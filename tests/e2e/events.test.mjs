@@ -1,5 +1,5 @@
-// Events leave the Worker in workerd by themselves: no test here fires the schedule. Resend's own SDK verifies them, and so
-// does the client in an app's Worker.
+// Tests that the Worker in workerd posts events to an app's webhook without waiting for the cron trigger, which these
+// tests never fire. Each signature is verified by Resend's SDK, and by our client inside an app's Worker.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { suite, test } from 'node:test';
@@ -14,7 +14,10 @@ import { startRuntime } from './runtime.mjs';
 await buildClient();
 const { createClient } = await import(clientModule);
 
-/** The two ways to an app. Each gives options of a stack, with which `take` gets the path, headers and body of every request. */
+/**
+ * The two ways to reach an app's webhook. Each returns options for `startStack`, and calls its first argument with the
+ * path, headers and body of every webhook request.
+ */
 const WAYS = {
   async 'by its address'(take, context) {
     const app = await serve('127.0.0.1:0', async (request, response) => {
@@ -35,7 +38,7 @@ const WAYS = {
 
 const TOKEN_APP = join(import.meta.dirname, 'token-app');
 
-/** Starts that app as a part of a stack, and returns what posts to it. */
+/** Starts the Worker in token-app/, which stops with the stack. Returns a function that posts to that Worker. */
 async function startApp({ home, secrets, parts }) {
   const port = await freePort();
   const modules = { config: join(TOKEN_APP, 'wrangler.toml'), main: clientModule, front: join(TOKEN_APP, 'index.mjs') };
@@ -45,7 +48,7 @@ async function startApp({ home, secrets, parts }) {
     (await fetch(`http://127.0.0.1:${port}${path}`, { method: 'POST', body, headers })).json();
 }
 
-suite('an app hears of its mails', { concurrency: 2 }, () => {
+suite('an app receives events about its mails', { concurrency: 2 }, () => {
   for (const [way, connect] of Object.entries(WAYS)) {
     test(`${way}, and the feed has the same events`, async (context) => {
       const calls = [];
@@ -74,7 +77,8 @@ suite('an app hears of its mails', { concurrency: 2 }, () => {
         return event;
       };
 
-      // Each is caused in another handler: the queue's, the provider's webhook, and an app's request.
+      // The three events below each originate in a different handler: the queue consumer (sent), the provider's webhook
+      // (bounced), and an app's request (canceled).
       const notice = {
         family: 'notice',
         to: 'ada@example.org',

@@ -1,4 +1,5 @@
-// Amounts, times and plurals as the build writes them, held against the formats that workerd has.
+// Tests how templates format amounts, times and plurals. The build renders previews in Node, whose locale data differs
+// from workerd's, so one test also compares the previews with `Intl` in workerd.
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +11,7 @@ import { convertV4MiniflareOptions, Miniflare } from './miniflare.ts';
 
 const AT = '2027-01-08T09:30:00Z';
 
-/** Compiles a project with one template, whose files these are. */
+/** Compiles a project with one template made of `files`. `rules` is appended to its entry in families.toml. */
 function build(files, rules = '') {
   const home = mkdtempSync(join(tmpdir(), 'sealpost-formats-'));
   try {
@@ -24,7 +25,9 @@ function build(files, rules = '') {
   }
 }
 
-/** What each expression prints. The platform chooses the kind of space. */
+/**
+ * Renders each template expression. No-break spaces become plain spaces, because platforms differ in which they use.
+ */
 function printed(expressions, locale = 'en') {
   const { previews } = build(
     { 'body.txt': expressions.map((expression) => `{{ ${expression} }}`).join('\n') },
@@ -51,7 +54,7 @@ async function inWorkerd(work, ...values) {
   }
 }
 
-test('an amount has the minor unit of ISO 4217, and is rounded to nothing coarser', () => {
+test('money uses the minor unit of ISO 4217, and by default does not round it away', () => {
   assertPrints({
     '499000|money("HUF", minor=true)': 'HUF 4,990',
     '499050|money("huf", minor=true)': 'HUF 4,990.50',
@@ -72,7 +75,7 @@ test('an amount has the minor unit of ISO 4217, and is rounded to nothing coarse
   });
 });
 
-test('an option adds to a time or changes it, unless the options name its parts', () => {
+test('date and time options adjust the default format, or replace it if they list the parts to show', () => {
   const manual = readFileSync(join(root, 'docs/templates.md'), 'utf8').matchAll(/^\| `(date[^`]*)` \| `(.*)` \|$/gm);
   assertPrints({
     ...Object.fromEntries([...manual].map(([, filter, text]) => [`at|${filter}`, text])),
@@ -100,7 +103,7 @@ test('an option adds to a time or changes it, unless the options name its parts'
   );
 });
 
-test('the build has the formats of just the languages that workerd has, and its whole currencies', async () => {
+test('the build formats dates and whole amounts as workerd does, and warns of locales that workerd lacks', async () => {
   const letters = [...'abcdefghijklmnopqrstuvwxyz'];
   const pairs = Intl.DateTimeFormat.supportedLocalesOf(
     letters.flatMap((first) => letters.map((second) => first + second)),
@@ -112,6 +115,7 @@ test('the build has the formats of just the languages that workerd has, and its 
     const date = (tag) =>
       new Intl.DateTimeFormat([tag, 'en'], { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(at));
     const substitute = (tag) => (tag.startsWith('nn') ? 'nb' : 'en');
+    // A locale that is listed as supported but has no month names prints January as "M01".
     const has = (tag) => Intl.DateTimeFormat.supportedLocalesOf(tag).length > 0 && !date(tag).includes('M01');
     const amount = (currency) =>
       new Intl.NumberFormat('en', { style: 'currency', currency, currencyDisplay: 'code' }).format(7);
@@ -140,7 +144,7 @@ test('the build has the formats of just the languages that workerd has, and its 
   );
 });
 
-test('a reader of Chinese or Serbian gets the script that the platform thinks likely', () => {
+test('a Chinese or Serbian locale selects the template in the script that Intl considers most likely', () => {
   const regions = 'AU BN CA CN DE GB GF HK ID JP MO MY PA PF PH SG SR TH TW US VN'
     .split(' ')
     .map((region) => `zh-${region}`);
@@ -155,7 +159,7 @@ test('a reader of Chinese or Serbian gets the script that the platform thinks li
   );
 });
 
-test('the build warns of what a language lacks, and of nothing in the starter', () => {
+test('the build warns of missing formats and plural forms, and our own projects cause no warning', () => {
   const plural = '{{ count|plural(one="a", other="b") }}';
   const bodies = { pl: plural, fr: plural, ja: '{{ count|plural(other="b") }}', kk: '{{ at|date }}', is: 'No formats' };
   const files = Object.entries(bodies).flatMap(([tag, body]) => [

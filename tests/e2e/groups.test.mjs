@@ -1,4 +1,5 @@
-// Requests that share a transaction wake each other across request contexts, which only the real runtime has.
+// Tests group commit: requests that arrive while a transaction is open wait, and then share the next transaction. One
+// request then wakes the others across request contexts, which exist only in the real runtime.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { assertSentOnce, notices, record, STEADY, settled } from './checks.mjs';
@@ -15,8 +16,10 @@ for (const isObject of [false, true]) {
     t.after(() => stack.stop());
     const [first, ...others] = notices('together', 1 + CALLERS);
     const hold = { kind: 'hold_after', match: 'INSERT INTO letters' };
-    // The second rule only counts.
+    // The first fault rule holds back the database's response to the first insert. The second rule delays nothing, and
+    // only counts the later transactions.
     await stack.faults.database([hold, { ...hold, ms: 0, count: -1 }]);
+    // Freeze the Worker's timers until all other requests are waiting, so that they form one group.
     await stack.knock('stop-time');
     const held = record(stack, [first]);
     await until(async () => (await stack.database.faultsNow()).held === 1, { what: 'the first answer is held' });
@@ -25,12 +28,13 @@ for (const isObject of [false, true]) {
       what: 'all others wait',
     });
     await stack.knock('resume-time');
-    // They pass the transaction that hangs.
+    // After `HOLD_MS`, the waiting requests proceed although the first transaction is still held.
     const ids = (await waiting).flat();
     await stack.database.release();
     const { rules } = await stack.database.faultsNow();
     assert.equal(rules.at(-1).hits, 1, 'all others share one transaction');
 
+    // Repeat all requests, one with a different recipient. Only that one may get a conflict.
     const answers = await Promise.all(
       others.map((intent, place) => stack.intents([place === 10 ? { ...intent, to: 'other@example.org' } : intent])),
     );
@@ -39,7 +43,7 @@ for (const isObject of [false, true]) {
       ids.with(10, 409),
     );
 
-    // No tick is fired: each request has published its own mail.
+    // The test never fires the cron trigger, so the mails are sent only if each request queued its own.
     ids.push(...(await held));
     await settled(stack, ids);
     await assertSentOnce(stack, ids);

@@ -1,4 +1,6 @@
-// The inbox and the preview without a browser: what is kept and found, the JSON, and what the pages let a mail do.
+// Tests the local stack's inbox and template preview over HTTP, without a browser: storage, search, the JSON API and
+// the sandboxing of mail content. Both are served by the provider model, our local imitation of Resend, whose control
+// endpoints start with `/_/`.
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
@@ -42,7 +44,7 @@ after(async () => {
   rmSync(home, { recursive: true });
 });
 
-inboxTest('a mail has its bodies, links, files and last event, after a kill too', async (context) => {
+inboxTest("a mail's bodies, links, files and last event survive a kill of the server", async (context) => {
   const receiver = await serve('127.0.0.1:0', async (_, answer) => answer.end());
   context.after(() => receiver.close());
   await connectWebhook(provider.url, { url: receiver.url, secret: 'whsec_QUJD' });
@@ -78,7 +80,7 @@ inboxTest('a mail has its bodies, links, files and last event, after a kill too'
   assert.deepEqual([...(await (await fetch(`${url}/files/1`)).bytes())], [0, 255, 0]);
 });
 
-inboxTest('a search finds words that a reader sees, and a test finds a whole address', async () => {
+inboxTest('search matches visible text, and the `to` filter matches only whole addresses', async () => {
   await send({
     subject: 'Grüße',
     to: 'Ada <ada@example.com>',
@@ -97,6 +99,7 @@ inboxTest('a search finds words that a reader sees, and a test finds a whole add
     to: 'bob@example.com',
     attachments: [{ filename: 'plan.pdf', content: 'QUJD' }],
   });
+  // Each search, with the subjects that it must find, newest first.
   const searches = {
     tee: ['Order', 'Grüße'],
     'über GRÜßE': ['Grüße'],
@@ -121,7 +124,7 @@ inboxTest('a search finds words that a reader sees, and a test finds a whole add
   assert.deepEqual(await subjects('since=2100-01-01T00:00:00Z'), ['Later']);
 });
 
-inboxTest('a test can wait for its mail', async () => {
+inboxTest('`waitMs` waits until a matching mail arrives', async () => {
   const waiting = subjects('to=late@example.com&waitMs=60000');
   assert.deepEqual(await subjects('waitMs=1'), []);
   await send({ subject: 'Other' });
@@ -144,7 +147,7 @@ inboxTest('nothing is deleted by a wrong query, or by a page of another origin',
   assert.deepEqual(await subjects(), ['Hello']);
 });
 
-inboxTest('what a mail says stays text in the pages, and its HTML and its files stay in a sandbox', async () => {
+inboxTest("the pages escape a mail's fields, and sandbox its HTML and files", async () => {
   assert.match(await pageAt('/'), /No mail yet/);
   const [mark, person] = ['"><x-mark>', '"<x-mark>" <bob@acme.test>'];
   const attachments = [
@@ -201,6 +204,7 @@ inboxTest('what a mail says stays text in the pages, and its HTML and its files 
 });
 
 inboxTest('the list has pages, and names the fault rules that are active', async () => {
+  // One mail more than fits on a page.
   const { data } = await (await post('/emails/batch', Array(51).fill(mail()))).json();
   await post('/_/faults', { kind: 'stall', match: { key: 'never' } });
   const first = await pageAt('/');
@@ -212,7 +216,7 @@ inboxTest('the list has pages, and names the fault rules that are active', async
   assert.ok((await pageAt(next)).includes(data[0].id));
 });
 
-inboxTest('the list has the events that follow by themselves, and says when they were given up', async (context) => {
+inboxTest('the list shows automatic events, and reports when their delivery was given up', async (context) => {
   const receiver = await serve('127.0.0.1:0', async (_, answer) => answer.writeHead(500).end());
   context.after(() => receiver.close());
   await connectWebhook(provider.url, { url: receiver.url, secret: 'whsec_QUJD', auto: true });
@@ -223,7 +227,7 @@ inboxTest('the list has the events that follow by themselves, and says when they
   assert.match(await pageAt('/'), />bounced<\/span>/);
 });
 
-inboxTest('beyond its bounds the inbox deletes the oldest mails, and never the newest', () => {
+inboxTest('over its count or size limit the inbox deletes the oldest mails, but never the newest', () => {
   const store = new Store(':memory:', { mails: 3, bytes: 1_000 });
   const add = (bytes, ...ids) => {
     const head = { from: '', to: [], cc: [], bcc: [], replyTo: [], subject: '', headers: {}, tags: [] };
@@ -243,7 +247,7 @@ inboxTest('beyond its bounds the inbox deletes the oldest mails, and never the n
   assert.deepEqual(add(2_000, 'g'), ['g']);
 });
 
-inboxTest('a file that is no inbox is named, with what to do', async () => {
+inboxTest('an invalid inbox file causes an error that names the file and the fix', async () => {
   writeFileSync(join(home, 'other.db'), 'This is no database, and it is long enough to show that.');
   await assert.rejects(start(join(home, 'other.db')), /cannot open .*other\.db.*delete it/);
 });

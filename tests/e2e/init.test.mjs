@@ -1,4 +1,4 @@
-// The wrangler.toml of a new project, as wrangler reads it.
+// Tests the wrangler.toml that `sealpost init` generates, by parsing it with wrangler itself.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,6 +13,7 @@ const { unstable_readConfig: readConfig, experimental_readRawConfig: readRawConf
 const folder = mkdtempSync(join(tmpdir(), 'sealpost-init-'));
 after(() => rmSync(folder, { recursive: true }));
 
+/** Writes the file for these `init` options, with a staging environment, and returns its path. */
 function written(choices) {
   const config = join(folder, 'wrangler.toml');
   writeFileSync(config, withEnvironment(wranglerToml(choices), 'staging', {}));
@@ -21,7 +22,7 @@ function written(choices) {
 
 const environments = (choices) => ['', 'staging'].map((env) => readConfig({ config: written(choices), env }));
 
-test("a new project with staging has the repository's configuration, but for its build, its one sender and two settings", () => {
+test("a new project's configuration equals the repository's, except for build command, sender and two settings", () => {
   const expected = readRawConfig({ config: projectConfig }).rawConfig;
   expected.build.command = 'npx sealpost build';
   for (const { vars } of [expected, expected.env.staging])
@@ -57,6 +58,7 @@ for (const database of ['turso', 'cloudflare']) {
           );
           return consumed;
         });
+        // The two environments share no queue. Each has two, and a third for events if Cloudflare is the provider.
         assert.equal(new Set(queues).size, provider === 'cloudflare' ? 6 : 4);
       }
       assert.equal(warn.mock.callCount(), 0, 'deploy would show this warning each time');
@@ -64,7 +66,7 @@ for (const database of ['turso', 'cloudflare']) {
   }
 }
 
-test('a sender stays text, whatever characters it has', () => {
+test('the sender is escaped correctly in TOML, whatever characters it contains', () => {
   const from = `${String.fromCodePoint(...Array(0x2100).keys())} 📬 $& """\n[vars] \\u0041 <mail@acme.example>\\`;
   for (const { vars } of environments({ from })) assert.equal(vars.MAIL_FROM, from);
   assert.equal(wranglerToml({ from }).match(/^/gm).length, wranglerToml({}).match(/^/gm).length);

@@ -1,4 +1,5 @@
-// The largest uploads in workerd: what they take of the isolate's memory, and what becomes of those that are too large or break off.
+// Tests the largest attachments in workerd: how much memory they use, and how the Worker handles uploads that are too
+// large, stall or are aborted.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -17,7 +18,7 @@ import { startRuntime } from './runtime.mjs';
 const MIB = 2 ** 20;
 const FILE_BYTES_MAX = 20 * MIB;
 
-/** The files of one largest mail, and the program's own. A second copy of them, or a second mail, does not fit. */
+/** Enough memory for the program and one mail of the maximum size, but not for a second copy or a second mail. */
 const WASM_BYTES_MAX = 32 * MIB;
 
 const stack = await startStack({ hasWorker: false });
@@ -70,8 +71,9 @@ async function assertWasmIsSmall() {
   return bytes;
 }
 
-// It comes first, while the size of the memory still shows how far the Worker has read.
-test('an upload that breaks off blocks nobody and keeps no memory', async () => {
+// This test must run first. Wasm memory never shrinks, so only in a fresh Worker does its size show how much of the
+// upload has been read.
+test('an aborted upload frees its memory and does not block the next upload', async () => {
   const body = Buffer.from(mailWith(randomBytes(FILE_BYTES_MAX)));
   const headers = {
     authorization: `Bearer ${stack.secrets.producerToken}`,
@@ -91,7 +93,7 @@ test('an upload that breaks off blocks nobody and keeps no memory', async () => 
   await assertWasmIsSmall();
 });
 
-test('an upload that stalls is told to come again when another needs its memory', async () => {
+test('a stalled upload gets a 503 when another upload needs its memory', async () => {
   const file = randomBytes(5 * MIB);
   const headers = { authorization: `Bearer ${stack.secrets.producerToken}`, 'content-type': 'application/json' };
   const upload = request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers, agent: false }).on(
@@ -115,11 +117,11 @@ test('three mails of 20 MiB at once arrive whole, and take the memory of one', a
   const files = Array.from({ length: 3 }, () => randomBytes(FILE_BYTES_MAX));
   const heap = await heapBytesMax(`http://127.0.0.1:${inspectorPort}`, 'sealpost', () => deliver(files));
   const wasm = await assertWasmIsSmall();
-  // The heap is mostly garbage, so its peak depends on when V8 collects.
+  // The heap is mostly garbage and its peak depends on when V8 collects, so it is only reported.
   context.diagnostic(`${Math.round(wasm / 1e6)} MB in Wasm, up to ${Math.round(heap / 1e6)} MB in JavaScript`);
 });
 
-test('one byte too many is refused with the limit, and without R2 with the binding', async () => {
+test('a file one byte too large gets an error that names the limit, and the R2 binding if that is missing', async () => {
   const refusal = async (bytes) => {
     const { status, body } = await post(mailWith(Buffer.alloc(bytes)));
     return `${status} ${body.name} ${body.message}`;

@@ -1,4 +1,6 @@
-// A developer asks a new project's local stack for too many codes.
+// A scenario shared by the tests of `sealpost dev` and of the Vite plugin. A developer requests eleven sign-in codes
+// for one address, which exceeds a new project's `max_per_recipient` of ten. The terminal and the local inbox must
+// report the stopped mail, and deleting mails in the inbox must reset the count.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { until } from './harness.mjs';
@@ -6,14 +8,17 @@ import { until } from './harness.mjs';
 const [ADA, BO] = ['ada+limit@example.com', 'bo+limit@example.com'];
 const STOPPED = 'recipient_limit';
 
-/** Takes the stack's dev.json, and what its terminal shows. Without ticks, the inbox looks only after a reset. */
+/**
+ * Runs the scenario, given the stack's dev.json and a function that returns its terminal output. Set `ticks` if the
+ * stack's scheduled job runs during the test. Otherwise the inbox looks for stopped mails only after a reset.
+ */
 export async function reachAndResetLimit(
   { workerUrl, inboxUrl, producerToken }: Record<string, string>,
   said: () => string,
   { ticks = false } = {},
 ) {
   const ask = async (...addresses: string[]) => {
-    // They count without going out.
+    // Delayed mails count towards the limit without being sent during the test.
     const code = { family: 'sign_in_code', data: { validMinutes: 10 }, secret: { code: '482913' }, delay: 3_600_000 };
     const body = JSON.stringify({
       intents: addresses.map((to) => ({ ...code, to, key: { attemptId: randomUUID() } })),
@@ -35,6 +40,7 @@ export async function reachAndResetLimit(
 
   for (const to of [ADA, BO]) assert.deepEqual(await ask(...Array(11).fill(to)), [...Array(10), STOPPED]);
   if (ticks) await until(() => said().includes(line));
+  // Only the last query resets a count, which is Bo's. Ada must stay at her limit.
   for (const query of [`to=${ADA}&subject=other`, 'to=nobody', `to=${BO.toUpperCase()}`])
     await inbox(`_/mails?${query}`, 'DELETE');
   await until(() => said().includes(line));

@@ -1,4 +1,6 @@
-// What stands for a mail server and for SES on the local stack, with the built Worker in front; and such a project in memory.
+// Tests the built Worker against the local stack's imitations of an SMTP server and of Amazon SES. Both are part of the
+// provider model (`model`), the mock provider that collects mails in the local inbox and can inject faults. The last
+// test uses the same provider settings with the in-memory Worker of `sealpost/testing`.
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { after, suite, test } from 'node:test';
@@ -16,7 +18,7 @@ const provider = await startProvider({ home: stack.home, ratePerSecond: 0, smtpP
 stack.parts.push(provider);
 const model = providerControl(provider.url);
 
-/** An empty Sealpost with these settings, and an empty model. */
+/** Empties the database and the provider model, and gives the Worker these settings. */
 async function project(vars) {
   await stack.database.reset({ data: true });
   await migrate(stack.settings.databaseUrl);
@@ -43,7 +45,7 @@ const report = (more) => ({
 const inbox = async (query = '') => (await request(`${provider.url}/_/mails?${query}`)).body;
 const wayOf = ({ tags }) => tags.find(({ name }) => name === 'sealpost_provider')?.value;
 
-/** Sends a mail, and resolves with its intent once its call has an answer. */
+/** Submits a mail, waits until its first attempt has an outcome, and returns the mail's state. */
 async function called(intent) {
   const [id] = await record(stack, [intent]);
   await until(async () => (await stack.intent(id)).attempts[0].outcome, { what: 'the call has an answer' });
@@ -58,7 +60,7 @@ async function untilEventsAreOut() {
 }
 
 suite('SMTP and SES on the local stack', () => {
-  test('no setting of a project leads away from this machine, and only SMTP gets a port', () => {
+  test("a project's real SMTP and SES settings are overridden locally, and the use of SMTP is detected", () => {
     const names = [
       'SMTP_URL',
       'SES_URL',
@@ -118,14 +120,15 @@ suite('SMTP and SES on the local stack', () => {
       assert.deepEqual((await stack.fetch('/health')).body.troubles, []);
     });
 
-    test(`the model's faults hit ${PROVIDER}`, async () => {
+    test(`injected provider faults also apply to ${PROVIDER}`, async () => {
+      // Columns: the fault, the mail's expected status, and the number of mails in the inbox.
       for (const [kind, status, mails] of [
         ['refuse', 'failed', 0],
         ['invalid_key', 'retry', 0],
         ['accept_then_drop', 'unknown', 1],
       ]) {
         await project({ PROVIDER });
-        // An event would settle the mail whose answer was lost.
+        // Turn off automatic events, because an event would mark the mail whose response was lost as sent.
         await connectWebhook(provider.url, { url: stack.settings.receiptsUrl, secret: stack.secrets.webhookSecret });
         await model.faults({ kind, count: -1 });
         assert.deepEqual([kind, (await called(report())).status, (await inbox()).length], [kind, status, mails]);
@@ -133,13 +136,13 @@ suite('SMTP and SES on the local stack', () => {
     });
   }
 
-  test('events about a mail through SMTP do not reach the Worker, and those of Resend beside it do', async () => {
+  test('the Worker gets no events for an SMTP mail, but does for a Resend mail of the same project', async () => {
     await project({ PROVIDER: 'smtp, notice:resend' });
     const mails = [await called(report({ to: 'bounced+smtp@resend.dev' })), await called(report({ family: 'notice' }))];
     await untilEventsAreOut();
     const [bySmtp, byResend] = await Promise.all(mails.map(({ id }) => stack.intent(id)));
     assert.deepEqual([bySmtp.status, bySmtp.delivery ?? null, byResend.delivery], ['sent', null, 'delivered']);
-    // Without its secret the Worker refuses each of Resend's events that comes.
+    // Sign with a wrong secret, so that a 401 shows which event reached the Worker. The Resend mail is listed first.
     const answers = await Promise.all(
       (await inbox()).map(({ id }) => model.deliver({ id, type: 'email.opened', secret: 'whsec_QUJD' })),
     );
@@ -161,6 +164,7 @@ suite('SMTP and SES on the local stack', () => {
     });
   });
 
+  // `key` matches the idempotency keys of the primary provider's calls, so the fault `kind` spares the fallback.
   for (const [PROVIDER, FALLBACK_PROVIDER, key, kind] of [
     ['smtp', 'ses', 'smtp-', 'refuse_connection'],
     ['ses', 'smtp', 'ses-', 'invalid_key'],
@@ -177,7 +181,7 @@ suite('SMTP and SES on the local stack', () => {
         await stack.tick();
         return (await stack.sql('SELECT scope FROM pauses')).length;
       };
-      // A health check has a key of its own.
+      // The rule above does not match a health check's key, so make every call fail.
       await model.faults({ kind, count: -1 });
       assert.equal(await pausesAfterCheck(), 1);
       await model.clearFaults();

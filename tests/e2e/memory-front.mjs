@@ -1,4 +1,5 @@
-// A module before the built Worker that says how large the memory of its Wasm has become. That memory never shrinks.
+// Wraps the built Worker for large-files.test.mjs, and adds `/__test/memory`, which returns the size of its Wasm memory
+// in bytes. Wasm memory never shrinks, so this is also the peak.
 const memories = [];
 
 WebAssembly.Instance = class extends WebAssembly.Instance {

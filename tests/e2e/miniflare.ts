@@ -1,4 +1,5 @@
-// `import` would first search the whole of Miniflare's text for its exports, which doubles the time that it takes to load.
+// Loads Miniflare for the tests with `require`. An `import` would first scan the whole CommonJS source for its exports,
+// which doubles the loading time.
 import { createRequire } from 'node:module';
 
 export const { Miniflare, convertV4MiniflareOptions }: typeof import('miniflare') = createRequire(import.meta.url)(

@@ -1,13 +1,16 @@
-// Puts the development database's faults and counts before the Durable Object. The object in front.mjs sends each request here, and
-// what passes goes back to its engine.
+// A proxy that lets tests inject faults into the Durable Object's transactions, and count them, by reusing the
+// development database's server. The test object in front.mjs sends each request here. Unless a fault stops the
+// request, it is sent back to the object's real engine through `/__test/transact`.
 import { startDatabase } from '../../npm/local/database.ts';
 import { request } from './control.mjs';
 
 const BUSY = { code: 'SQLITE_BUSY', message: '' };
 
-/** `workerUrl` is the Worker with the object. A test's own single statement becomes the transaction that the object takes. */
+/** Starts the proxy for the Durable Object of the Worker at `workerUrl`. */
 export async function startGate(workerUrl) {
+  /** Handles one request in Hrana, libSQL's HTTP protocol. `isBusy` injects an `SQLITE_BUSY` error. */
   async function pipeline({ requests: [first], version = 0 }, isBusy) {
+    // The object accepts only whole transactions, so wrap a test's single statement in one.
     const steps =
       first.batch?.steps ??
       [{ sql: 'BEGIN' }, first.stmt, { sql: 'COMMIT' }, { sql: 'ROLLBACK' }].map((stmt) => ({ stmt }));
@@ -23,6 +26,7 @@ export async function startGate(workerUrl) {
     }).catch(() => ({}));
     if (status !== 200) return { isLost: true };
     if (first.type !== 'execute') return body;
+    // Unwrap the result of the single statement, which is step 1, after BEGIN.
     const { step_results: results, step_errors: errors } = body.results[0].response.result;
     return {
       results: [errors[1] ? { type: 'error', error: errors[1] } : { type: 'ok', response: { result: results[1] } }],

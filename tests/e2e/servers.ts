@@ -1,5 +1,6 @@
-// The databases and provider models of all stacks of a test process. They run in one process beside it (see apart.ts): a test that
-// computes must not delay their responses, and the model's timers never end.
+// Starts and stops the development databases and provider models (mocks of Resend) that test stacks use, and identifies
+// each by its URL. This module runs in a child process (see apart.ts), so that a CPU-heavy test does not delay the
+// servers' responses, and the model's endless timers do not keep the test process alive.
 import { startDatabase } from '../../npm/local/database.ts';
 import { startProvider } from '../../npm/local/provider.ts';
 import type { Running } from '../../npm/local/serve.ts';
@@ -17,7 +18,7 @@ export const database = async (file: string): Promise<string> => keep(await star
 
 export async function provider(): Promise<string> {
   const { url, close } = await startProvider({ ...ANYWHERE, ratePerSecond: 0, exampleDomains: true });
-  // The model outlives its port, and would keep its mails and go on posting events.
+  // Reset the model before closing its port. Otherwise it would keep its mails in memory and go on posting events.
   return keep({ url, close: () => fetch(`${url}/_/reset`, { method: 'POST' }).then(close, close) });
 }
 

@@ -1,4 +1,5 @@
-// What the tools decide from settings that the Worker's parser has read. It needs the Wasm, and no stack.
+// Tests how `sealpost dev` and `sealpost deploy` interpret a project's webhook, token and rule settings. They use the
+// Worker's own parser, so these tests need the Wasm build, but no running stack.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { tokenFindings } from '../../npm/deploy/tokens/findings.ts';
@@ -7,7 +8,8 @@ import { withExample } from '../../npm/lib/example.mjs';
 import { localRules } from '../../npm/lib/settings.mjs';
 import { endpointsOf, handlersOf, localEndpoints, webhookVariables, withSecrets } from '../../npm/lib/webhook.mjs';
 
-test('events go to the app on this machine, and never to a real host', () => {
+test('the local stack redirects webhook URLs to this machine, and never uses a real host', () => {
+  // Returns the local webhook URLs and secrets, for an app on port 3000 and the secret "S".
   const local = (APP_WEBHOOK_URL, { given, services } = {}) =>
     Object.values(webhookVariables(localEndpoints({ vars: { APP_WEBHOOK_URL }, services }, 3000, given), 'S'));
   assert.deepEqual(local(undefined), ['', '']);
@@ -42,7 +44,7 @@ test('events go to the app on this machine, and never to a real host', () => {
   );
 });
 
-test('a list of webhook secrets is only ever added to', () => {
+test('missing webhook secrets are appended, and existing ones are kept', () => {
   const endpoints = endpointsOf({
     vars: { APP_WEBHOOK_URL: 'https://a.example, shop: no address', PRODUCER_RULES: '?' },
   });
@@ -50,12 +52,13 @@ test('a list of webhook secrets is only ever added to', () => {
   assert.match(withSecrets(endpoints, 'A'), /^A,shop:whsec_[^,]+$/);
 });
 
-test('the local stack leaves out the rules of absent tokens, but no mistake', () => {
+test('the local stack drops the rules of apps without a local token, but does not hide invalid rules', () => {
   const local = (PRODUCER_RULES) => localRules({ PRODUCER_RULES }, { app: ['app'], operator: [] }, ['notice']);
   assert.deepEqual(local('far: families=notice\napp: mails=own'), { PRODUCER_RULES: 'app: mails=own' });
   assert.deepEqual([local('far: families=none'), local('far: mail=own')], [{}, {}]);
 });
 
+/** Returns a Worker secret that holds one named token with its own rules. */
 const token = (kind, name, rules) => ({ [`${secretStem(kind, name)}0123ABCD`]: `${name}:${sha256(name)} ${rules}` });
 const SECRETS = {
   PRODUCER_TOKENS: `app:${sha256('app')},legacy:${sha256('legacy')}`,
@@ -64,7 +67,15 @@ const SECRETS = {
   ...token('operator', 'help-desk', 'role=admin'),
 };
 
-/** The findings as one text, where the running Worker is asked as an `admin`, from `ci`, is of `0.4.0`, or this is the `first`. */
+/**
+ * Returns the refusals and warnings of a deployment that changes `setting` from `before` to `after`. The table rows
+ * below hold the expected output, followed by these four arguments. `how` is the situation:
+ *
+ * - `admin`: `deploy` can list the running Worker's tokens.
+ * - `ci`: it cannot, and sees only the names of the secrets.
+ * - `0.4.0`: it gets the less detailed list of that release.
+ * - `first`: no Worker is deployed yet.
+ */
 function found(how, setting, before, after) {
   const runningVars = how === 'first' ? undefined : { [setting]: before };
   const listing = ['admin', '0.4.0'].includes(how) ? listingFrom(runningVars, SECRETS) : undefined;
@@ -77,7 +88,7 @@ function found(how, setting, before, after) {
   return [...refusals.map((text) => `refused: ${text}`), ...warnings].join('\n');
 }
 
-test('a name without a token is refused where it may free somebody', () => {
+test('deploy refuses a rule for an unknown name if a typo could leave a real token unrestricted', () => {
   for (const [expected, ...row] of [
     [/^PRODUCER_RULES names blog, which has no token as far as/, 'ci', 'PRODUCER_RULES', '', 'blog: mails=own'],
     [/^refused: .*token add blog --app --env production/, 'admin', 'PRODUCER_RULES', '', 'blog: mails=own'],
@@ -95,7 +106,7 @@ test('a name without a token is refused where it may free somebody', () => {
     assert.match(found(...row), expected, String(row));
 });
 
-test('a bound app needs no token, and a name that may leave its keys behind is pointed out', () => {
+test('a bound app needs no token, and deploy warns of a new app name that may be a rename', () => {
   const vars = { BINDING_APPS: 'blog', PRODUCER_RULES: 'blog: mails=own' };
   assert.deepEqual(tokenFindings({ title: 'production', config: { vars } }, { secretNames: [] }), {
     refusals: [],
@@ -108,7 +119,7 @@ test('a bound app needs no token, and a name that may leave its keys behind is p
   }
 });
 
-test('each restriction that an upload drops is named', () => {
+test('deploy reports each restriction that the new settings would remove', () => {
   for (const [expected, ...row] of [
     [/^the app shop loses mails=own families=a of its token/, 'admin', 'PRODUCER_RULES', '', 'shop: resend=contacts'],
     [/^the app shop loses families=a of its token/, '0.4.0', 'PRODUCER_RULES', '', 'shop: mails=own'],
@@ -153,7 +164,7 @@ test('each restriction that an upload drops is named', () => {
     assert.match(found(...row), expected, String(row));
 });
 
-test("a clone's stack binds the example app, which takes the events only when it is to, and leaves other bound apps alone", () => {
+test('in this repository the stack binds the example app, optionally with events, unless other apps are bound', () => {
   const hooked = { vars: { APP_WEBHOOK_URL: 'app:https://real.example/' }, services: [{ binding: 'APP_WEBHOOK' }] };
   const ways = (config) => [
     config.added.vars.BINDING_APPS,

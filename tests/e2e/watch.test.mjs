@@ -1,4 +1,5 @@
-// While the local stack runs, every way of saving a template or families.toml reaches the Worker's module, again and again.
+// Tests the file watcher of the local stack, which recompiles templates and families.toml into build/project.js.
+// Editors and tools save files in different ways. Each way must be noticed, and must leave the watcher working.
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
 import {
@@ -20,7 +21,7 @@ import { watchProject } from '../../npm/lib/project.mjs';
 const family = (template, prefix = 'tea') =>
   `[family.tea]\nprefix = "${prefix}"\ntemplate = "${template}"\nkey = ["id"]\nretry_limit = 5\npriority = 1\n`;
 
-/** A project that is watched. `shows` waits until its module, or the last thing that was said, has a text. */
+/** Creates a project and watches it. `shows` waits until the compiled module or the last message contains a text. */
 async function watched(context) {
   const folder = mkdtempSync(join(tmpdir(), 'sealpost-watch-'));
   const at = (path) => join(folder, path);
@@ -60,7 +61,7 @@ async function watched(context) {
 
 const SUBJECT = 'templates/tea/subject.txt';
 
-/** Each makes the mail say `text`. */
+/** Different ways to save a change. Each sets the mail's subject to `text`. */
 const WAYS = {
   'written in place': ({ write }, text) => write(SUBJECT, text),
   'saved by renaming': ({ write, move }, text) => {
@@ -118,7 +119,7 @@ for (const [way, save] of Object.entries(WAYS)) {
   });
 }
 
-test('a file in another encoding is named, and read once it is UTF-8 or UTF-16', {
+test('a file in an unsupported encoding is reported, and UTF-16 files are read', {
   timeout: 60_000,
 }, async (context) => {
   const { at, write, remove, shows } = await watched(context);

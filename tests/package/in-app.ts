@@ -1,4 +1,5 @@
-// The first deployment of an app and its Sealpost, with the real wrangler against the mock of Cloudflare's API. Both uploads run in workerd.
+// A test scenario for the first deployment of an app together with its Sealpost. The real wrangler uploads both Workers
+// to a mock of Cloudflare's API. The uploaded code then runs in workerd, sends a mail and handles a bounce.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,13 +16,14 @@ import { startEdge } from './edge.mjs';
 import { pooled } from './quick/pool.ts';
 
 export interface App {
-  /** After `init --in-app`, with Resend and the Durable Object. */
+  /** The app's folder after `init --in-app`, configured for Resend and the Durable Object. */
   folder: string;
   env: Record<string, string | undefined>;
+  /** The shell command that deploys both Workers. */
   command: string;
-  /** Has the deployed app send a mail. Its static files are not served. `sent` gets each request to the provider. */
+  /** Makes the deployed app send a mail. Its static files are not served. `sent` collects the provider's requests. */
   send(url: string, sent: unknown[]): Promise<void>;
-  /** What its handler logs for a bounce. */
+  /** Matches the line that the app's event handler logs for a bounce. */
   heard: RegExp;
 }
 
@@ -60,7 +62,8 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
   });
   const PATH = [join(import.meta.dirname, 'quick'), join(folder, 'node_modules', '.bin'), env.PATH].join(delimiter);
   const says = async (line: string, wanted: number, pattern: RegExp): Promise<string> => {
-    // The guide's own command has the real npx, and shares its terminal with the app's build.
+    // The deploy command uses the real npx and its own process, because it shares its terminal with the app's build.
+    // The other commands use the faster process pool.
     const how = line === command ? { SEALPOST_TEST_OWN_PROCESS: 'true' } : { PATH };
     const { code, stdout } = await run('sh', ['-c', `exec 2>&1; ${line}`], {
       cwd: folder,
@@ -71,7 +74,8 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
     return stdout;
   };
 
-  // A mail goes out while the app is deployed and not yet bound.
+  // The uploads are Sealpost, the app, and Sealpost again with its binding to the app. Send a mail just before the
+  // third upload, when its events cannot be delivered yet. They are retried below.
   const uploads: string[] = [];
   let early = Promise.resolve('');
   account.beforeUpload = async (worker: string) => {
@@ -103,7 +107,7 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
 
   await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret });
   await send(await edge.appUrl(), edge.toResend);
-  // The first two are those of `check`.
+  // The app's mail is the third, because each of the two runs of `check` sent one.
   const provider = providerControl(resend.url);
   const mail = await until(async () => (await provider.accepted())[2]);
   await provider.deliver({

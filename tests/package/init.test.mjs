@@ -1,4 +1,5 @@
-// `sealpost init` in an app, and the command in that app's folder.
+// Tests `sealpost init --in-app`, which adds Sealpost to an existing app, and other commands run from the app's folder.
+// `says(line, code, ...patterns)` runs a shell command, and asserts its exit code and output.
 import assert from 'node:assert/strict';
 import {
   cpSync,
@@ -23,6 +24,7 @@ const WITH_TOKEN = { services: [{ binding: 'SEALPOST', service: 'sealpost' }] };
 const viteConfig = (options) =>
   `import { cloudflare } from '@cloudflare/vite-plugin';\nexport default { plugins: [cloudflare(${options})] };\n`;
 
+/** Creates a minimal Vite app, with `config` merged into its wrangler.json, and returns helpers for its folder. */
 async function newApp(context, config = {}) {
   const { home, says } = await newProject(context, { init: false });
   const at = (file) => join(home, file);
@@ -39,6 +41,7 @@ async function newApp(context, config = {}) {
   write('src/index.js', 'export default { fetch: (request, env) => env.SEALPOST.fetch(request) };\n');
   const all = () =>
     readdirSync(home, { recursive: true }).map((file) => [file, statSync(at(file)).isFile() && read(file)]);
+  /** Like `says`, but also asserts that the command changes no file. */
   const changesNothing = async (...said) => {
     const before = all();
     await says(...said);
@@ -62,7 +65,7 @@ test('each environment of an app is bound to its own Sealpost, or to none', asyn
   await changesNothing(`${INIT} --provider ses`, 0, /no effect: --provider\nNothing was changed\.\nNext/);
 });
 
-test("in a monorepo, a framework's app is bound, and told what to upgrade", async (context) => {
+test("in a monorepo, init binds a framework's app and lists the packages to upgrade", async (context) => {
   const { at, read, write, says, changesNothing } = await newApp(context);
   for (const file of ['vite.config.mts', 'wrangler.json']) rmSync(at(file));
   write('pnpm-workspace.yaml', '');
@@ -118,7 +121,7 @@ test("the app's Biome still passes, and its tests in workerd get the binding", a
   assert.match(read('vitest.config.js'), /SEALPOST: testBinding\(\)/);
 });
 
-test('init reads the script that it tells people to run, and names the formatter of generated types', async (context) => {
+test("init warns of problems in the app's start script, and suggests formatting the generated types", async (context) => {
   const { write, says } = await newApp(context);
   write(
     'package.json',
@@ -134,7 +137,7 @@ test('init reads the script that it tells people to run, and names the formatter
   );
 });
 
-test('every command names the secrets that a moved checkout has left behind', async (context) => {
+test('after a checkout has moved, a command points to the secrets stored for its old location', async (context) => {
   const { at, read, write, says } = await newApp(context);
   write('pnpm-workspace.yaml', '');
   await says(INIT, 0, /secrets +will be in/);
@@ -158,7 +161,7 @@ test('a main module that tests may load in Node.js gets no handler', async (cont
   assert.doesNotMatch(read('src/index.js') + read('mail/wrangler.toml'), /MailEvents/);
 });
 
-test('a project that the app reaches with a token is kept', async (context) => {
+test('init keeps the configuration of an app that already uses Sealpost with a token', async (context) => {
   const { at, read, says, changesNothing } = await newApp(context, WITH_TOKEN);
   await changesNothing(INIT, 1, /SEALPOST leads to sealpost/);
   cpSync(join(import.meta.dirname, 'released-12fdd94'), at('mail'), { recursive: true });
@@ -168,7 +171,7 @@ test('a project that the app reaches with a token is kept', async (context) => {
   assert.deepEqual(kept(), before);
 });
 
-test("what is somebody else's, or not understood, is left to a person", async (context) => {
+test('init leaves conflicting or unrecognised files unchanged, and prints what to do by hand', async (context) => {
   const { read, write, says, changesNothing } = await newApp(context);
   write('.dev.vars', 'SEALPOST_URL=http://127.0.0.1:8787');
   await changesNothing(INIT, 1, /\.dev\.vars has SEALPOST_URL/);
@@ -217,7 +220,7 @@ try {
   assert.ok(existsSync(at('here.db')));
 });
 
-test('`deploy staging` gives a project its staging, unless it is a dry run', async (context) => {
+test('`deploy staging` adds a missing staging environment, except in a dry run', async (context) => {
   const { says, config } = await newProject(context, { init: '' });
   await says('npx sealpost deploy staging --dry-run', 1, /init --env staging/);
   assert.doesNotMatch(config(), /staging/);

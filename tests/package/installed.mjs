@@ -1,4 +1,5 @@
-// The package, packed and installed into an empty folder outside the checkout; once for all tests of this folder.
+// Importing this module packs the npm package and installs it into an empty folder outside the checkout, so that the
+// tests in tests/package/ run what a user would install. They all share this one installation.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
@@ -6,10 +7,13 @@ import { nodeModule, pinnedNode, root, toolsCache } from '../../npm/lib/paths.mj
 import { mustRun } from '../../npm/lib/run.mjs';
 import { pack, unpack } from './tarball.ts';
 
-/** The package takes a range of versions, and a new release must not change what the tests run. */
+/** Pin wrangler to the checkout's version. The package allows a range, but a new release must not affect the tests. */
 const wrangler = `wrangler@${JSON.parse(readFileSync(nodeModule('wrangler', 'package.json'), 'utf8')).version}`;
 
-/** Keeps the dependencies that `npm install` brought for this package.json. The tests' folder is below it, so Node finds them. */
+/**
+ * Dependencies are cached under a hash of package.json and wrangler's version. The tests' folder is inside the cache
+ * folder, so Node's module resolution finds them.
+ */
 const inputs = createHash('sha256').update(wrangler + readFileSync(join(root, 'package.json')));
 const cache = join(toolsCache, `package-${inputs.digest('hex').slice(0, 16)}`);
 mkdirSync(cache, { recursive: true });
@@ -27,17 +31,18 @@ const path = [
   join(cache, 'node_modules', '.bin'),
   process.env.PATH,
 ];
-// What runs Workers inside tests has turned wrangler's own words off.
+// The helpers that run Workers in tests silence wrangler's output, so turn it back on for commands.
 export const env = { PATH: path.join(delimiter), WRANGLER_LOG: 'log' };
 
 const tarball = await pack(folder);
 // Many apps declare that they have no side effects. Each Worker that the tests start or deploy must survive that.
 writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module", "sideEffects": false }\n');
+// Fill the cache with a real installation, and keep only the dependencies.
 if (!existsSync(join(cache, 'node_modules'))) {
   await mustRun('npm install', 'npm', ['install', tarball, wrangler, '--no-audit', '--no-fund'], { cwd: folder, env });
   await mustRun('the installed command', command, ['--help'], { cwd: folder, env });
   for (const path of [command, join(modules, 'sealpost')]) rmSync(path, { recursive: true });
-  // Another clone may have been faster.
+  // A test run in another clone may have filled the cache in the meantime.
   if (!existsSync(join(cache, 'node_modules'))) renameSync(modules, join(cache, 'node_modules'));
 }
 await unpack(tarball, modules);

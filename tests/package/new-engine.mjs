@@ -1,10 +1,12 @@
-// Turso's new engine behind as much of Hrana as a migration needs until it fails.
+// Serves Turso's new database engine (`@tursodatabase/database`), on which Sealpost's migrations fail, so that tests
+// can check how the failure is reported. It implements only as much of Hrana, Turso's HTTP protocol, as a migration
+// uses up to that failure.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { connect } from '@tursodatabase/database';
 import { fromHrana, toHrana } from '../e2e/control.mjs';
 
-/** Starts it with an empty database; resolves with `{ url, stop }`. */
+/** Starts the server with an empty database, and returns `{ url, stop }`. */
 export async function startNewEngine() {
   const database = await connect(':memory:');
   const failure = ({ message }) => ({ message, code: 'SQLITE_ERROR' });

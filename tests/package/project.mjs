@@ -1,4 +1,5 @@
-// A project beside the installed package, with an account at the mock of Cloudflare's API, as the deployment tests need it.
+// The fixture of the deployment tests: a temporary Sealpost project that uses the installed package and has its own
+// account at a mock of Cloudflare's API.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,9 +13,14 @@ import { startEdge } from './edge.mjs';
 import { env, folder } from './installed.mjs';
 import { pooled } from './quick/pool.ts';
 
-/** A new project. `init` is what follows that verb, or false for an empty folder; without it, the project is a copy of the folder `released`. All ends with the test. */
+/**
+ * Creates a project, whose servers stop when the test ends. `init` holds the arguments for `sealpost init`, or is false
+ * for an empty folder. Without `init`, the project is a copy of the folder named by `released`, which an earlier
+ * release generated.
+ */
 export async function newProject(context, { init, released = 'released', ...accountOptions }) {
   const home = mkdtempSync(join(folder, 'project-'));
+  /** Waits for a server to start, and stops it when the test ends. */
   const ending = async (starting) => {
     const part = await starting;
     context.after(() => part.stop());
@@ -26,12 +32,12 @@ export async function newProject(context, { init, released = 'released', ...acco
     home,
     account,
     ending,
-    /** With false, each command has a process of its own, and not one of quick/pool.ts. */
+    /** Whether commands run in the preloaded processes of quick/pool.ts. If false, each starts its own process. */
     isQuick: true,
-    /** For each host that a command may call, the address on this machine that answers in its place. */
+    /** Maps each host that a command may call to the local URL that responds in its place. */
     hosts: {},
 
-    /** Runs a line as a shell does; resolves with `{ code, said }`. `hear` gets what was said so far. */
+    /** Runs a shell command, and returns its exit `code` and output (`said`). The callback gets the output so far. */
     async sh(line, hear) {
       const variables = { ...env, ...accountEnv(account, home, project.hosts) };
       const child = spawn('sh', ['-c', `exec 2>&1; ${line}`], {
@@ -48,7 +54,9 @@ export async function newProject(context, { init, released = 'released', ...acco
       return { code, said };
     },
 
-    /** Runs a line that must end with this code and say all of `patterns`; resolves with what it said. */
+    /**
+     * Runs a shell command, asserts its exit code and that its output matches all `patterns`, and returns the output.
+     */
     async says(line, code, ...patterns) {
       const result = await project.sh(line);
       assert.equal(result.code, code, result.said);
@@ -61,22 +69,24 @@ export async function newProject(context, { init, released = 'released', ...acco
     /** Replaces a text of wrangler.toml. */
     edit: (text, replacement) => writeFileSync(path, project.config().replace(text, replacement)),
 
-    /** Sets variables of the first table of variables, or of staging's. */
+    /** Changes existing variables in a table of wrangler.toml, such as `vars` or `env.staging.vars`. */
     set(vars, table = 'vars') {
       const [before, after] = project.config().split(`\n[${table}]`);
       const change = (text, [name, value]) => text.replace(new RegExp(`^${name} = .*$`, 'm'), `${name} = "${value}"`);
       writeFileSync(path, `${before}\n[${table}]${Object.entries(vars).reduce(change, after)}`);
     },
 
+    /** Reads a JSON file that the command has saved in .sealpost/. */
     kept: (name = 'deployed') => JSON.parse(readFileSync(join(home, '.sealpost', `${name}.json`), 'utf8')),
 
+    /** Starts a local server that runs the uploaded Worker `name`, and routes its workers.dev host there. */
     async edge(name, resendUrl, { isDirect = false } = {}) {
       const edge = await ending(startEdge({ account, name, home, resendUrl, hosts: project.hosts, isDirect }));
       project.hosts[`${name}.${account.subdomain}.workers.dev`] = edge.url;
       return edge;
     },
 
-    /** A real sqld; where none can be had, the development database, and a skipped test that says so. */
+    /** Starts a real sqld. If none is available, reports a skipped test and starts the development database. */
     async database() {
       try {
         return await ending(startSqld());
@@ -92,7 +102,7 @@ export async function newProject(context, { init, released = 'released', ...acco
   return project;
 }
 
-/** The line that a command printed for a person to run, which has this text. */
+/** Finds the suggested command (an indented line) that contains `text` in a command's output. */
 export function printed(said, text) {
   const line = said.split('\n').find((each) => each.startsWith('  ') && each.includes(text));
   assert.ok(line, `no command with "${text}" in:\n${said}`);

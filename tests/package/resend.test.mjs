@@ -1,4 +1,5 @@
-// An app that moves from Resend: its official SDKs, unchanged, and the recipes, against one project from the package.
+// Tests that an app can move from Resend to Sealpost without changing its SDK. It runs the cases of resend/calls.mjs
+// with each official SDK, and the examples of examples/recipes/, against one project under `sealpost dev`.
 import { after, before, suite, test } from 'node:test';
 import { Unavailable } from '../clients/sqld-server.mjs';
 import { reachAndResetLimit } from '../e2e/local-limit.ts';
@@ -21,6 +22,7 @@ suite("Resend's SDKs", () => {
     await project?.stop();
   });
 
+  /** Runs all cases with three clients: one for the mock of Resend, one for Sealpost, and one with a wrong key. */
   async function makeCalls(context, connect, baseUrl = project.workerUrl) {
     const direct = await connect(project.providerUrl, project.providerKey);
     const through = await connect(baseUrl, project.producerToken);
@@ -45,6 +47,6 @@ suite("Resend's SDKs", () => {
 
   for (const [title, follow] of Object.entries(RECIPES)) test(title, () => follow(project));
 
-  test('`dev` with Turso tells of an eleventh code, and its inbox resets the count', () =>
+  test('`dev` with Turso reports a code over the recipient limit, and its inbox resets the count', () =>
     reachAndResetLimit(project, project.said));
 });

@@ -1,4 +1,5 @@
-// What a project sets in vain, and the files beside wrangler.toml.
+// Tests how the commands report settings that have no effect or cannot be parsed, and how they treat .env files and a
+// wrangler.jsonc. `says(line, code, ...patterns)` runs a shell command, and asserts its exit code and output.
 import assert from 'node:assert/strict';
 import { appendFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +9,7 @@ import { newProject } from './project.mjs';
 
 const init = '--env staging --database cloudflare --provider cloudflare --from mail@acme.example';
 
-test("deploy takes wrangler's variables from the env files, and names what nothing reads", async (context) => {
+test("deploy reads wrangler's variables from .env files, and warns of settings that have no effect", async (context) => {
   const project = await newProject(context, { init });
   const write = (file, text) => writeFileSync(join(project.home, file), text);
   write(

@@ -1,4 +1,5 @@
-// The mails that `sealpost init` writes, and what `sealpost build` says about their samples.
+// Tests the starter project that `sealpost init` generates: its mail templates, the validation of their sample data by
+// `sealpost build`, and its .gitignore.
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +28,7 @@ assert.equal((await sealpost.recordIntents([...'abcdefghijk'].map(code)))[10].ca
 await sealpost.advance(3_600_000);
 assert.equal((await sealpost.recordIntents([code('later')]))[0].cause, undefined);`;
 
-/** Subject, links, and what both parts say. */
+/** Each row has a mail's subject, its links, and then strings that both its HTML and its text must contain. */
 const MAILS = [
   ['Welcome to Tea & Co, Ada', ['https://example.com/start'], 'Get started'],
   ['Willkommen bei Tea & Co, Ada', ['https://example.com/start'], 'Jetzt loslegen'],

@@ -1,9 +1,9 @@
-// The package as `npm pack` makes it.
+// Packs and unpacks the npm package, for tests that must run the files that are published.
 import { chmodSync, copyFileSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { mustRun } from '../../npm/lib/run.mjs';
 
-/** Puts the tarball into a folder, and returns its path. The gate has packed it already. */
+/** Puts the tarball into a folder, and returns its path. Reuses the one that `npm test` has packed, if any. */
 export async function pack(folder: string): Promise<string> {
   const packed = process.env.SEALPOST_TARBALL;
   if (packed) copyFileSync(packed, join(folder, basename(packed)));

@@ -1,4 +1,4 @@
-// `sealpost/testing` from the packed package, as an app's own tests use it.
+// Tests `sealpost/testing`, the in-memory Sealpost that apps use in their own tests, loaded from the packed package.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { appendFileSync, cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
@@ -27,7 +27,7 @@ function newProject(...more) {
   return home;
 }
 
-/** The app that the README's test is about. Its link has characters that HTML escapes. */
+/** The app under test in the example of the client's README. Its link contains characters that HTML escapes. */
 const APP = `import { verifyEvent } from 'sealpost';
 export function createApp(sealpost, secret) {
   const states = new Map();
@@ -45,7 +45,10 @@ export function createApp(sealpost, secret) {
   };
 }`;
 
-/** Runs in workerd, as a test under Cloudflare's Vitest integration does. It follows the text of `testInbox`. */
+/**
+ * A Worker that uses the test inbox inside workerd, as a test under Cloudflare's Vitest integration does. It is
+ * appended to the source of `sealpost/testing/inbox`, which defines `testInbox`.
+ */
 const IN_WORKERD = `export default {
   async fetch(request, env) {
     const inbox = testInbox(env.SEALPOST);
@@ -73,13 +76,14 @@ const notice = (key, more) => ({
   ...more,
 });
 const subjects = ({ mails }) => mails.map(({ subject }) => subject);
+/** Awaits a call that must fail, and returns its error code followed by the path and code of each field error. */
 const refusal = (call) =>
   call.then(assert.fail, (error) =>
     error instanceof SealpostError ? [error.code, ...error.errors.map(({ path, code }) => `${path} ${code}`)] : error,
   );
 
 suite('sealpost/testing', () => {
-  test("the README's test sees that a mail was owed, and follows its link", async () => {
+  test("the example test in the client's README passes", async () => {
     const home = newProject();
     const [, example] = /```js\n(.*?)```/s.exec(readFileSync(inPackage('client', 'README.md'), 'utf8'));
     writeFileSync(join(home, 'app.js'), APP);
@@ -91,7 +95,7 @@ suite('sealpost/testing', () => {
     assert.deepEqual([code, /^# pass 1$/m.test(stdout)], [0, true], stdout);
   });
 
-  test("it refuses what the Worker refuses, by the project's settings", async () => {
+  test("the test client validates mails as the Worker does, using the project's settings", async () => {
     const sealpost = await createTestClient({ project });
     await sealpost.recordIntents([notice('once')]);
     const refused = (intent, by = sealpost) => refusal(by.recordIntents([intent]));
@@ -166,7 +170,7 @@ suite('sealpost/testing', () => {
     assert.deepEqual(await (await fetch(await runtime.ready, init)).json(), [[], 'file', 'email.bounced', 'No mail']);
   });
 
-  test('calls side by side each find their mail, whole', async () => {
+  test('concurrent calls each find their own mail, with its recipients, links and files', async () => {
     const sealpost = await createTestClient({ project, vars: { MAIL_FROM: 'Acme <mail@acme.example>' } });
     const pdf = new Uint8Array(randomBytes(3 * 2 ** 20));
     const html = `<!-- <a href="https://hidden.example/"> --><a class=b href='https://a.example/?x=1&amp;y=&#x32;.'>A</a><a href="mailto:a@b.example">B</a>`;
@@ -196,7 +200,7 @@ suite('sealpost/testing', () => {
     assert.deepEqual(report.attachments, [file]);
   });
 
-  test('a backlog of bulk mails goes out whole', async () => {
+  test('every mail of a bulk backlog is sent', async () => {
     const sealpost = await createTestClient({ project });
     await sealpost.replay({
       batch: 'backlog',
@@ -205,7 +209,7 @@ suite('sealpost/testing', () => {
     assert.equal(new Set(subjects(sealpost)).size, 250);
   });
 
-  test('mails wait for its clock, and an unsubscribe link works', async () => {
+  test('scheduled mails wait until the test advances the clock, and an unsubscribe link works', async () => {
     const sealpost = await createTestClient({ project, now: new Date('2027-01-04T12:00:00Z') });
     const campaign = (key, more) => notice(key, { family: 'campaign', timeZone: 'Europe/Berlin', ...more });
     const night = campaign('night', { to: 'alan@example.com', timeZone: 'Asia/Tokyo' });
@@ -225,7 +229,7 @@ suite('sealpost/testing', () => {
     assert.deepEqual([subjects(sealpost).slice(3), (await sealpost.intent(id)).status], [['night'], 'suppressed']);
   });
 
-  test("its events are the Worker's, and Resend's SDK takes them", async () => {
+  test("simulated events update the mail, and Resend's SDK verifies their signatures", async () => {
     const sealpost = await createTestClient({ project, now: new Date('2020-01-01T00:00:00Z') });
     const [mail, waiting] = await sealpost.recordIntents([
       notice('first', { tags: { plan: 'a b' } }),
@@ -286,7 +290,7 @@ suite('sealpost/testing', () => {
     );
   });
 
-  test('a mistake in the set-up is named', async () => {
+  test('a wrong project or setting throws an error that names the mistake', async () => {
     await assert.rejects(createTestClient({ project: join(project, 'templates') }), /is no Sealpost project/);
     await assert.rejects(
       createTestClient({ project, vars: { MAIL_FROM: 'Acme Ltd' } }),

@@ -1,8 +1,8 @@
-// The account at the SMTP servers of these tests.
+// The credentials that the tests' SMTP servers accept, and a helper that builds an `SMTP_URL` from them.
 
 export const USER = 'sender@sealpost.example';
 
-/** With what a URL must escape. */
+/** Contains characters that must be escaped in a URL. */
 export const PASSWORD = 'p@ss:wörd/%41 #1';
 
 export function smtpUrl(port: number, { scheme = 'smtp', password = PASSWORD, query = '' } = {}): string {

@@ -1,4 +1,5 @@
-// A mail with all that MIME and SMTP get wrong, and whether two parsers of others read it as it went in.
+// Test mails full of MIME and SMTP pitfalls: non-ASCII headers, leading dots, bare line ends and very long lines.
+// `assertReadsAs` checks that two independent parsers, mailparser and postal-mime, recover the submitted mail.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { simpleParser } from 'mailparser';
@@ -11,6 +12,7 @@ interface File {
   contentId?: string;
 }
 
+/** The longest line that RFC 5322 allows. */
 const LINE_BYTES_MAX = 998;
 
 const CALENDAR =
@@ -24,9 +26,9 @@ export const FILES: File[] = [
     contentType: 'text/plain',
     content: Buffer.from('bare\nends\rstay\r\n.\r\nin a file'),
   },
-  // The smallest: an empty file is refused at the intake.
+  // The smallest possible file, because the API refuses an empty one.
   { filename: 'קטן.pdf', contentType: 'application/pdf', content: Buffer.alloc(1) },
-  // Large enough for R2, and no multiple of the 3 bytes of base64.
+  // Large enough to be stored in R2. The size is not a multiple of 3, so its base64 needs padding.
   { filename: `${'請求書'.repeat(20)}.pdf`, contentType: 'application/pdf', content: randomBytes(700_001) },
 ];
 
@@ -48,7 +50,7 @@ export const HARD = {
   attachments: FILES.map((file) => ({ ...file, content: file.content.toString('base64') })),
 };
 
-/** Plain ASCII, which a library is tempted to write as it is. */
+/** A long subject and body in plain ASCII, which an encoder might wrongly write without folding or encoding. */
 export const LONG = {
   ...HARD,
   content: {
@@ -60,10 +62,10 @@ export const LONG = {
   attachments: undefined,
 };
 
-/** In a text, every kind of line end means the same, and the last one means nothing. */
+/** Splits a text for comparison, ignoring the kind of line end and any trailing ones. */
 export const lines = (text: string): string[] => text.replace(/[\r\n]+$/, '').split(/\r\n|\r|\n/);
 
-/** postal-mime gives a calendar its own line ends. */
+/** Summarises a file for comparison. A calendar's line ends are normalised, because postal-mime rewrites them. */
 export function summary({ filename, contentType, content, contentId }: File) {
   const type = contentType.split(';')[0];
   const bytes = type === 'text/calendar' ? lines(content.toString()).join('\n') : content;

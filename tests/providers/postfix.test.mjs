@@ -1,4 +1,6 @@
-// The built Worker in workerd sends to Postfix, with TLS and a password. It needs a process of its own.
+// Tests the built Worker in workerd against a real Postfix, with TLS and a password. A proxy cuts the connection at
+// each step of the SMTP dialogue, to check that no mail is lost or sent twice. This file needs its own process, because
+// it must set `NODE_EXTRA_CA_CERTS` before Miniflare is loaded.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { after, test } from 'node:test';
@@ -10,7 +12,7 @@ import { FINAL_DOT, startProxy } from './proxy.ts';
 const postfix = await startPostfix();
 after(() => postfix.stop());
 
-// Miniflare reads it when it is imported.
+// Miniflare reads this variable when it is loaded, so stack.ts is imported only afterwards.
 process.env.NODE_EXTRA_CA_CERTS = postfix.caFile;
 const {
   assertKept,
@@ -41,7 +43,7 @@ async function mailsTo(address) {
   return postfix.mailsTo(address);
 }
 
-/** The mail has not arrived; on a sound connection it then arrives once. */
+/** Asserts that the mail has not arrived yet, and that it arrives exactly once over a working connection. */
 async function assertRecovers(scheme, id, to) {
   assert.equal((await mailsTo(to)).length, 0);
   await use(scheme);
@@ -50,7 +52,10 @@ async function assertRecovers(scheme, id, to) {
   assert.equal((await mailsTo(to)).length, 1);
 }
 
-/** Tries a mail through a proxy with this fault. With smtps the proxy reads the whole dialogue, with STARTTLS only its beginning. */
+/**
+ * Makes one attempt to send a mail through a proxy with this fault. With `smtps` the proxy can read the whole dialogue,
+ * and with STARTTLS only the part before encryption starts.
+ */
 async function triedThrough(context, scheme, fault, intent) {
   const proxy = Object.assign(await startProxy(trusted[scheme], scheme === 'smtps' ? postfix.secure : undefined), {
     fault,
@@ -65,7 +70,7 @@ async function triedThrough(context, scheme, fault, intent) {
 for (const scheme of ['smtps', 'smtp']) {
   const name = scheme === 'smtps' ? 'TLS from the start' : 'STARTTLS';
 
-  test(`${name}: a mail arrives as it went in`, async () => {
+  test(`${name}: a mail arrives unchanged`, async () => {
     await use(scheme);
     const intent = { ...HARD, to: [{ ...HARD.to[0], email: somebody() }] };
     const [{ id, status, providerMessageId }] = await tried(mail(intent));
@@ -103,6 +108,7 @@ test('a recipient whom Postfix does not know is left out and suppressed', async 
   );
 });
 
+/** Returns two table rows for an SMTP command: one loses the command, and one loses its reply. */
 const both = (scheme, command) =>
   ['command', 'reply'].map((loses) => [
     `the ${loses} of ${command}`,
@@ -110,16 +116,20 @@ const both = (scheme, command) =>
     { at: new RegExp(`^${command}`, 'm'), loses },
   ]);
 
+/**
+ * Cuts before the final dot that ends the message. The server cannot have accepted the mail, so a retry is safe.
+ * Columns: what is lost, the URL scheme, the proxy's fault, and the pause's reason if not `unreachable`.
+ */
 const BEFORE_THE_DOT = [
   ['the greeting', 'smtps', { at: /^$/, loses: 'reply' }],
   ...both('smtp', 'STARTTLS'),
-  // The runtime reports it as it reports a bad certificate.
+  // workerd reports a broken handshake in the same way as a bad certificate.
   ['the handshake', 'smtp', { at: /STARTTLS\r\n./s, loses: 'reply' }, 'tls_failed'],
-  // For one recipient, RCPT TO and DATA are written with MAIL FROM.
+  // For a single recipient, RCPT TO and DATA are pipelined with MAIL FROM, so they cannot be cut separately.
   ...['EHLO', 'AUTH', 'MAIL FROM'].flatMap((command) => both('smtps', command)),
 ];
 for (const [step, scheme, fault, reason = 'unreachable'] of BEFORE_THE_DOT) {
-  test(`after a cut that takes ${step}, the mail goes out once`, async (context) => {
+  test(`after a disconnect loses ${step}, the mail is sent once`, async (context) => {
     const intent = mail();
     const story = await triedThrough(context, scheme, fault, intent);
     await assertKept(story, reason);
@@ -128,7 +138,7 @@ for (const [step, scheme, fault, reason = 'unreachable'] of BEFORE_THE_DOT) {
 }
 
 for (const [step, scheme, fault] of both('smtps', 'DATA')) {
-  test(`after a cut that takes ${step}, a mail for two goes out once, and nothing pauses`, async (context) => {
+  test(`after a disconnect loses ${step}, a mail to two recipients is sent once, and nothing pauses`, async (context) => {
     const intent = mail({ cc: somebody() });
     const { id, status, lastError } = await triedThrough(context, scheme, fault, intent);
     assert.deepEqual([status, lastError, await pauses()], ['retry', 'unreachable', {}]);
@@ -155,7 +165,7 @@ for (const [step, loses, arrived] of [
   ['the final dot', 'command', 0],
   ['the reply to the final dot', 'reply', 1],
 ]) {
-  test(`after a cut that takes ${step}, the mail is unknown and is not repeated`, async (context) => {
+  test(`after a disconnect loses ${step}, the mail is unknown and is not retried`, async (context) => {
     const intent = mail();
     const story = await triedThrough(context, 'smtps', { at: FINAL_DOT, loses }, intent);
     await use('smtps');
@@ -164,7 +174,7 @@ for (const [step, loses, arrived] of [
   });
 }
 
-test('after a cut that takes QUIT, the mail is sent', async (context) => {
+test('after a disconnect loses QUIT, the mail still counts as sent', async (context) => {
   const intent = mail();
   const { status } = await triedThrough(context, 'smtps', { at: /^QUIT/m, loses: 'command' }, intent);
   assert.deepEqual([status, (await mailsTo(intent.to)).length], ['sent', 1]);

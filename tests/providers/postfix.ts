@@ -1,5 +1,6 @@
-// A private Postfix on 127.0.0.1, with its settings, queue and certificates in a folder of its own. It delivers example.org into one
-// maildir. It has no SMTP client and asks no name server, so nothing can leave it.
+// Starts a private Postfix on 127.0.0.1 for postfix.test.mjs, with its settings, queue and certificates in a temporary
+// folder. It delivers mail for example.org into one maildir. It has no SMTP client and makes no DNS queries, so no mail
+// can leave this machine.
 import { execFileSync } from 'node:child_process';
 import {
   chmodSync,
@@ -20,8 +21,10 @@ import { PASSWORD, USER } from './account.ts';
 
 const MASTER = '/usr/lib/postfix/sbin/master';
 const SASLPASSWD = '/usr/sbin/saslpasswd2';
+/** The user and group id of `nobody`, who owns the maildir. */
 const NOBODY = 65_534;
 
+/** Postfix's internal services, in the format of master.cf. */
 const SERVICES = `cleanup unix n - n - 0 cleanup
 qmgr unix n - n 300 1 qmgr
 tlsmgr unix - - n 1000? 1 tlsmgr
@@ -66,7 +69,7 @@ smtpd_client_restrictions = permit_sasl_authenticated, reject
 smtpd_relay_restrictions = reject_unauth_destination
 `;
 
-/** Makes `name.pem` and `name.key`: a certificate for 127.0.0.1 that `issuer` signs, or else an authority. */
+/** Creates `name.pem` and `name.key`: a certificate for 127.0.0.1 signed by `issuer`, or without `issuer` a CA. */
 function certify(home: string, name: string, issuer?: string) {
   const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', `${name}.key`];
   const leaf = [
@@ -104,6 +107,7 @@ export async function startPostfix() {
   }
   writeFileSync(at('config/master.cf'), services);
   writeFileSync(at('config/main.cf'), settings(home));
+  // Every address exists except nobody@, which tests use as an unknown recipient.
   writeFileSync(at('config/mailboxes'), '!/^nobody@|^@/ inbox/\n');
   writeFileSync(
     at('config/sasl/smtpd.conf'),
@@ -111,7 +115,7 @@ export async function startPostfix() {
   );
   execFileSync(SASLPASSWD, ['-f', at('sasldb'), '-c', '-p', USER], { input: PASSWORD });
   chmodSync(at('sasldb'), 0o644);
-  // It makes the folders of the queue.
+  // `postfix check` creates the queue's folders.
   execFileSync('/usr/sbin/postfix', ['-c', at('config'), 'check'], { stdio: 'pipe' });
 
   const master = new Part({
@@ -133,9 +137,9 @@ export async function startPostfix() {
       cert: readFileSync(at('trusted.pem')),
       ca: readFileSync(at('trusted-ca.pem')),
     },
-    /** Whether it has delivered all that it took. */
+    /** Whether Postfix has delivered every mail that it accepted. */
     isIdle: () => ['incoming', 'active', 'deferred'].every((queue) => list(`queue/${queue}`).length === 0),
-    /** The mails for an address. A maildir ends lines with LF. */
+    /** Returns the mails delivered to an address, with the maildir's LF line ends converted back to CRLF. */
     mailsTo: (address: string) =>
       list('mail/inbox/new')
         .map((name) => readFileSync(at('mail/inbox/new', name), 'latin1'))

@@ -1,21 +1,24 @@
-// A proxy before an SMTP server on this machine, which breaks the dialogue at a chosen step.
+// A TCP proxy that tests put in front of a local SMTP server, to cut the connection or fake a reply at a chosen step.
 import { once } from 'node:events';
 import net from 'node:net';
 import tls from 'node:tls';
 
 export interface Fault {
-  /** It strikes when all that the client has written on a connection matches. The empty text stands for the greeting. */
+  /** Triggers the fault when it matches all that the client has written so far. `/^$/` triggers at the greeting. */
   at: RegExp;
-  /** `command`: the connection is cut, and the server does not get those bytes. `reply`: it gets them, and the cut takes its reply. */
+  /**
+   * Cuts the connection, either before the server receives the `command`, or before the client receives the `reply`.
+   */
   loses?: 'command' | 'reply';
-  /** Or the proxy gives this reply itself. */
+  /** A reply that the proxy sends itself, instead of forwarding the command or cutting the connection. */
   answers?: string;
 }
 
 export interface Proxy {
   port: number;
-  /** It strikes on every connection until it is taken away. */
+  /** The fault applies to every new connection until a test removes it. */
   fault?: Fault;
+  /** How often the fault has been triggered. */
   strikes: number;
   stop(): void;
 }

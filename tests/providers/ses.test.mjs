@@ -1,4 +1,6 @@
-// The built Worker in workerd sends to `aws-ses-v2-local`. AWS's signer checks its calls, and a test key signs what SNS would post.
+// Tests sending through Amazon SES, with the built Worker in workerd and the emulator `aws-ses-v2-local`. AWS's own
+// signer checks the Worker's request signatures. SES reports events through SNS, so the tests also post SNS messages,
+// signed with a test certificate.
 import assert from 'node:assert/strict';
 import { generateKeyPairSync, randomUUID, sign } from 'node:crypto';
 import { once } from 'node:events';
@@ -35,15 +37,21 @@ const [KEY, CERTIFICATE] = ['sns.key', 'sns.pem'].map((name) =>
   readFileSync(join(import.meta.dirname, 'certificates', name)),
 );
 
-// With it, the emulator would pass every mail on.
+// If this variable were set, the emulator would forward every mail to a real SMTP server.
 delete process.env.SMTP_TRANSPORT;
 
 const urlOf = (server) => `http://127.0.0.1:${server.address().port}`;
 
 describe('Amazon SES', () => {
-  /** The emulator, the server before it that also stands for SNS, and one that has the same certificate at another address. */
+  /**
+   * `ses` is the emulator. `front` is a proxy for it that also plays SNS. `stranger` serves the same certificate at an
+   * address that the Worker must not trust.
+   */
   let ses, front, stranger;
-  /** What they were asked in this test, and what the front does with a call in the place of passing its answer on. */
+  /**
+   * The SES calls and the GET requests received in the current test, and the fault for the proxy to inject: an error
+   * response, 'lost' (drop the emulator's response) or 'no certificate'.
+   */
   let calls, gets, fault;
 
   async function serve(incoming, response) {
@@ -115,7 +123,7 @@ describe('Amazon SES', () => {
     assert.ok(Math.abs(Date.now() - signingDate) < 300_000, 'AWS takes a signature for five minutes');
   }
 
-  /** Posts a message as SNS does. `forged` is laid over it after it is signed. */
+  /** Signs and posts a message as SNS does. `forged` overrides fields after signing. */
   async function post(fields, { key = KEY, forged } = {}) {
     const message = {
       Type: 'Notification',
@@ -148,7 +156,7 @@ describe('Amazon SES', () => {
     SubscribeURL: `${urlOf(server)}/?Action=ConfirmSubscription&Token=token`,
   });
 
-  /** An event about a call, with the tags that it had. */
+  /** Builds an SES event for a recorded call, with that call's recipients and tags. */
   function event({ body, messageId }, eventType, details) {
     const { EmailTags, Destination } = JSON.parse(body);
     const timestamp = new Date().toISOString();
@@ -170,7 +178,7 @@ describe('Amazon SES', () => {
       bouncedRecipients: to.map((emailAddress) => ({ emailAddress })),
     });
 
-  test("the emulator takes a mail with a stored file and reads it as it went in, and AWS's signer gives its signature", async () => {
+  test("a mail with a file from R2 reaches the emulator unchanged, with the signature that AWS's signer computes", async () => {
     const [{ id, status, provider, providerMessageId }] = await tried(mail(HARD));
     const [call] = calls;
     assert.deepEqual([status, provider, providerMessageId, calls.length], ['sent', 'ses', call.messageId, 1]);
@@ -197,7 +205,7 @@ describe('Amazon SES', () => {
     );
   });
 
-  test('a wrong key pauses, and the second try is signed anew over the same bytes', async () => {
+  test('a wrong key pauses sending, and the retry signs the same bytes with the new key', async () => {
     fault = {
       status: 403,
       type: 'InvalidSignatureException',
@@ -217,12 +225,12 @@ describe('Amazon SES', () => {
     await assertSigned(calls[1], temporary);
   });
 
-  test('a health check names nobody, and ends the pause', async () => {
+  test('a health check has no recipients, and ends the pause', async () => {
     await use(CREDENTIALS, { FALLBACK_PROVIDER: 'smtp', SMTP_URL: `smtp://127.0.0.1:${await freePort()}` });
     fault = { status: 503, type: 'ServiceUnavailable', message: 'No.' };
     await tried(mail());
     assert.deepEqual(Object.keys(await pauses()), ['provider:ses']);
-    // The first check meets the fault, so the second proves its end.
+    // Run two health checks. The first still gets the error, so the second one's success shows that the outage is over.
     for (fault of [fault, undefined]) {
       await stack.sql('UPDATE pauses SET until = 1');
       await stack.tick();
@@ -248,7 +256,7 @@ describe('Amazon SES', () => {
     });
   }
 
-  test('forged and foreign messages are refused, change nothing, and lead to no other server', async () => {
+  test('forged and foreign SNS messages are refused, change nothing, and cause no request to another server', async () => {
     const intent = mail();
     const [{ id }] = await tried(intent);
     const bounced = bounce(calls[0], intent.to);
@@ -282,7 +290,7 @@ describe('Amazon SES', () => {
     assert.deepEqual([status, body.code], [503, 'provider_not_reached']);
   });
 
-  test('each recipient has the event that names them', async () => {
+  test('an event applies only to the recipients that it names', async () => {
     const to = Array.from({ length: 4 }, somebody);
     const [{ id }] = await tried(mail({ to }));
     const messages = [
@@ -299,7 +307,7 @@ describe('Amazon SES', () => {
     assert.deepEqual(await Promise.all(to.map(suppressions)), [[], ['bounced'], ['bounced'], ['complained']]);
   });
 
-  test('a mail whose answer is lost is unknown and not repeated, until an event with its tag proves it', async () => {
+  test('a mail whose response is lost is unknown and not retried, until an event proves that it was sent', async () => {
     fault = 'lost';
     const [story] = await tried(mail());
     fault = undefined;

@@ -1,4 +1,5 @@
-// The built Worker in workerd sends to `smtp-server`.
+// Tests sending over SMTP, with the built Worker in workerd and the npm package `smtp-server`. It covers connection
+// reuse, and whether each kind of failure pauses all sending, retries the mail or fails it.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { buffer } from 'node:stream/consumers';
@@ -25,14 +26,16 @@ import {
   tried,
 } from './stack.ts';
 
+/** Settings under which the Worker sends its mails one after another. */
 const IN_A_ROW = { CALLS_AT_ONCE: 1, SUBREQUEST_BUDGET: 50, PROVIDER_TIMEOUT_MS: 10_000 };
 
+/** Converts a reply such as "550 No" into the error with which `smtp-server` sends that reply. */
 const refusal = (reply) =>
   reply && Object.assign(new Error(reply.slice(4)), { responseCode: Number(reply.slice(0, 3)) });
 
 /**
- * Starts a server behind a proxy for one test, and makes it the provider. `replies` are its refusals, by `greeting`, `AUTH`, `MAIL`,
- * `RCPT`, `dot` or the address of a recipient.
+ * Starts an SMTP server behind a fault-injecting proxy for one test, and configures the Worker to use it. `replies`
+ * holds the server's error replies, keyed by `greeting`, `AUTH`, `MAIL`, `RCPT`, `dot` or a recipient's address.
  */
 async function startSmtp(context, { replies = {}, fault, options } = {}) {
   const smtp = { replies, mails: [], connections: 0, recipients: () => smtp.mails.map(({ to }) => to) };
@@ -40,7 +43,7 @@ async function startSmtp(context, { replies = {}, fault, options } = {}) {
     disableReverseLookup: true,
     allowInsecureAuth: true,
     hideENHANCEDSTATUSCODES: true,
-    // The proxy strikes at single commands.
+    // A fault matches a single command, so commands must not be pipelined.
     hidePIPELINING: Boolean(fault),
     ...options,
     onConnect(_session, done) {
@@ -66,7 +69,7 @@ async function startSmtp(context, { replies = {}, fault, options } = {}) {
       done(null, `Ok: queued as Q${smtp.mails.length}`);
     },
   });
-  // A connection that was cut is an error to it.
+  // The server emits an error whenever the proxy cuts a connection.
   server.on('error', () => {});
   await once(server.listen(0, '127.0.0.1'), 'listening');
   smtp.proxy = Object.assign(await startProxy(server.server.address().port), { fault });
@@ -79,7 +82,7 @@ async function startSmtp(context, { replies = {}, fault, options } = {}) {
   return smtp;
 }
 
-/** Takes every fault away, and fails unless the mail then goes out once. */
+/** Removes all faults, and asserts that the mail is then sent exactly once. */
 async function assertRecovers(smtp, id, to) {
   assert.deepEqual(smtp.mails, []);
   smtp.replies = {};
@@ -92,7 +95,7 @@ async function assertRecovers(smtp, id, to) {
 
 describe('SMTP', () => {
   for (const [name, intent] of Object.entries({ 'many scripts and files': HARD, 'a subject of 998 bytes': LONG })) {
-    test(`two parsers read a mail with ${name} as it went in`, async (context) => {
+    test(`a mail with ${name} arrives unchanged, according to two parsers`, async (context) => {
       const smtp = await startSmtp(context);
       const filesBefore = (await stack.files()).length;
       const [{ id, status, provider, providerMessageId }] = await tried(mail(intent));
@@ -105,7 +108,7 @@ describe('SMTP', () => {
     });
   }
 
-  test('mails in a row share a connection, also after a refused mail, and ends it with QUIT', async (context) => {
+  test('consecutive mails share one connection, even after a refused mail, and it is closed with QUIT', async (context) => {
     const intents = Array.from({ length: 5 }, () => mail());
     const smtp = await startSmtp(context, {
       replies: { [intents[1].to]: '552 5.2.2 Mailbox full' },
@@ -129,7 +132,7 @@ describe('SMTP', () => {
     await soon(() => smtp.proxy.strikes === 1, 'QUIT has come');
   });
 
-  test('a shared connection that has died is replaced at once', async (context) => {
+  test('a reused connection that has been closed is replaced immediately', async (context) => {
     const smtp = await startSmtp(context, { fault: { at: /\r\n\.\r\n./s, loses: 'command' } });
     await smtp.use(IN_A_ROW);
     const stories = await tried(mail(), mail());
@@ -153,7 +156,7 @@ describe('SMTP', () => {
     });
   }
 
-  test('AUTH LOGIN does where PLAIN is not offered, and nobody waits for events', async (context) => {
+  test('AUTH LOGIN is used if PLAIN is not offered, and no provider events are expected', async (context) => {
     const smtp = await startSmtp(context, { options: { authMethods: ['LOGIN'] } });
     await smtp.use({ WEBHOOK_SECRETS: '' });
     const [{ id }] = await tried(mail());
@@ -162,6 +165,8 @@ describe('SMTP', () => {
     assert.ok(!(await operator('/health')).troubles.includes('receipt_door_closed'));
   });
 
+  // Failures that would affect every mail, and so pause sending. Columns: the title, the pause's reason, the options of
+  // `startSmtp`, and optionally a function from the server's port to Worker settings.
   const PAUSING = [
     ['421 as the greeting', 'service_unavailable', { replies: { greeting: '421 4.3.2 Too busy' } }],
     ['4xx at EHLO', 'service_unavailable', { fault: { at: /^EHLO .*\r\n$/, answers: '451 4.3.0 Try later' } }],
@@ -203,7 +208,7 @@ describe('SMTP', () => {
     });
   }
 
-  test('a wrong password pauses, keeps the mail, and is told nowhere, though the server repeats it', async (context) => {
+  test('a wrong password pauses sending and keeps the mail, and does not leak although the server echoes it', async (context) => {
     const [smtp, intent, password] = [await startSmtp(context), mail(), 'not/the/password'];
     await smtp.use({ SMTP_URL: smtpUrl(smtp.proxy.port, { password }) });
     const [story] = await tried(intent);
@@ -217,6 +222,8 @@ describe('SMTP', () => {
     await assertRecovers(smtp, story.id, [intent.to]);
   });
 
+  // Failures that affect only one mail. Columns: the title, the mail's status, its error code, the options of
+  // `startSmtp`, and optionally the recipient's expected suppressions.
   const ABOUT_ONE_MAIL = [
     ['421 at RCPT TO', 'retry', 'service_unavailable', { replies: { RCPT: '421 4.3.2 Shutting down' } }],
     ['relaying denied', 'retry', 'testing_recipient', { replies: { RCPT: '554 5.7.1 Relay access denied' } }],
@@ -246,7 +253,7 @@ describe('SMTP', () => {
     });
   }
 
-  test('a quota in unknown words pauses, and each mail goes out once afterwards', async (context) => {
+  test('an unrecognised quota error pauses sending, and each mail is sent once afterwards', async (context) => {
     const smtp = await startSmtp(context, { replies: { dot: '554 5.7.1 sender is over 300 mails this hour' } });
     const stories = await tried(mail(), mail(), mail());
     assert.deepEqual(Object.values(await pauses()), ['refusal_unexplained']);
@@ -291,7 +298,7 @@ describe('SMTP', () => {
     assert.deepEqual(smtp.recipients(), [[intent.to], [later]]);
   });
 
-  test('as the fallback it takes new mails while Resend is down, but not the one that Resend may have', async (context) => {
+  test('as the fallback, SMTP sends new mails while Resend is down, but not one that Resend may have accepted', async (context) => {
     const [smtp, intent] = [await startSmtp(context), mail()];
     await smtp.use({ PROVIDER: 'resend', FALLBACK_PROVIDER: 'smtp' });
     await stack.faults.provider({ kind: 'service_unavailable', count: -1 });

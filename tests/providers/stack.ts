@@ -1,11 +1,12 @@
-// One running stack for the files of a process, and the steps that they take. Each test names its provider with `stack.configure`.
+// The local stack (Worker, database and mock provider) that the provider tests share, and their common helpers. Each
+// test selects its provider with `stack.configure`.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, afterEach } from 'node:test';
 import { record, STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 
-/** What the tests read of `GET /v1/intents/{id}`. */
+/** The fields of a mail's state that the tests read from `GET /v1/intents/{id}`. */
 export interface Story {
   id: string;
   status: string;
@@ -20,17 +21,17 @@ export const stack = await startStack({ vars: { ...STEADY, PAUSE_MS: 600_000 }, 
 
 after(() => stack.stop());
 
-// What a test leaves waiting or paused would run into the next one.
+// Remove waiting mails and pauses, which would affect the next test.
 afterEach(async () => {
   await operator('/v1/queues/main/purge', { scope: 'pending', note: 'The test has ended.' });
-  // A pause that is lifted would stay until its probe.
+  // Delete pauses with SQL, because a pause lifted through the API remains until a trial send has succeeded.
   await stack.sql('DELETE FROM pauses');
   await stack.sql('DELETE FROM outbox_streaks');
 });
 
 export const soon = <T>(check: () => T | Promise<T>, what: string): Promise<T> => until(check, { what, pollMs: 25 });
 
-/** Asks as an operator; with a body it is an order. */
+/** Makes a request with the operator's token: a POST if there is a body, and otherwise a GET. */
 export async function operator(path: string, body?: object) {
   const answer = await stack.fetch(path, { method: body ? 'POST' : 'GET', token: stack.secrets.operatorToken, body });
   assert.ok(answer.status === 200 || path === '/health', `${path}: ${JSON.stringify(answer.body)}`);
@@ -59,7 +60,7 @@ function reaches(id: string, what: string, isThere: (story: Story) => boolean): 
 
 export const sent = (id: string): Promise<Story> => reaches(id, 'the mail is sent', ({ status }) => status === 'sent');
 
-/** Records mails, and returns them when their first try has an outcome. */
+/** Submits mails, and returns their states once the first attempt of each has an outcome. */
 export async function tried(...intents: object[]): Promise<Story[]> {
   const ids: string[] = await record(stack, intents);
   const stories = [];
@@ -80,20 +81,20 @@ export async function pauses(): Promise<Record<string, string>> {
   return Object.fromEntries(items.map(({ scope, reason }: { scope: string; reason: string }) => [scope, reason]));
 }
 
-/** Ends every wait, in the place of the time that would end it. */
+/** Lifts all pauses and retries all waiting mails, so that a test need not wait for their timers. */
 export async function resume() {
   for (const scope of Object.keys(await pauses())) await operator(`/v1/pauses/${scope}/lift`, {});
   await operator('/v1/queues/main/try-now', {});
   await stack.tick();
 }
 
-/** The mail waits, and all sending is paused for this reason. */
+/** Asserts that the mail is waiting for a retry, and that all sending is paused for this reason. */
 export async function assertKept({ status, lastError }: Story, reason: string) {
   assert.ok(['pending', 'retry'].includes(status), `the mail is ${status}, after ${lastError}`);
   assert.deepEqual([lastError, await pauses()], [reason, { '*': reason }]);
 }
 
-/** The mail is unknown, and stays so while a later one goes out. Returns the recipient of that one. */
+/** Asserts that the mail is `unknown`, and is not retried while a new mail is sent. Returns the new recipient. */
 export async function assertNotRepeated({ id, status }: Story): Promise<string> {
   assert.equal(status, 'unknown');
   await resume();
@@ -109,7 +110,7 @@ export async function suppressions(address: string): Promise<string[]> {
   return entries.map(({ reason }: { reason: string }) => reason);
 }
 
-/** None of these texts is in the Worker's log, or in what it says about this mail and about itself. */
+/** Asserts that no secret appears in the Worker's log, or in its responses about this mail and its own health. */
 export async function assertUntold(id: string, secrets: string[]) {
   const paths = [
     `/v1/intents/${id}`,

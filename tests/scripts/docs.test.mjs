@@ -1,4 +1,4 @@
-// Lists in the docs that the scripts and the local servers must agree with.
+// Checks that the manual's tables of test stages, database faults and local settings match the code.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,9 @@ import { KINDS } from '../../npm/local/faults.ts';
 import { lintStages } from '../../scripts/lib/lint-stages.mjs';
 import { stages } from '../../scripts/lib/stages.mjs';
 
-/** The names in the first column of the table that has this first heading, below the section's heading. */
+/**
+ * Finds the first table after the heading `section` whose first column is `column`, and returns that column's names.
+ */
 function listed(document, section, column) {
   const [, below] = readFileSync(join(root, 'docs', document), 'utf8').split(`${section}\n`);
   const [rows] = below.slice(below.indexOf(`| ${column} |`)).split('\n\n');
@@ -17,7 +19,7 @@ function listed(document, section, column) {
   return cells.flatMap((row) => row.split('|')[1].match(/[\w-]+/g)).sort();
 }
 
-test('every stage of the gate is described', () => {
+test('every stage of `npm test` and `npm run lint` is described', () => {
   assert.deepEqual(listed('testing.md', '## Stages', 'Stage'), stages.map(({ name }) => name).sort());
   assert.deepEqual(listed('testing.md', '## Linters', 'Stage'), lintStages.map(({ name }) => name).sort());
 });
@@ -28,6 +30,7 @@ test('every fault of the database is described', () => {
 
 test('every setting of the local stack is described', () => {
   const read = new Set(['SEALPOST_HOME']);
+  // The proxy records which environment variables `readSettings` reads.
   readSettings(new Proxy({}, { get: (_, name) => void read.add(name) }));
   assert.deepEqual(listed('local-stack.md', '# The local stack', 'Variable'), [...read].sort());
 });

@@ -1,4 +1,5 @@
-// The mutation stages run seldom, so the gate checks what they stand on.
+// Mutation testing copies some Rust modules into small generated crates. It runs only in `npm run test:deep`, so these
+// quick tests catch changes that would break those crates. A survivor is a mutant that no unit test detects.
 import assert from 'node:assert/strict';
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,7 +20,7 @@ test('cargo resolves the crates, without the database engine', async () => {
   assert.doesNotMatch(stdout, /^libsql-ffi/m);
 });
 
-test('their code and tests name no module and no file that the crates lack', () => {
+test('the copied code refers only to modules and files that the generated crates contain', () => {
   const lacking = globSync('{src,decisions,smtp}/**/*.rs', { cwd }).flatMap((path) => {
     const code = readFileSync(join(cwd, path), 'utf8').replace(/^\s*\/\/.*/gm, '');
     const named = (pattern) => [...code.matchAll(pattern)].map(([, name]) => name);
@@ -37,7 +38,7 @@ test('their code and tests name no module and no file that the crates lack', () 
   assert.deepEqual(lacking, []);
 });
 
-test('an entry excuses one survivor on any line, and goes when that does', () => {
+test('an allowlist entry excuses one survivor on any line, and an unused entry is reported', () => {
   const survivors = ['a.rs:1:2: replace < with <= in f', 'a.rs:7:2: replace < with <= in f'];
   const excused = [['a.rs: replace < with <= in f', 'Both give the same.']];
   assert.deepEqual(faultsOf(survivors, excused), [`no unit test notices ${survivors[1]}`]);

@@ -1,4 +1,5 @@
-// How the local stack starts and ends its programs, with small stand-ins for them.
+// Tests how the local stack starts and stops its child processes (each a `Part`), using small Node scripts in place of
+// the real programs. The supervisor is the process that starts them and records their ids.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -17,7 +18,7 @@ const IDLE = `setTimeout(() => {}, ${2 * WAIT_MS_MAX})`;
 
 const home = mkdtempSync(join(tmpdir(), 'sealpost-processes-'));
 after(() => rmSync(home, { recursive: true }));
-// A slim container has no `ps`, and no other tool may take its place.
+// Slim containers have no `ps`. An empty PATH proves that the code needs neither it nor any other external tool.
 process.env.PATH = '';
 
 const running = (code) => ({
@@ -34,7 +35,8 @@ async function listen(context) {
   return server;
 }
 
-test("a killed supervisor takes its parts' children with it", { timeout: WAIT_MS_MAX }, async (context) => {
+test('killing the supervisor also ends its grandchild processes', { timeout: WAIT_MS_MAX }, async (context) => {
+  // The grandchild holds a connection open, so a closed socket shows that it has ended.
   const server = await listen(context);
   const child = `net.connect(${server.address().port}, '127.0.0.1')`;
   const part = running(`child_process.spawn(process.execPath, ['-e', ${JSON.stringify(child)}])`);
@@ -49,7 +51,7 @@ test("a killed supervisor takes its parts' children with it", { timeout: WAIT_MS
   assert.deepEqual(await once(socket, 'close'), [false]);
 });
 
-test('a running stack is refused; a stale record is removed, and whoever has its ids lives on', async (context) => {
+test('a running stack blocks a second one, and a stale record is removed without killing the processes it lists', async (context) => {
   const [server, stranger] = [await listen(context), new Part(running(`${IDLE} // ${home}`))];
   context.after(() => stranger.stop());
   recordStack(home, { providerUrl: `http://127.0.0.1:${server.address().port}` }, {}, [stranger]);
@@ -64,7 +66,7 @@ test('a running stack is refused; a stale record is removed, and whoever has its
   assert.deepEqual([readRecord(home), groupLives(stranger.pid)], [undefined, true]);
 });
 
-test("a stop takes macOS's EPERM for an ended group, and that group gets no further signal", async (context) => {
+test("stop treats macOS's EPERM as an ended process group, and sends that group no further signal", async (context) => {
   const [part, real] = [new Part(running(IDLE)), process.kill];
   const { mock } = context.mock.method(process, 'kill', (pid, signal) => {
     if (signal === 'SIGTERM') return real(pid, signal);
@@ -90,13 +92,13 @@ test('a failed start shows its first error, whatever follows it', async () => {
   }
 });
 
-test('a watched configuration never shrinks, and keeps nothing of its old text', () => {
+test('overwriting a watched configuration pads it with newlines, so the file never shrinks', () => {
   const path = join(home, 'wrangler.toml');
   for (const text of ['a', 'longer', 'ü']) overwrite(path, text);
   assert.equal(readFileSync(path, 'utf8'), 'ü\n\n\n\n');
 });
 
-test('a printed command sets its variables in the way of the shell', () => {
+test('a printed command sets its variables in POSIX or PowerShell syntax', () => {
   const variables = { A: '…', B: "it's $x" };
   assert.equal(withVariables(variables, 'run', false), "A=… B='it'\\''s $x' run");
   assert.equal(withVariables(variables, 'run', true), "$env:A='…'; $env:B='it''s $x'; run; $env:A=$null; $env:B=$null");

@@ -1,10 +1,14 @@
-// What `sealpost suppress --file` reads from a file. tests/contract/command.test.mjs sends one to the Worker.
+// Tests the parser behind `sealpost suppress --file`, which imports addresses that must get no mail, from providers'
+// exports or hand-written lists. tests/contract/command.test.mjs tests the import against the Worker.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readList } from '../../npm/suppress/list.ts';
 import { ADDRESSES_MAX } from '../../npm/suppress/rows.ts';
 
-/** Each entry as `local part:reason`, and then the places that are left out. */
+/**
+ * Parses a file, and summarises the result in one string: each entry as `local part:reason`, followed by the line or
+ * item numbers that were skipped. For example, "a:bounced 3" means that a@x.example was read and line 3 was skipped.
+ */
 function read(content, name = 'list.csv', reason = undefined) {
   const { entries, leftOut } = readList(Buffer.from(content), name, reason);
   return [
@@ -18,6 +22,7 @@ const SENDGRID = `status,reason,email,created\n550,"Refused,\nask <${D}>",${A},1
 const ses = (EmailAddress, Reason, NextToken) =>
   JSON.stringify({ SuppressedDestinationSummaries: [{ EmailAddress, Reason }], NextToken }, null, 2);
 
+/** Columns: the title, the file's content, the expected summary, and optionally the file name and `--reason`. */
 const READ = [
   [
     'Resend',
@@ -98,6 +103,7 @@ const READ = [
 for (const [what, content, expected, name, reason] of READ)
   test(`reads ${what}`, () => assert.equal(read(content, name, reason), expected));
 
+/** Columns: the title, the file's content, the expected error, and optionally the file name and `--reason`. */
 const REFUSED = [
   ['blocks', SENDGRID, /--reason/, 'suppression_blocks.csv'],
   ['an export of an unknown kind', `address,created_at\n${A},1`, /--reason/],
@@ -113,7 +119,7 @@ const REFUSED = [
   ['a reason in a heading', `# Unsubscribed\n${A}`, /--reason/],
   ['a reason in a note', `email,notes\n${A},unsubscribed by phone`, /--reason/],
   ['half of a JSON file', `[{"email": "${A}"`, /cut off/],
-  // Its first row would be refused as that of an allowlist.
+  // These are an allowlist's columns, so parsing even one row would cause a different error.
   [
     'too many rows before it reads one',
     `address,domain\n${'"a@b",\n'.repeat(ADDRESSES_MAX + 1)}`,
@@ -124,8 +130,9 @@ const REFUSED = [
 for (const [what, content, said, name, reason] of REFUSED)
   test(`refuses ${what}`, () => assert.throws(() => read(content, name, reason), said));
 
-test('however a table is saved, each good row is read and each broken one is named by its line', () => {
+test('with any delimiter, quoting and encoding, valid rows are read and broken ones are reported by line', () => {
   let seed = 1;
+  // A Lehmer random number generator with a fixed seed, so every run tests the same cases.
   const pick = (...choices) => {
     seed = (seed * 48_271) % 2_147_483_647;
     return choices[seed % choices.length];

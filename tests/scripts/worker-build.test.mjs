@@ -1,18 +1,20 @@
+// Tests when the build scripts may reuse an existing Worker build, and which features of serde_json it gets.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mustRun } from '../../npm/lib/run.mjs';
 import { WASM_PACKAGES } from '../../scripts/lib/wasm.mjs';
 import { serves } from '../../scripts/lib/worker-build.mjs';
 
+/** Lists the purposes that a build may be reused for. Its stamp is "SOURCE_HASH PURPOSE"; the current hash is "abc". */
 const served = (stamp) => ['development', 'profiling', 'release'].filter((purpose) => serves(stamp, 'abc', purpose));
 
-test('only a release build is released, and any build serves development', () => {
+test('a build is reused only for its own purpose or for development', () => {
   assert.deepEqual(served('abc development'), ['development']);
   assert.deepEqual(served('abc profiling'), ['development', 'profiling']);
   assert.deepEqual(served('abc release'), ['development', 'release']);
 });
 
-test('a build of other sources serves nothing', () => {
+test('a build from different sources is never reused', () => {
   assert.deepEqual(served('abd release'), []);
   assert.deepEqual(served(''), []);
 });

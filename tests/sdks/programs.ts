@@ -1,5 +1,6 @@
-// The programs in programs/, each of which calls one of Resend's SDKs: a line of JSON in, such as `{"call": "get", "id": "…"}`, and a
-// line out, `{"data": …}` or `{"error": "kind: message"}`. They are installed and built in the cache, outside the repository.
+// Installs, builds and runs the small programs in programs/, through which sdks.test.mjs calls Resend's SDKs in other
+// languages. Each reads a line of JSON such as `{"call": "get", "id": "…"}`, and responds with `{"data": …}` or
+// `{"error": "kind: message"}`. They are built in a cache outside the repository.
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -10,7 +11,9 @@ import { toolsCache } from '../../npm/lib/paths.mjs';
 import { mustRun, overlay, run, which } from '../../npm/lib/run.mjs';
 import { Unavailable } from '../clients/sqld-server.mjs';
 
-/** Its commands run in its folder, and are split at spaces. The versions are pinned in `manifest` or in `install`. */
+/**
+ * How to set up one program. Commands run in its folder, split at spaces. `manifest` or `install` pins the versions.
+ */
 interface Language {
   source: string;
   manifest?: string;
@@ -68,24 +71,24 @@ export const LANGUAGES = {
 const words = (command: string) => command.split(' ') as [string, ...string[]];
 const textOf = (file: string) => readFileSync(join(import.meta.dirname, 'programs', file), 'utf8');
 
-/** Other versions get another folder. */
+/** Returns the program's cache folder, whose name changes with the pinned versions. */
 export function folderOf({ source, manifest, install }: Language): string {
   const hash = createHash('sha256').update(JSON.stringify([install, manifest && textOf(manifest)]));
   return join(dirname(toolsCache), 'sdks', `${source.split('.')[1]}-${hash.digest('hex').slice(0, 12)}`);
 }
 
-/** Installs the packages where the cache lacks them, and builds the program. It is `Unavailable` without its tools or packages. */
+/** Installs the packages if needed, and builds the program. Throws `Unavailable` if a tool or package is missing. */
 export async function prepare(language: Language): Promise<void> {
   const { source, manifest, install, build, start, env } = language;
   const cwd = folderOf(language);
-  // Written last: a broken installation is made again.
+  // This marker is written only after a successful installation, so a failed one is repeated.
   const stamp = join(cwd, 'installed');
   const missing = existsSync(stamp) ? [] : install;
   for (const [tool] of [...missing, build ?? start].map(words)) {
     if (!tool.includes('/') && !which(tool)) throw new Unavailable(`${tool} is not installed`);
   }
   mkdirSync(cwd, { recursive: true });
-  // An unchanged source keeps its time, and is not compiled again.
+  // Do not rewrite an unchanged source file, because a new modification time would cause a recompilation.
   const copy = join(cwd, source);
   if (!existsSync(copy) || readFileSync(copy, 'utf8') !== textOf(source)) writeFileSync(copy, textOf(source));
   if (manifest && missing.length > 0) writeFileSync(join(cwd, manifest), textOf(manifest));
@@ -100,12 +103,15 @@ export async function prepare(language: Language): Promise<void> {
   await mustRun(build, tool, args, { cwd, env });
 }
 
-/** Starts a prepared program, which ends with the test. Returns a function such as `sdk('get', { id })`, which rejects with its error. */
+/**
+ * Starts a prepared program for the duration of a test. Returns a function that is called like `sdk('get', { id })`,
+ * and rejects if the SDK reports an error.
+ */
 export function connect(context: TestContext, language: Language, settings: Record<string, string>) {
   const [tool, ...args] = words(language.start);
   const env = overlay({ ...language.env, ...settings, no_proxy: '127.0.0.1', NO_PROXY: '127.0.0.1' });
   const child = spawn(tool, args, { cwd: folderOf(language), env, stdio: ['pipe', 'pipe', 'inherit'] });
-  // A program that has ended shows in the missing answer.
+  // Ignore write errors. If the program has exited, the missing response is reported below.
   child.stdin.on('error', () => {});
   context.after(() => child.stdin.end());
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();

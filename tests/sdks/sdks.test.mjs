@@ -1,4 +1,6 @@
-// Resend's SDKs and the frameworks' transports, unchanged. `direct` talks to the provider model, and `through` to Sealpost.
+// Tests that Resend's SDKs for other languages, and frameworks' Resend transports, work unchanged with Sealpost. Each
+// mail is sent twice and the results are compared: `direct` calls the provider model (our mock of Resend), and
+// `through` calls Sealpost, which then sends to that model.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
@@ -12,7 +14,7 @@ import { connect, LANGUAGES, prepare } from './programs.ts';
 const headers = { 'X-Entity-Ref-ID': 'a1' };
 const PLAIN = { from: 'shop@acme.test', to: ['ada@example.org'], subject: 'Hello', text: 'Good news.', headers };
 const CALENDAR = Buffer.from('BEGIN:VCALENDAR\r\nVERSION:2.0\r\nSUMMARY:Grüße\r\nEND:VCALENDAR\r\n');
-/** Symfony's Mime component, which Laravel uses too, encodes and folds it. */
+/** A header value that Symfony's Mime component, which Laravel also uses, encodes and folds. */
 const LONG = 'Größenänderung'.repeat(12);
 
 const file = (filename, content_type, bytes, more) => ({
@@ -24,8 +26,12 @@ const file = (filename, content_type, bytes, more) => ({
 const invoice = (filename) => ({ attachments: [file(filename, 'application/pdf', Buffer.from('%PDF-1.7'))] });
 
 /**
- * `mail` is laid over the plain one. Where Sealpost must mend it, the model is sent `direct` instead, and `arrives` is laid over what
- * it got. In a framework, `tags` are metadata and `labels` are tags.
+ * The test mails, by title. For a framework, `tags` become its metadata and `labels` become its tags.
+ *
+ * - `mail`: the fields that override `PLAIN`.
+ * - `direct`: replaces `mail` in the direct call, where Sealpost is expected to normalise the mail.
+ * - `arrives`: the fields that are expected to differ from the result of the direct call.
+ * - `only`: restricts the case to the `CLIENTS` whose name matches.
  */
 const MAILS = {
   'a mail without headers': { mail: { headers: undefined } },
@@ -64,7 +70,7 @@ const MAILS = {
     direct: {},
     arrives: { headers: { 'X-Note': LONG } },
   },
-  // The second is only in the header.
+  // Symfony sends the second address only in the Reply-To header.
   'two reply addresses': {
     only: /Symfony/,
     mail: { reply_to: ['a@acme.test', 'b@acme.test'] },
@@ -96,7 +102,10 @@ const MAILS = {
 
 const visit = { ipAddress: '192.0.2.7', timestamp: '2026-03-02T09:30:04Z', userAgent: 'Reader/1' };
 
-/** The provider's events, with what only each has. The SDK for Rust knows no subtype of a bounce but this one and `Suppressed`. */
+/**
+ * The provider's event types, with the fields specific to each. The bounce uses `MessageRejected` because the Rust SDK
+ * can parse only that subtype and `Suppressed`.
+ */
 const EVENTS = {
   sent: {},
   delivered: {},
@@ -135,7 +144,7 @@ function accepted(id) {
   return until(async () => (await stack.accepted()).find(matches), { what: `${id} arrives` });
 }
 
-/** A name means the same in quotation marks (RFC 5322, section 3.2.4), and a header in encoded words (RFC 2047). */
+/** These two helpers undo differences without meaning: quoted names (RFC 5322, 3.2.4) and encoded words (RFC 2047). */
 const unquoted = (mailbox) =>
   mailbox.replace(/^"((?:[^"\\]|\\.)*)" </, (_, name) => `${name.replace(/\\(.)/g, '$1')} <`);
 const decoded = (value) =>
@@ -143,7 +152,7 @@ const decoded = (value) =>
     decodeURIComponent(word.replace(/_/g, ' ').replace(/=/g, '%')),
   );
 
-/** What the provider got, without what it adds and without our labels: two tags and a Message-ID. */
+/** Returns the mail that the provider received, without the provider's own fields or Sealpost's tags and Message-ID. */
 async function arrived(mailId) {
   const { id, idempotencyKey, bodySha256, acceptedAt, tags, headers, from, to, replyTo, ...mail } =
     await accepted(mailId);
@@ -165,7 +174,7 @@ async function arrived(mailId) {
   };
 }
 
-/** Lets the provider report on a mail, and resolves with the request that the app then gets. */
+/** Triggers a provider event for a mail, and returns the webhook request that the app then receives. */
 async function reported(id, type) {
   const mail = await accepted(id);
   if (type !== 'sent') await stack.deliver(mail.id, `email.${type}`, EVENTS[type]);
@@ -174,7 +183,7 @@ async function reported(id, type) {
   });
 }
 
-/** A bounce suppresses its recipient, so each mail with events has its own. */
+/** A bounce suppresses its recipient, so each mail that gets events needs a new address. */
 const newRecipient = () => [`${randomUUID()}@example.org`];
 
 async function sendsMails(context, { direct, through }) {
@@ -191,7 +200,7 @@ async function sendsMails(context, { direct, through }) {
 }
 
 async function makesCalls(context, { direct, through }) {
-  await context.test('a batch, and get and list', async () => {
+  await context.test('a batch is sent, and get and list return its mails', async () => {
     const mails = ['First', 'Second'].map((subject) => ({ ...PLAIN, subject, cc: ['copy@example.org'] }));
     const [ours, theirs] = [await through('batch', { mails }), await direct('batch', { mails })];
     assert.deepEqual(await Promise.all(ours.map(arrived)), await Promise.all(theirs.map(arrived)));
@@ -202,7 +211,7 @@ async function makesCalls(context, { direct, through }) {
     assert.equal(message_id, (await accepted(id)).headers['Message-ID']);
     assert.match(id, /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/);
   });
-  await context.test('a scheduled mail is repeated with its key, moved and canceled', async () => {
+  await context.test('a scheduled mail is deduplicated by its key, rescheduled and canceled', async () => {
     const call = { mail: { ...PLAIN, scheduled_at: 'in 1 hour' }, key: randomUUID() };
     const id = await through('send', call);
     assert.equal(await through('send', call), id);
@@ -211,7 +220,7 @@ async function makesCalls(context, { direct, through }) {
     await through('cancel', { id });
     assert.equal((await through('get', { id })).last_event, 'canceled');
   });
-  await context.test('a refusal is the same kind of error', async () => {
+  await context.test('an invalid mail causes the same kind of error as at the provider', async () => {
     const refusal = (sdk) =>
       sdk('send', { mail: { ...PLAIN, to: ['nobody'] } }).then(assert.fail, ({ message }) => message);
     const [ours, theirs] = [await refusal(through), await refusal(direct)];
@@ -227,7 +236,7 @@ async function parsesEvents(context, { through }) {
       const { id } = (await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: mail }))
         .body;
       const { headers, body } = await reported(id, type);
-      // As the SDK writes what it has parsed.
+      // The program parses the event with the SDK, and serialises the result again.
       const { type: parsed, data } = await through('event', { headers, body });
       assert.deepEqual([parsed, data.email_id, data.to, data.tags], [`email.${type}`, id, mail.to, { plan: 'pro' }]);
       assert.equal(data.message_id, (await accepted(id)).headers['Message-ID']);
@@ -264,7 +273,7 @@ async function tracksMails(context, { through }) {
 }
 
 const CLIENTS = {
-  // It appends paths to the base URL as they are.
+  // The Ruby SDK appends paths without a separator, so its base URL needs a trailing slash.
   'the SDK for Ruby': { language: 'ruby', slash: '/', checks: [makesCalls] },
   'the SDK for PHP': { language: 'php', checks: [makesCalls] },
   'the SDK for Go': { language: 'go', checks: [makesCalls] },

@@ -1,26 +1,39 @@
-// The stages of what schemas 8 to 11 added: apps with names and rules, Resend's API, several recipients, files in R2, and copies.
+// Part of the script (stages.mjs) that fills a release's database with sample mails, so that later versions can be
+// tested against that recording. A stage is one named mail, brought into a particular state through the API.
+//
+// This file covers the features of schema versions 8 to 11: apps with names and rules, Resend's API, several
+// recipients, files in R2, and copies of mails.
 import { createHash } from 'node:crypto';
 
 type Json = Record<string, unknown>;
 
-/** Who makes a request, and with which further headers. Without a token, it is the app `producer`. */
+/** The token and extra headers of a request. The default token is `producer`. */
 interface Caller {
   token?: string;
   headers?: Record<string, string>;
 }
 
-/** What `makeStages` lends to these stages. */
+/** The helpers that `makeStages` in stages.mjs provides. */
 export interface Steps {
+  /** The mails created so far, by stage name. */
   mails: Record<string, { id: string }>;
   address(stage: string): string;
+  /** Builds a plain mail for `/v1/intents`, addressed to the stage's own recipient. */
   notice(stage: string, more?: Json): Json;
+  /** Returns the ISO time `ms` from now, on the simulated clock. */
   time(ms: number): string;
+  /** Posts an app's request, and stores the mails in its response under these stage names, in order. */
   ask(stages: string[], path: string, body: unknown, caller?: Caller): Promise<unknown>;
+  /** Posts a request without adding to `mails`. */
   send(path: string, body: unknown, token?: string, headers?: Caller['headers']): Promise<{ id: string }>;
+  /** Posts an operation with the operator's token. */
   order(path: string, body?: Json): Promise<{ id: string }>;
+  /** Waits until a stage's mail has this status and satisfies `fits`. `ticks` runs the scheduled job meanwhile. */
   reach(stage: string, status: string, how?: { ticks?: boolean; fits?(mail: Json): boolean }): Promise<unknown>;
+  /** Posts a provider event about a stage's mail. */
   hear(type: string, stage: string, how: { data: Json }): Promise<unknown>;
   addFaults(faults: Json[]): Promise<void>;
+  /** Advances the clock, and runs the scheduled job. */
   tickAfter(ms: number): Promise<void>;
   restart(vars: Json): Promise<void>;
 }
@@ -35,10 +48,10 @@ const PAGE_ORIGIN = 'https://www.example.org';
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
-/** The rules before `club` gets its own. */
+/** The apps' rules at the start of the recording, before the app `club` gets a rule. */
 export const EARLIER_RULES = 'blog: mails=own; store: senders=example.org';
 
-/** Each token is its app's word. `producer` and `bare` have no name, and `shop` has no rule. */
+/** A named app's token equals its name. The tokens `producer` and `bare` have no name, and `shop` has no rule. */
 export const APP_SETTINGS = {
   PRODUCER_TOKENS: [
     sha256('producer'),
@@ -58,14 +71,14 @@ export function email({ address }: Steps, stage: string, more: Json = {}): Json 
   return { from: 'mail@example.org', to: address(stage), subject: `The mail "${stage}"`, text: 'Good news.', ...more };
 }
 
-/** What `club` asks for before it gets `mails=own`, and again afterwards. */
+/** Sends the requests of the app `club`. It is called before the app gets `mails=own`, and again afterwards. */
 export async function clubAsks(steps: Steps): Promise<void> {
   await steps.ask(['club_intent'], '/v1/intents', { intents: [steps.notice('club_intent')] }, { token: 'club' });
   await steps.ask(['club_email'], '/emails', email(steps, 'club_email'), keyed('club', 'order-1'));
   for (const stage of ['club_intent', 'club_email']) await steps.reach(stage, 'sent');
 }
 
-/** One app takes every way in. All apps use the same keys for Resend's API, since each has its own. */
+/** Submits mails as one app through each endpoint. All apps use the same keys for `/emails`, where keys are per app. */
 async function everyWayIn(steps: Steps, token: string): Promise<void> {
   const { address, ask, notice, reach, time } = steps;
   const of = (name: string) => `${token}_${name}`;
@@ -113,7 +126,7 @@ async function everyWayIn(steps: Steps, token: string): Promise<void> {
   await reach(of('renewal'), 'sent', { ticks: true });
 }
 
-/** A mail to five, of whom the second in `to` and the first in `bcc` are suppressed. */
+/** Builds a mail to five recipients, of whom the second in `to` and the first in `bcc` are suppressed. */
 function toSeveral({ address, notice }: Steps, stage: string): Json {
   return notice(stage, {
     to: [address(stage), address('sent_bounced')],
@@ -122,7 +135,7 @@ function toSeveral({ address, notice }: Steps, stage: string): Json {
   });
 }
 
-/** Mails that have gone out, or wait for their time. It needs the suppressions and the dead letters of the earlier stages. */
+/** Creates the apps' sent and scheduled mails. It needs the suppressions and dead letters of earlier stages. */
 export async function appsSend(steps: Steps): Promise<void> {
   const { address, ask, hear, mails, order, reach, send } = steps;
   for (const token of ['bare', 'shop', 'blog']) await everyWayIn(steps, token);
@@ -186,7 +199,7 @@ export async function appsSend(steps: Steps): Promise<void> {
   });
 }
 
-/** A mail with a file in R2 and one in the database. The caller sees to it that its first call fails. */
+/** Submits a mail with one file in R2 and one in the database. The caller must make its first attempt fail. */
 export async function sendLargeFile(steps: Steps): Promise<void> {
   const attachments = [
     { filename: 'large.txt', content: base64('0123456789'.repeat(LARGE_FILE_BYTES).slice(0, LARGE_FILE_BYTES)) },
@@ -196,7 +209,7 @@ export async function sendLargeFile(steps: Steps): Promise<void> {
   await steps.reach('large_file', 'retry');
 }
 
-/** Mails that are recorded while the queue refuses. */
+/** Submits mails that stay waiting, because the caller has made the queue reject messages. */
 export async function appsWait(steps: Steps): Promise<void> {
   await steps.ask(['waiting_for_several'], '/v1/intents', { intents: [toSeveral(steps, 'waiting_for_several')] });
   const batch = ['waiting_batch_one', 'waiting_batch_other'];

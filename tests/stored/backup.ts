@@ -1,21 +1,23 @@
-// What only the backup has: requests that are frozen for SMTP and for SES, and a provider's own pause. They need real servers, so
-// tests/object/released.test.mjs tests them.
+// Part of the script (stages.mjs) that records a release's data for compatibility tests. This file adds the data that
+// only the recorded backup contains: a paused provider, and frozen requests for SMTP and SES. A frozen request is
+// stored so that a retry sends the same bytes. Retrying them needs real servers, so tests/object/released.test.mjs
+// tests that.
 import { startSmtp } from '../../npm/local/mime/smtp.ts';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
 import type { Steps } from './apps.ts';
 
-/** Laid over the settings of the recording. */
+/** Overrides of the recording's settings, which route one family to SMTP and one to SES. */
 export const BACKUP_SETTINGS = {
   PROVIDER: 'resend, report:cloudflare, notice:smtp, report_test:ses',
   FALLBACK_PROVIDER: 'cloudflare',
 };
 
-/** A mail server and an SES that take all mails or none, and keep the bytes that they were offered. */
+/** Starts an SMTP server and a mock of SES that accept all mails if `isUp`, or else none. Both record the bytes. */
 export async function startMimeServers(isUp: boolean) {
   const offered = { smtp: [] as string[], ses: [] as string[] };
   const take = async (mime: Buffer) => {
     const id = `smtp-${offered.smtp.push(mime.toString())}`;
-    // Only a set-up error leaves the request frozen.
+    // Refuse with an authentication error, because only a configuration error leaves the request frozen.
     return isUp
       ? { status: 200, isTaken: true, id }
       : { status: 401, isTaken: false, message: '5.7.0 Authentication required' };
@@ -36,7 +38,7 @@ export async function startMimeServers(isUp: boolean) {
   };
 }
 
-/** Makes these stages, and returns each provider's frozen mail with its bytes. */
+/** Makes the providers fail, and returns the id and bytes of the frozen mail for SMTP and for SES. */
 export async function providersFail(steps: Steps) {
   const { addFaults, address, ask, mails, notice, reach, restart } = steps;
   const email = async (stage: string) => {
@@ -50,7 +52,7 @@ export async function providersFail(steps: Steps) {
   };
   const { offered, vars, close } = await startMimeServers(false);
   try {
-    // With a fallback, a refused request would be given up.
+    // Turn off the fallback, because switching to it would discard the frozen request.
     await restart({ ...BACKUP_SETTINGS, ...vars, FALLBACK_PROVIDER: undefined });
     await email('after_the_pause');
     const content = { subject: 'Grüße', html: '<p>Only HTML.</p>' };

@@ -1,4 +1,9 @@
-// The stages of what schemas 16 to 21 added: limits, a streak of refusals and a provider's pause; and chains of resends and copies.
+// Part of the script (stages.mjs) that fills a release's database with sample mails, so that later versions can be
+// tested against that recording. A stage is one named mail, brought into a particular state through the API.
+//
+// This file covers the features of schema versions 16 to 21: sending limits, consecutive refusals and a paused
+// provider. It also builds chains of mails that an operator sent again: a resend repeats a mail whose outcome is
+// unknown, and a copy repeats a finished mail or a dead letter.
 import { serve } from '../../npm/local/serve.ts';
 import { email, keyed, type Steps } from './apps.ts';
 
@@ -7,7 +12,10 @@ const HOUR_MS = 3_600_000;
 /** The `max_per_recipient` of the recording's families. */
 export const LIMITS = { report_test: { mails: 2, window_s: 86_400 } };
 
-/** Makes dead letters of mails that the provider declines. Their family has five tries, and each wait is an hour at most. */
+/**
+ * Retries mails that the provider keeps declining until they become dead letters. Their family allows five attempts, at
+ * most an hour apart.
+ */
 export async function useUpTries({ reach, tickAfter }: Steps, stages: string[]): Promise<void> {
   for (let tries = 1; tries < 5; tries += 1) {
     for (const stage of stages) await reach(stage, 'retry', { fits: ({ attemptCount }) => attemptCount === tries });
@@ -16,7 +24,7 @@ export async function useUpTries({ reach, tickAfter }: Steps, stages: string[]):
   for (const stage of stages) await reach(stage, 'dead_letter');
 }
 
-/** Orders a copy of a stage's mail, as the stage `copy`. */
+/** Sends a stage's mail again as an operator, and stores the new mail under the stage name `copy`. */
 export async function sendCopy({ mails, order }: Steps, stage: string, copy: string): Promise<void> {
   mails[copy] = { id: (await order(`/v1/intents/${mails[stage]?.id}/send-again`, { orderId: copy })).id };
 }
@@ -28,7 +36,10 @@ async function resend({ mails, order }: Steps, stage: string, again: string): Pr
   };
 }
 
-/** Resends that end unknown, sent and failed. The dead copy of a dead letter gets a copy that fails, and that one a copy that is sent. */
+/**
+ * Creates resends that end as unknown, sent and failed. Then extends a chain of copies to four mails: a dead letter,
+ * its copy that is also a dead letter (`copy_dead`), a failed copy, and a sent copy.
+ */
 export async function chainsGrow(steps: Steps): Promise<void> {
   const { addFaults, ask, notice, order, reach } = steps;
   const ends = async (stage: string, status: 'unknown' | 'failed', send: () => Promise<unknown>) => {
@@ -50,13 +61,15 @@ export async function chainsGrow(steps: Steps): Promise<void> {
   await reach('copy_of_copy', 'sent');
 }
 
-/** A resend and a copy that are ordered while the queue refuses. */
+/** Creates a resend and a copy that stay waiting, because the caller has made the queue reject messages. */
 export async function chainsWait(steps: Steps): Promise<void> {
   await resend(steps, 'chain_to_waiting', 'resend_waiting');
   await sendCopy(steps, 'dead_recipient_to_waiting', 'copy_waiting');
 }
 
-/** One person and an archive in `bcc` reach `max_per_recipient`, and the app `capped` its `per_day`. */
+/**
+ * Sends until a recipient and an archive in `bcc` reach `max_per_recipient`, and the app `capped` reaches `per_day`.
+ */
 export async function limitsAreReached(steps: Steps): Promise<void> {
   const { address, ask, notice, reach, time } = steps;
   const to = address('counted');
@@ -80,7 +93,10 @@ export async function limitsAreReached(steps: Steps): Promise<void> {
   await reach('capped_intent', 'retry');
 }
 
-/** Resend refuses three people without a reason, which pauses their family. Then it refuses its key beside a fallback, and is paused itself. */
+/**
+ * Creates two pauses. Resend refuses three mails without a recognisable reason, which pauses their family. Then it
+ * rejects the API key while a fallback is configured, which pauses Resend itself.
+ */
 export async function providerRefuses({ addFaults, ask, notice, reach, restart }: Steps): Promise<void> {
   const refuser = await serve('127.0.0.1:0', async (_request, response) => {
     response

@@ -1,4 +1,5 @@
-// A small app with Cloudflare's Vite plugin and the packed package. Its other packages are links to those that are there.
+// The fixture of the Vite tests: a temporary app with the packed Sealpost package. To avoid an installation, Vite,
+// Cloudflare's plugin and the other dependencies are symlinks into this checkout.
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -8,6 +9,7 @@ import { pack, unpack } from '../package/tarball.ts';
 /** `SEALPOST_TEST_APP` names a folder with other versions of Vite and of Cloudflare's plugin. */
 const appModules = join(process.env.SEALPOST_TEST_APP ?? exampleApp, 'node_modules');
 
+/** Creates the app with `files` (path to content). `outer` is its parent folder, which is deleted on exit. */
 export async function newApp(files) {
   const outer = realpathSync(mkdtempSync(join(tmpdir(), 'sealpost-vite-')));
   process.once('exit', () => rmSync(outer, { recursive: true, force: true }));

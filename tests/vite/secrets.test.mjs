@@ -1,4 +1,5 @@
-// What `sealpost/vite` keeps from being served and bundled. No stack runs here.
+// Sealpost's secrets and backups can lie inside an app's folder, where Vite could serve or bundle them. These tests
+// check that the plugin `sealpost/vite` prevents both. They start no local stack.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { copyFileSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
@@ -33,6 +34,7 @@ const configWith = (more) => ({
   ...more,
 });
 
+// Create a real backup named "monday". It has no extension, so the plugin must recognise it by its content.
 const names = readdirSync(join(root, 'migrations')).filter((name) => /^\d/.test(name));
 const scripts = [...names, 'schema.sql'].map((name) => readFileSync(join(root, 'migrations', name), 'utf8'));
 const backup = new BackupFile(app.path('monday'));
@@ -44,6 +46,7 @@ app.write('monday-wal', SECRET);
 new BackupFile(app.path('public/own.db')).run('CREATE TABLE cities (name)');
 symlinkSync(app.path(KEPT), app.path('link.json'));
 symlinkSync(app.path('mail/.sealpost'), app.path('linked'));
+/** The files that contain the secret, or link to one that does. */
 const FILES = [
   KEPT,
   'mail/.dev.vars',
@@ -55,6 +58,7 @@ const FILES = [
   'linked/deployed.json',
 ];
 
+/** Starts Vite. `ask` requests a raw path, and its result's `tells` is true if the response contains the secret. */
 async function serve(context, { base, fs, ...more }) {
   const server = await vite.createServer(
     configWith({ base, server: { middlewareMode: true, ws: false, watch: null, fs }, ...more }),
@@ -71,7 +75,7 @@ async function serve(context, { base, fs, ...more }) {
   return { server, ask };
 }
 
-/** URLs that spell the files' paths in many ways, the same ones in each run. */
+/** Generates URLs that spell the paths of `FILES` in many ways. The seed is fixed, so each run gets the same URLs. */
 function spellings(count) {
   let seed = 1;
   const pick = (...choices) => {
@@ -108,7 +112,7 @@ function spellings(count) {
   });
 }
 
-test('no URL gives a secret or a backup, also without fs.strict and below a base', async (context) => {
+test('no URL serves a secret or a backup, even without fs.strict or under a base path', async (context) => {
   const urls = spellings(400);
   const told = async ({ ask }, base = '') => {
     const found = [];
@@ -121,7 +125,7 @@ test('no URL gives a secret or a backup, also without fs.strict and below a base
   assert.deepEqual(await told(await serve(context, { fs, base: '/shop/' }), '/shop'), []);
 });
 
-test("the app's own files and Vite's own denials stay, and no module has a secret", async (context) => {
+test("the app's files are still served, Vite's deny list still applies, and secrets cannot be loaded as modules", async (context) => {
   const { server, ask } = await serve(context, {});
   for (const url of ['/open.json', '/open.txt', '/own.db', '/open.json?next=/.sealpost/'])
     assert.equal((await ask(url)).status, 200, url);
@@ -129,7 +133,7 @@ test("the app's own files and Vite's own denials stay, and no module has a secre
     assert.equal((await ask(`/${file}`)).status, 403, file);
   for (const url of ['/%', '/%00', '/open.json/x', `/${'x'.repeat(5_000)}`])
     assert.notEqual((await ask(url)).status, 403, url);
-  // The socket's fetchModule passes no middleware.
+  // `fetchModule` is reachable through Vite's WebSocket, which bypasses the HTTP middleware.
   for (const environment of Object.values(server.environments)) {
     for (const file of FILES)
       await assert.rejects(environment.fetchModule(`file://${app.path(file)}?raw`), /holds Sealpost's secrets/, file);
@@ -139,7 +143,7 @@ test("the app's own files and Vite's own denials stay, and no module has a secre
   assert.ok(!existsSync(app.path('mail/build')), 'a server that does not listen starts no stack');
 });
 
-test('a build fails where it would hold one of them', async (context) => {
+test('a build fails if its output would contain a secret or a backup', async (context) => {
   const build = (code, input = 'main.js') => {
     app.write(input, code);
     return vite.build(configWith({ build: { write: false, rollupOptions: { input: app.path(input) } } }));
@@ -162,7 +166,7 @@ test('a build fails where it would hold one of them', async (context) => {
   assert.equal((await (await serve(context, {})).ask('/copy.bin')).status, 403);
 });
 
-test('an app beside the project is warned of only in a workspace, until it has the plugin', () => {
+test('another Vite app causes a warning only if it shares the workspace and lacks the plugin', () => {
   const warnings = () => servedWarnings(app.path('mail'), app.path('mail/.sealpost'));
   for (const name of ['vite.config.ts', 'wrangler.jsonc']) app.write(`../apps/web/${name}`, '');
   assert.deepEqual(warnings(), []);
@@ -175,7 +179,7 @@ test('an app beside the project is warned of only in a workspace, until it has t
   assert.deepEqual(warnings(), []);
 });
 
-test('so is an app whose framework brings Vite', () => {
+test('an app that uses Vite through its framework causes the same warning', () => {
   const warnings = () => servedWarnings(app.path('mail'), app.path('mail/.sealpost'));
   app.write('../apps/blog/wrangler.jsonc', '');
   app.write('../apps/blog/package.json', '{ "dependencies": { "frame": "1" } }');

@@ -1,4 +1,6 @@
-// The local stack beside an app's Vite server, from a failed start to a killed Vite. The tests follow each other.
+// Tests how the plugin `sealpost/vite` starts and stops the local stack together with an app's Vite server. The app
+// `shop` sends mails, and is also bound to an unrelated Worker, `stock`. Each test continues from the state that the
+// previous one left, so the tests cannot run alone.
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +13,7 @@ import { reachAndResetLimit } from '../e2e/local-limit.ts';
 import { freePort } from '../e2e/ports.mjs';
 import { newApp } from './app.mjs';
 
-/** How long anything may take, and how often it is looked at. */
+/** The timeout and the polling interval of `until`. */
 const WAIT_MS_MAX = 120_000;
 const POLL_MS = 50;
 
@@ -76,10 +78,12 @@ async function until(isSo, part = vite) {
   for (const deadline = Date.now() + WAIT_MS_MAX; !(await isSo()); await delay(POLL_MS))
     assert.ok(Date.now() < deadline, part.tail);
 }
+/** Waits until a process has printed `text`. Fails if the process has ended (`part.how` is set) without doing so. */
 const says = (text, part = vite) => until(() => part.tail.includes(text) || (part.how && assert.fail(part.tail)), part);
 const page = async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).text();
 const record = () => JSON.parse(app.read('mail/.sealpost/dev.json'));
 
+/** Sends a mail that bounces and waits for the app's event handler, which exercises both service bindings. */
 async function sendsAndHears(name) {
   vite.tail = '';
   assert.match(await page(`send/${name}`), /"id":/);
@@ -94,7 +98,7 @@ test('a binding to the deployed Sealpost is refused', async () => {
   assert.match(stderr, /remove `remote` from the binding SEALPOST/);
 });
 
-test('a mistake at the start leaves the app running; after a save, a request waits for the stack', async () => {
+test('a broken families.toml leaves the app running, and after the fix a request waits for the stack to start', async () => {
   app.edit('mail/families.toml', /^/, '[broken\n');
   vite = startVite('dev');
   await says('Sealpost is not running');
@@ -109,7 +113,7 @@ test('a mistake at the start leaves the app running; after a save, a request wai
   assert.doesNotMatch(await page('cdn-cgi/local/explorer/api/local/workers'), /SealpostDatabase/);
 });
 
-test('Vite tells of an eleventh code, and the inbox resets the count in the Durable Object', async () => {
+test('Vite reports a code over the recipient limit, and the inbox resets the count in the Durable Object', async () => {
   await reachAndResetLimit(record(), () => vite.tail, { ticks: true });
   const asApp = await fetch(`${record().workerUrl}/_/object`, {
     method: 'POST',
@@ -133,7 +137,7 @@ test('the app and another local Worker still reach each other', async () => {
   await stock.stop();
 });
 
-test("both bindings outlast a new setting and Vite's restart, with one stack", async () => {
+test("both bindings and the stack's processes survive a changed setting and a restart of Vite", async () => {
   const { pids, appWebhookSecret } = record();
   vite.tail = '';
   app.edit('mail/wrangler.toml', '\n[vars]\n', '$&APP_WEBHOOK_URL = "https://shop.invalid/hook"\n');
@@ -148,7 +152,7 @@ test("both bindings outlast a new setting and Vite's restart, with one stack", a
   assert.match((await run(pinnedNode, [SEALPOST, 'dev'], inApp)).stderr, /already running/);
 });
 
-test('after Ctrl-C, nothing is left', async () => {
+test("Ctrl-C leaves no process and no entry in wrangler's registry", async () => {
   const { supervisor, ...others } = record().pids;
   await vite.kill('SIGINT');
   assert.deepEqual(Object.values(others).filter(groupLives), []);
@@ -156,7 +160,7 @@ test('after Ctrl-C, nothing is left', async () => {
   await until(() => !groupLives(supervisor));
 });
 
-test('`dev` warns without the plugin; with it, the preview of another environment uses that stack, and then starts its own', async () => {
+test('`sealpost dev` warns of a missing plugin, and `vite preview` reuses its stack, then starts one when it stops', async () => {
   await mustRun('vite build', pinnedNode, [VITE, 'build'], { ...inApp, env: { ...env, CLOUDFLARE_ENV: 'staging' } });
   assert.ok(!existsSync(app.path('mail/.sealpost/dev.json')));
   const config = app.read('vite.config.js');

@@ -1,4 +1,5 @@
-// `sealpost dev` beside an app that has no Vite.
+// Tests `sealpost dev` next to an app that runs under plain `wrangler dev`. The two find each other through wrangler's
+// registry, a folder with one file for each Worker that runs on this machine.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -24,7 +25,7 @@ export default { fetch: async (_, env) => Response.json(await createClient({ fet
 test('a plain Worker sends and gets events, with no secret in its folder', async (context) => {
   const env = {
     ...wranglerEnv(app.outer),
-    // Both must find wrangler's default registry, in a home of this test.
+    // Sealpost and the app must both use wrangler's default registry, but under a temporary home folder.
     WRANGLER_REGISTRY_PATH: undefined,
     CLOUDFLARE_DEV_REGISTRY_PATH: undefined,
     HOME: app.outer,
@@ -54,7 +55,7 @@ test('a plain Worker sends and gets events, with no secret in its folder', async
   assert.deepEqual(['mail/.sealpost', 'mail/.dev.vars'].map(app.path).filter(existsSync), []);
 });
 
-test("a second checkout's stack says that the name is taken, and gets it when the first has ended or was killed", () => {
+test("a second stack warns that its Worker's name is in use, and takes it over once the first has ended", () => {
   const [first, second] = [new Registries(app.path('../machine')), new Registries(app.path('../machine'))];
   const link = (registries, stack) => {
     app.write(`../${stack}/mail`, JSON.stringify({ address: stack }));
@@ -65,6 +66,7 @@ test("a second checkout's stack says that the name is taken, and gets it when th
   assert.match(link(second, 'two').join(), /^one,Another mail runs/);
   first.part();
   assert.deepEqual(link(second, 'two'), ['two']);
+  // Simulate a killed stack by giving its entry the id of a process that has exited.
   app.edit('../machine/mail', `"pid":${process.pid}`, `"pid":${spawnSync(pinnedNode, ['--version']).pid}`);
   assert.deepEqual(link(first, 'one'), ['one']);
 });

@@ -1,4 +1,5 @@
-// Does what a page of the guide says: runs its commands and writes its files.
+// Simulates a user who follows a guide in docs/, for guide.test.mjs. `stepsOf` extracts the guide's code blocks, and
+// `Reader` runs the commands and writes the files.
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -12,13 +13,14 @@ const PRINTED_MS_MAX = 180_000;
 
 export const TEMPLATE = join(import.meta.dirname, 'template');
 
-/** A command, or a block with the file that the text before it names last. */
+/** One shell command, or one code block to write to `file`. `kind` is the language of the Markdown block. */
 export interface Step {
   kind: string;
   text: string;
   file?: string;
 }
 
+/** Parses a guide. The line before each non-shell block must end with a file name in backticks and a colon. */
 export function stepsOf(page: URL): Step[] {
   return [...readFileSync(page, 'utf8').matchAll(/([^\n]*)\n\n```(\w+)\n(.*?)```/gs)].flatMap(
     ([, before, kind, text]) => {
@@ -50,7 +52,10 @@ export class Reader {
     writeFileSync(join(this.app, file), edited);
   }
 
-  /** TOML replaces the table of its name, JSON goes after the first brace, and anything else is the whole file. */
+  /**
+   * Writes a code block to its file. A TOML block replaces the table with the same header, a JSONC block is inserted
+   * after the first brace, and any other block replaces the whole file.
+   */
   write({ kind, text, file = '' }: Step): void {
     mkdirSync(dirname(join(this.app, file)), { recursive: true });
     if (kind === 'toml') this.edit(file, new RegExp(`\\${text.split('\n')[0]}\n(.+\n)+`), text);
@@ -59,8 +64,9 @@ export class Reader {
   }
 
   /**
-   * Stands for `npm create cloudflare`, which lays its own files over a template from GitHub. Those files are the real ones. Of the template,
-   * `TEMPLATE` has what they and the guide leave in use, with a lock that also has the packages which the guide installs.
+   * Imitates `npm create cloudflare` offline. That command downloads a template from GitHub and copies its own files
+   * over it. This method copies the same files over `TEMPLATE`, which holds only the parts of the template that remain
+   * in use. Its lockfile also lists the packages that the guides install.
    */
   async create(): Promise<void> {
     cpSync(TEMPLATE, this.app, { recursive: true });
@@ -71,7 +77,7 @@ export class Reader {
     this.edit('wrangler.jsonc', '<COMPATIBILITY_DATE>', '2026-11-01');
   }
 
-  /** The lock's packages are installed once, like the example app's, and the app gets hard links to them where it can. */
+  /** Installs the template's packages once into a cache, and hard-links them into the app, or else copies them. */
   async #install(): Promise<void> {
     const kept = join(nativeTargetDir, 'guide-template');
     cpSync(TEMPLATE, kept, { recursive: true });
@@ -81,7 +87,7 @@ export class Reader {
       rmSync(to, { recursive: true, force: true });
       cpSync(from, to, { recursive: true, verbatimSymlinks: true });
     }
-    // npm writes this file in place.
+    // npm overwrites this file in place, so a hard link would let it change the cache.
     rmSync(join(to, '.package-lock.json'));
     cpSync(join(from, '.package-lock.json'), join(to, '.package-lock.json'));
   }
@@ -92,10 +98,10 @@ export class Reader {
     return stdout;
   }
 
-  /** Starts what runs until Ctrl-C. Returns a function that waits until it has printed something. */
+  /** Starts a long-running command. Returns a function that waits until the output matches a pattern. */
   start(command: string, folder = ''): (pattern: RegExp) => Promise<string[]> {
     const logPath = `${this.app}-${this.#running.length}.log`;
-    // What an earlier program has printed there must not count.
+    // Remove the log of an earlier program, whose output could match too.
     rmSync(logPath, { force: true });
     const part = new Part({
       name: command,

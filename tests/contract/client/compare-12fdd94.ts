@@ -1,4 +1,5 @@
-// What 12fdd94 added to the types, held against today's as in compare.ts.
+// A compile-time compatibility test for the types that release 0.4.0 (commit 12fdd94) added. As in compare.ts, each
+// assignment compiles only if the current type can be used in place of the released one.
 import type * as Today from 'sealpost/testing';
 import type { EventType, MailEvent } from 'sealpost-client';
 import type * as ReleasedClient from '../released/client-12fdd94/index.js';
@@ -10,7 +11,7 @@ export type { ForwardedEvent } from 'sealpost-client';
 declare const today: Used<typeof Today>;
 export const released: Used<typeof Released> = today;
 
-// compare.ts passes over the types of events that 1770e08 lacked.
+// compare.ts skips the event types added after 0.3.0 (commit 1770e08), so compare each event type here.
 declare const events: { [Type in EventType]: Used<Omit<MailEvent<Type>, 'type'>> };
 export const releasedEvents: {
   [Type in ReleasedClient.EventType]: Used<Omit<ReleasedClient.MailEvent<Type>, 'type'>>;

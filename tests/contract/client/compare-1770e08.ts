@@ -1,4 +1,6 @@
-// What 1770e08 added to the types, held against today's as in compare.ts: more names, and `sealpost/testing`.
+// A compile-time compatibility test for the types that release 0.3.0 (commit 1770e08) added. The re-exports compile
+// only if those names still exist, and the assignment only if the current `sealpost/testing` can be used in place of
+// the released one. See also compare.ts.
 import type * as Today from 'sealpost/testing';
 import type * as Released from '../released/client-1770e08/testing.js';
 import type { Used } from './compare.js';

@@ -1,4 +1,5 @@
-// What f319be2 added to the types, held against today's as in compare.ts.
+// A compile-time compatibility test for the types that release 0.5.0 (commit f319be2) added. As in compare.ts, the
+// assignment compiles only if the current types can be used in place of the released ones.
 import type * as Today from 'sealpost/testing';
 import type * as TodaysPlugin from 'sealpost/vite';
 import type * as Released from '../released/client-f319be2/testing.js';

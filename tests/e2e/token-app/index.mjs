@@ -1,4 +1,5 @@
-// An app that sends with a token, through a binding without an entrypoint, and verifies signed events. It runs beside the client's modules.
+// The app's Worker for events.test.mjs. It sends mails with a token through a plain service binding, and verifies
+// signed events at `/webhook`. The test loads it next to the built client, so `./index.js` is the client.
 import { createClient, verifyEvent } from './index.js';
 
 export default {

@@ -1,5 +1,6 @@
-// Loaded into each Node process of a test that uses pool.ts, and hands the pool its commands: a `sealpost` that a shell has started, and
-// each wrangler that Sealpost starts. It is no TypeScript, since stripping the types would cost more than all the rest.
+// Preloaded into each Node process of a test that uses the process pool (pool.ts). It sends two kinds of commands to
+// the pool instead of loading their programs: a `sealpost` started by a shell, and each wrangler that Sealpost starts.
+// It is plain JavaScript because stripping types would take longer than everything else that it does.
 const { EventEmitter } = require('node:events');
 const { realpathSync } = require('node:fs');
 const Module = require('node:module');
@@ -7,8 +8,8 @@ const { connect } = require('node:net');
 const { createInterface } = require('node:readline');
 const { PassThrough } = require('node:stream');
 
-/** No test expects this exit code. */
-const RUNNER_DIED = 70;
+/** The exit code reported when the pool's process crashes. No test expects it. */
+const RUNNER_CRASHED = 70;
 
 /** Runs a command in the pool, writes its output to `streams`, and resolves with its exit code. */
 async function forward(command, streams) {
@@ -19,7 +20,7 @@ async function forward(command, streams) {
     if (!stream) return code;
     streams[stream].write(text);
   }
-  return RUNNER_DIED;
+  return RUNNER_CRASHED;
 }
 
 function forwardWranglers() {
@@ -28,7 +29,7 @@ function forwardWranglers() {
   processes.spawn = (...given) => {
     if (!given[1]?.[0]?.endsWith('bin/wrangler.js')) return spawn(...given);
     const [, [program, ...words], { cwd, env, stdio }] = given;
-    // wrangler finds out only while it loads that it runs in Workers Builds.
+    // wrangler detects Workers Builds only while it loads, so this command needs a new process.
     if (words[0] === 'deploy' && env.WORKERS_CI) return spawn(...given);
     const child = Object.assign(new EventEmitter(), { stdin: new PassThrough(), stdout: new PassThrough(), stderr: new PassThrough() });
     if (stdio[0] === 'ignore') child.stdin.end();

@@ -1,5 +1,5 @@
-// Loaded into each Node process of a deployment test: an https address leads to the server on this machine that stands for its host,
-// or else to a closed port.
+// Preloaded into each Node process of a deployment test. It redirects `https.request` to the local server that
+// `SEALPOST_TEST_HOSTS` lists for the host. Requests to any other host go to a closed local port.
 const http = require('node:http');
 const https = require('node:https');
 

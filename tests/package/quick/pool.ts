@@ -1,5 +1,6 @@
-// The tests run `sealpost` and `wrangler` hundreds of times, and loading them takes ten times as long as their work. So a few processes
-// (runner.ts) keep the real programs loaded, and run one command after another. forward.cjs sends the commands here.
+// A process pool that speeds up the package tests. They run `sealpost` and `wrangler` hundreds of times, and loading
+// those programs takes ten times as long as their work. So a few processes (runner.ts) keep them loaded and run one
+// command after another. forward.cjs sends each command to this module's TCP server.
 import { spawn } from 'node:child_process';
 import { on, once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
@@ -20,7 +21,7 @@ export type Message = { stream: 'stdout' | 'stderr'; text: string } | { code: nu
 /** Optimising code and collecting garbage would take a fifth of a runner's time. */
 const V8_FLAGS = ['--no-opt', '--liftoff-only', '--min-semi-space-size=16'];
 
-/** It takes commands and gives messages as lines of JSON, and ends with this process. */
+/** Starts a runner, which reads `Command`s and writes `Message`s as lines of JSON, and exits with this process. */
 function startRunner() {
   const env = { NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE };
   const child = spawn(process.execPath, [...V8_FLAGS, join(import.meta.dirname, 'runner.ts')], {
@@ -31,6 +32,7 @@ function startRunner() {
   return { commands: child.stdin, messages: createInterface(child.stdout) };
 }
 
+/** The idle runners, by the path of the program that they have loaded. */
 const idle: Record<string, ReturnType<typeof startRunner>[]> = {};
 
 const server = createServer(async (socket) => {
@@ -50,8 +52,8 @@ const server = createServer(async (socket) => {
 await once(server.listen(0, '127.0.0.1').unref(), 'listening');
 
 /**
- * Adds the variables with which commands run in the pool. A `sealpost` that reads its input or shares its terminal
- * needs `SEALPOST_TEST_OWN_PROCESS`; its wranglers still run in the pool.
+ * Adds the environment variables that send commands to the pool. A `sealpost` command that reads stdin or shares its
+ * terminal must also get `SEALPOST_TEST_OWN_PROCESS`. The wrangler commands that it starts still use the pool.
  */
 export function pooled(env: Record<string, string | undefined>): Record<string, string | undefined> {
   return {

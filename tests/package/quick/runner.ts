@@ -1,4 +1,6 @@
-// A process of pool.ts. It takes on the folder, the variables and the arguments of each command in turn.
+// A long-lived process of the test pool (pool.ts), which runs `sealpost` or `wrangler` commands one at a time without
+// reloading the program. For each command it replaces its own working directory, environment, arguments and stdin, and
+// reports the output and the exit code as lines of JSON.
 import { readFileSync } from 'node:fs';
 import { globalAgent } from 'node:http';
 import { createRequire, flushCompileCache, Module, registerHooks } from 'node:module';
@@ -14,7 +16,7 @@ for (const file of ['./hosts.cjs', './forward.cjs']) createRequire(import.meta.u
 const write = process.stdout.write.bind(process.stdout);
 const send = (message: Message) => write(`${JSON.stringify(message)}\n`);
 const variables = process.env;
-// Commands leave their listeners behind.
+// Commands never remove their listeners, so turn off Node's leak warning.
 process.setMaxListeners(0);
 
 for (const stream of ['stdout', 'stderr'] as const) {
@@ -27,7 +29,7 @@ for (const stream of ['stdout', 'stderr'] as const) {
 
 let runs = 0;
 
-/** Sealpost's modules are evaluated anew for each command. Its Wasm and its dependencies stay loaded. */
+/** Runs `sealpost`. A unique query string makes Node evaluate its modules again; Wasm and dependencies stay loaded. */
 async function sealpost({ program }: Command): Promise<number> {
   const search = `?run=${++runs}`;
   const hooks = registerHooks({
@@ -44,16 +46,19 @@ async function sealpost({ program }: Command): Promise<number> {
   return ended;
 }
 
-/** wrangler does not export the function that its program calls. It remembers `WRANGLER_OUTPUT_FILE_PATH`, which differs for each upload. */
+/**
+ * Code appended to wrangler's source to expose its private `main` function. It also clears the cached value of
+ * `WRANGLER_OUTPUT_FILE_PATH`, which differs for each upload.
+ */
 const RETURN_MAIN = 'return (words) => { outputFilePath = undefined; return main(words); };';
 let wranglerMain: ((words: string[]) => Promise<void>) | undefined;
 
 async function wrangler({ program, words }: Command): Promise<number> {
-  // It would write every log into the folder of its first command, also while a test removes that folder.
+  // wrangler would write every log into the folder of its first command, even while a test removes that folder.
   process.env.WRANGLER_WRITE_LOGS = 'false';
   if (!wranglerMain) {
     const path = join(program, '../../wrangler-dist/cli.js');
-    // Under its own name, it would replace wrangler's entry in Node's compile cache.
+    // Use another file name, so that the patched copy does not replace wrangler's entry in Node's compile cache.
     const filename = `${path}.pooled.cjs`;
     const copy = Object.assign(new Module(filename), {
       filename,
@@ -62,19 +67,19 @@ async function wrangler({ program, words }: Command): Promise<number> {
     // @ts-expect-error Node's types lack it
     wranglerMain = copy._compile(`${readFileSync(path, 'utf8')}\n${RETURN_MAIN}`, filename);
     flushCompileCache();
-    // It compresses each upload only to print that size.
+    // wrangler compresses each upload only to print its size, so skip that work.
     Object.assign(zlib, { gzipSync: () => Buffer.alloc(0) });
   }
   try {
     await wranglerMain?.(words);
     return Number(process.exitCode ?? 0);
   } catch {
-    // It has printed the reason.
+    // wrangler has already printed the error.
     return 1;
   }
 }
 
-// An orderly exit would add the modules of each command to Node's compile cache.
+// Exit by SIGKILL, because a normal exit would add every command's modules to Node's compile cache.
 const commands = createInterface(process.stdin).on('close', () => process.kill(process.pid, 'SIGKILL'));
 commands.on('line', async (line) => {
   const command: Command = JSON.parse(line);

@@ -1,4 +1,5 @@
-// An app in a Worker that makes the call it is sent. Without a base URL it takes the service binding.
+// A Worker that lets tests use Resend's SDK inside workerd. It performs the SDK call described in the request body.
+// Without a `baseUrl` parameter, it reaches Sealpost through the service binding.
 import { Resend } from 'resend';
 import { BoundResend } from '../../../examples/recipes/service-binding.ts';
 import { call } from './call.mjs';

@@ -1,6 +1,10 @@
-// One call of Resend's SDK for Node, as JSON, so that Node, a Worker and Python are given the same calls.
+// Performs a call of Resend's Node SDK that is described in JSON. Tests describe their calls this way so that the same
+// cases can run in Node, in a Worker and in Python.
 
-/** Makes the call `{ method, args }`, such as `emails.send`. `bytes` makes the SDK's form of a file from `{ bytes: [...] }`. */
+/**
+ * `json` holds `{ method, args }`, with a method such as `emails.send`. Each `{ bytes: [...] }` in it is a file's
+ * content, which the function `bytes` converts to the binary type to give the SDK.
+ */
 export async function call(resend, json, bytes) {
   const { method, args } = JSON.parse(json, (_, value) => (value?.bytes ? bytes(value.bytes) : value));
   const [group, name] = method.split('.');

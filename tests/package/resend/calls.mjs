@@ -1,4 +1,6 @@
-// What each SDK is asked. `direct` talks to the provider model, `through` to Sealpost, and `stranger` to Sealpost with a wrong key.
+// The cases that resend.test.mjs runs with each of Resend's SDKs. Most make the same call twice and compare the
+// results: `direct` calls the provider model (our mock of Resend), and `through` calls Sealpost, which then sends to
+// that model. `stranger` calls Sealpost with a wrong key.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import { until } from '../../e2e/harness.mjs';
@@ -6,7 +8,7 @@ import { withId } from './project.mjs';
 
 const PLAIN = { from: 'shop@acme.test', to: 'ada@example.org', subject: 'Hello', text: 'Good news.' };
 
-/** Large enough for R2. */
+/** Large enough to be stored in R2 instead of the database. */
 const PDF = randomBytes(100_000);
 const LOGO = randomBytes(300);
 
@@ -56,8 +58,9 @@ async function refusal(answer) {
 }
 
 /**
- * What the provider got, without what it adds and without our labels: two tags, and a Message-ID that has the mail's id. Tags have
- * no order, and a name means the same in quotation marks (RFC 5322, section 3.2.4).
+ * Normalises a mail that the provider received, for comparison. It removes the provider's own fields, and the two tags
+ * and the Message-ID that Sealpost adds. It also sorts the tags and unquotes display names, which does not change their
+ * meaning (RFC 5322, section 3.2.4).
  */
 function message({ id, idempotencyKey, bodySha256, acceptedAt, tags, headers, from, to, replyTo, ...mail }) {
   const unquoted = (mailbox) => mailbox.replace(/^"([\w ]+)" </, '$1 <');
@@ -75,13 +78,13 @@ function message({ id, idempotencyKey, bodySha256, acceptedAt, tags, headers, fr
 
 const byName = (tags) => tags.toSorted((one, other) => one.name.localeCompare(other.name));
 
-/** What an SDK reads of a mail, without what names or dates it. */
+/** Normalises a result of `emails.get` for comparison, by removing its ids, creation time and state. */
 function read({ id, message_id, created_at, last_event, sealpost, tags = [], ...mail }) {
   assert.ok(Date.parse(created_at) > 0, created_at);
   return { ...mail, tags: byName(tags) };
 }
 
-/** Fails unless the provider gets the same under both ids; resolves with that. */
+/** Asserts that the provider received the same mail directly and through Sealpost, and returns the latter. */
 async function assertSame(project, directId, ourId) {
   const wanted = await project.arrived(withId(directId));
   const got = await project.arrived(withId(ourId));
@@ -92,9 +95,9 @@ async function assertSame(project, directId, ourId) {
 const lastEvent = async (sdk, id) => (await ok(sdk('emails.get', id))).last_event;
 
 export const CALLS = {
-  async 'a mail over max_per_recipient is no error, and has its cause'({ through }) {
+  async 'a mail over max_per_recipient is accepted with the cause recipient_limit'({ through }) {
     const tags = [{ name: 'sealpost_family', value: 'account' }];
-    // These count without going out.
+    // Scheduled mails count towards the limit of ten without being sent during the test.
     const mail = { ...PLAIN, to: `${randomUUID()}@example.org`, tags, scheduledAt: 'in 2 days' };
     const { data } = await ok(through('batch.send', Array(11).fill(mail)));
     const causes = [...data, await ok(through('emails.send', mail))].map(({ cause }) => cause);
@@ -119,7 +122,7 @@ export const CALLS = {
   },
 
   async 'a batch of 100 keeps its order, and is one call to the provider'({ project, direct, through }) {
-    // A domain each, or they would wait for its pace.
+    // Each mail goes to a different domain, so that the rate limit per domain does not delay any.
     const mails = Array.from({ length: 100 }, (_, index) => ({
       ...PLAIN,
       to: `reader@d${index}.example`,
@@ -154,7 +157,7 @@ export const CALLS = {
     for (const index of [0, 1]) await assertSame(project, theirs.data[index].id, ours.data[index].id);
   },
 
-  async 'a key makes a repeated call the same mail, and list pages through the mails'({ direct, through }) {
+  async 'a repeated idempotency key returns the same mail, and list paginates'({ direct, through }) {
     for (const sdk of [direct, through]) {
       const options = { idempotencyKey: `welcome/${randomUUID()}` };
       // Scheduled, so that Sealpost adds nothing to the model's list meanwhile.
@@ -177,8 +180,12 @@ export const CALLS = {
     }
   },
 
-  // The model keeps no schedule and no templates, and neither reaches it: Sealpost waits and renders by itself.
-  async 'a scheduled mail is moved or canceled, and template.id names a family'({ project, direct, through }) {
+  // The provider model supports neither scheduling nor templates. It does not need to, because Sealpost handles both.
+  async 'a scheduled mail can be rescheduled or canceled, and template.id selects a family'({
+    project,
+    direct,
+    through,
+  }) {
     const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
     const [tomorrow, later] = [inDays(1), inDays(2)];
     const moved = await ok(through('emails.send', { ...PLAIN, scheduledAt: tomorrow }));

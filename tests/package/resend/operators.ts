@@ -1,4 +1,5 @@
-// All that an operator's token gets to see of some mails: each operation of the catalogue as a request, a tool and a page.
+// Collects everything that an operator can see about some mails, so that a test can search it for leaked secrets. It
+// calls every operator operation in docs/openapi.json in three ways: by HTTP, as an MCP tool and as a dashboard page.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 
@@ -10,11 +11,12 @@ interface Operation {
 const { paths }: { paths: Record<string, Record<string, Operation>> } = JSON.parse(
   readFileSync(new URL('../../../docs/openapi.json', import.meta.url), 'utf8'),
 );
+/** The operations for operators, which are those marked with `x-effect`. */
 const CATALOGUE = Object.entries(paths)
   .flatMap(([path, methods]) => Object.entries(methods).map(([method, operation]) => ({ path, method, ...operation })))
   .filter((operation) => 'x-effect' in operation);
 
-/** Resolves with what asks for a page of the dashboard, with personal data shown. */
+/** Signs in to the dashboard with personal data shown, and returns a function that fetches a page. */
 async function signIn(url: string, token: string) {
   const cookies: string[] = [];
   async function page(path: string, form?: Record<string, string>, mayRefuse = false): Promise<string> {
@@ -36,7 +38,7 @@ async function signIn(url: string, token: string) {
   return page;
 }
 
-/** Each answer under its surface, its operation and its mail's id. Changes are dry runs. */
+/** Returns each response body under the key "request|tool|page OPERATION MAIL_ID". Changes are only dry runs. */
 export async function seenBy(
   url: string,
   token: string,
@@ -55,6 +57,7 @@ export async function seenBy(
   }
   for (const id of ids) {
     const day = new Date().toISOString().slice(0, 10);
+    // Sample values for parameters. Each operation gets the ones that its path or request body declares.
     const values = {
       id,
       ids,
@@ -88,7 +91,7 @@ export async function seenBy(
         (await ask('POST', '/mcp', { jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: given } }))
           .text,
       );
-      // A page may refuse only what the request refuses.
+      // The dashboard may refuse an operation only if the HTTP API refused it too.
       seen.set(`page ${name} ${id}`, await page(`/${name}?${query}`, undefined, !ok));
     }
   }

@@ -1,4 +1,5 @@
-// A new project beside the installed package, with the families of the recipes, under `sealpost dev`.
+// The fixture of resend.test.mjs: creates a project with the installed package, adds the mail families of
+// examples/recipes/, and runs `sealpost dev` in it.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,10 +14,10 @@ import { until } from '../../e2e/harness.mjs';
 import { freePort } from '../../e2e/ports.mjs';
 import { command, env, folder } from '../installed.mjs';
 
-/** Longer than the tests take: no mail here may need the relay. */
+/** The interval of the scheduled job. It outlasts the tests, because every mail must be sent without that job. */
 const TICK_MS = 600_000;
 
-/** Resolves with its `dev.json`, and with what reads the provider model. */
+/** Returns the stack's URLs and tokens from `dev.json`, and helpers for the provider model (our mock of Resend). */
 export async function startProject() {
   const cwd = mkdtempSync(join(folder, 'project-'));
   const home = join(cwd, '.sealpost');
@@ -53,7 +54,8 @@ export async function startProject() {
   const stack = JSON.parse(readFileSync(join(home, 'dev.json'), 'utf8'));
   const { webhookSecret, providerKey } = loadSecrets(home);
   const provider = providerControl(stack.providerUrl);
-  // The tests call the model directly, too, and send the events that they need.
+  // Turn off the model's rate limit, because tests also call it directly, and its automatic events, because tests
+  // trigger the events that they need.
   await request(`${stack.providerUrl}/_/rate`, { method: 'POST', body: { perSecond: 0 } });
   await connectWebhook(stack.providerUrl, {
     url: `${stack.workerUrl}/v1/receipts/resend`,

@@ -1,4 +1,5 @@
-// The recipes of examples/recipes, each followed from the app to the inbox and back.
+// End-to-end cases for the integrations in examples/recipes/, run by resend.test.mjs. They send mails with the real
+// libraries, read them at the mock provider, and use the links and codes that they contain.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -18,7 +19,7 @@ const FOLDER = join(root, 'examples', 'recipes');
 /** Nothing listens here: requests go straight to better-auth's handler. */
 const APP_URL = 'http://127.0.0.1:1';
 
-/** Resolves with a client and an address whose owner has complained about an ordinary mail, and gets no more of those. */
+/** Returns a client, and an address that is suppressed for ordinary mail because of a spam complaint. */
 async function afterComplaint(project) {
   const resend = new Resend(project.producerToken, { baseUrl: project.workerUrl });
   const email = `${randomUUID()}@example.org`;
@@ -33,7 +34,10 @@ async function afterComplaint(project) {
   return { resend, email };
 }
 
-/** Lets the provider quote each mail of better-auth, and looks for their tokens and subjects as support and as an admin. */
+/**
+ * Asserts that the tokens and subjects of better-auth's mails do not leak, even when provider events quote them. It
+ * searches everything that support and admin operators can see, the app's event feed, and the Worker's log.
+ */
 async function assertClosed(project, address) {
   const ask = async (token, path, body) =>
     (
@@ -53,7 +57,7 @@ async function assertClosed(project, address) {
     const bounce = { type: 'Transient', message: `554 5.7.1 Looks like spam: ${subject} ${link} ${secret}` };
     await project.provider.deliver({ id, type: 'email.clicked', data: { click: { link } } });
     await project.provider.deliver({ id, type: 'email.bounced', data: { bounce } });
-    // Nobody understands this one.
+    // Without a mail id this event cannot be processed, so it is quarantined (`/v1/parking`), where operators see it.
     await project.provider.deliver({ id, type: 'email.bounced', data: { bounce, email_id: null } });
   }
   const anySecret = new RegExp(`\\b(${secrets.join('|')})\\b`);
@@ -114,14 +118,14 @@ export const RECIPES = {
     assert.match(html, /^<!DOCTYPE html.*Zoë &lt;3.*href="https:\/\/acme\.test\/d1\?a=1&amp;b=2"/s);
   },
 
-  async 'better-auth: the links and the code in the inbox work, after a complaint about other mail too, and no operator finds them'(
+  async 'better-auth: links and codes work even after a complaint about other mail, and are hidden from operators'(
     project,
   ) {
     const { resend, email } = await afterComplaint(project);
     const { betterAuth } = await import('better-auth');
     const { memoryAdapter } = await import('better-auth/adapters/memory');
     const { authMails } = await import('../../../examples/recipes/better-auth.ts');
-    // The variable would outweigh the option.
+    // This environment variable would override the `telemetry` option below.
     process.env.BETTER_AUTH_TELEMETRY = '0';
     const database = memoryAdapter({ user: [], session: [], account: [], verification: [] });
     const auth = betterAuth({
@@ -149,7 +153,7 @@ export const RECIPES = {
     };
     const signIn = async (password) => signedIn(await post('/sign-in/email', { email, password }));
 
-    // The answer to the first call is lost.
+    // Drop the response to the first call, so that the recipe has to retry.
     const fetchRequest = resend.fetchRequest;
     let calls = 0;
     resend.fetchRequest = async (...args) => {
@@ -179,7 +183,8 @@ export const RECIPES = {
     assert.deepEqual(subjects, [...Array(4).fill('******'), 'News']);
     await assertClosed(project, email);
 
-    // Ten mails arrive, and the limit stops one more of each kind.
+    // Request twelve mails. The first ten arrive, and the recipient limit stops the last code and the last link. The
+    // newest code and link that did arrive must still work.
     const eager = `${randomUUID()}@example.org`;
     const askForLink = () => post('/sign-in/magic-link', { email: eager });
     const askForCode = () => post('/email-otp/send-verification-otp', { email: eager, type: 'sign-in' });

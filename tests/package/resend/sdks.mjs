@@ -1,5 +1,6 @@
-// Resend's official SDKs behind one form: `connect(baseUrl, key)` resolves with a function such as `sdk('emails.get', id)`, which
-// resolves with `{ data, error }`. Each gets its base URL as docs/from-resend.md says.
+// Adapters that give Resend's official SDKs one interface for the tests. `connect(baseUrl, key)` returns a function
+// that is called like `sdk('emails.get', id)` and resolves with `{ data, error }`. Each adapter sets the base URL in
+// the way that docs/from-resend.md recommends.
 import { execFile, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -28,7 +29,7 @@ const inNode = (resend) => sdkOf((json) => call(resend, json, Buffer.from));
 
 export const newest = (baseUrl, key) => inNode(new Resend(key, { baseUrl }));
 
-/** It reads the variable once, when it loads, so each base URL has its own copy of the module. */
+/** Version 6.6 reads `RESEND_BASE_URL` only while it loads, so each base URL needs its own copy of the module. */
 export async function old(baseUrl, key) {
   process.env.RESEND_BASE_URL = baseUrl;
   const { Resend } = await import(`${import.meta.resolve('resend-6.6')}?${baseUrl}`);
@@ -36,7 +37,9 @@ export async function old(baseUrl, key) {
   return inNode(new Resend(key));
 }
 
-/** Resolves with `connect` for Python, whose processes end with the test. It is `Unavailable` without Python or pip. */
+/**
+ * Returns `connect` for the Python SDK, whose processes end with the test. Throws `Unavailable` without Python or pip.
+ */
 export async function python(context) {
   const PYTHONPATH = await pythonPackages();
   return (baseUrl, key) => {
@@ -51,7 +54,7 @@ export async function python(context) {
   };
 }
 
-/** The folder with the SDK for this version of Python; it is installed where the cache lacks it. */
+/** Returns the cache folder with the SDK for this version of Python, and installs the SDK there if needed. */
 async function pythonPackages() {
   mkdirSync(CACHE, { recursive: true });
   const work = mkdtempSync(join(CACHE, 'download-'));
@@ -81,7 +84,7 @@ async function pythonPackages() {
   }
 }
 
-/** Starts app.mjs beside the stack of this home. Its `connect` takes the service binding where the base URL is empty. */
+/** Runs app.mjs in workerd next to the stack in `home`. With an empty base URL, `connect` uses the service binding. */
 export async function startApp(home) {
   const folder = join(home, 'app');
   const [main, config] = [join(folder, 'index.js'), join(folder, 'wrangler.json')];
