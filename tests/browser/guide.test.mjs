@@ -38,13 +38,13 @@ const env = {
   BETTER_AUTH_TELEMETRY: '0',
   npm_config_prefer_offline: 'true',
 };
-const [reader, former] = ['my-app', 'former-app'].map((name) => new Reader(join(folder, name), env));
+const [reader, oldGuideReader] = ['my-app', 'former-app'].map((name) => new Reader(join(folder, name), env));
 const [steps, authSteps] = ['first-app', 'better-auth'].map((name) =>
   stepsOf(new URL(`../../docs/${name}.md`, import.meta.url)),
 );
 /** The guide's versions of the home page. Each overwrites the one before, so the type check gets a copy of each. */
 const homePages = steps.filter(({ file }) => file === 'app/routes/home.tsx');
-let appUrl, browser, page, printed, stack;
+let appUrl, browser, page, waitForOutput, stack;
 let visitors = 0;
 
 before(async () => {
@@ -54,13 +54,13 @@ before(async () => {
 });
 after(async () => {
   await browser?.close();
-  for (const each of [reader, former]) console.log(await each.stop());
+  for (const each of [reader, oldGuideReader]) console.log(await each.stop());
   rmSync(folder, { recursive: true, force: true });
 });
 
 /** Performs the guide's remaining steps up to `command`, and returns that command without running it. */
-async function followUpTo(command, left = steps) {
-  for (let step = left.shift(); step.text !== command; step = left.shift()) {
+async function followUpTo(command, remainingSteps = steps) {
+  for (let step = remainingSteps.shift(); step.text !== command; step = remainingSteps.shift()) {
     if (step.file) reader.write(step);
     else if (step.text.startsWith('npm create cloudflare@latest -- my-app ')) await reader.create();
     else if (step.text !== 'cd my-app') await reader.run(step.text);
@@ -77,11 +77,11 @@ async function open(url) {
 }
 
 /** Follows a guide until its dev server is ready, and returns the app's URL. */
-async function serve(left) {
-  printed = reader.start(await followUpTo('npm run dev', left));
-  await printed(/sealpost ready/);
+async function serve(remainingSteps) {
+  waitForOutput = reader.start(await followUpTo('npm run dev', remainingSteps));
+  await waitForOutput(/sealpost ready/);
   stack = JSON.parse(reader.read('mail/.sealpost/dev.json'));
-  return (await printed(/Local: +(http\S+)/))[1];
+  return (await waitForOutput(/Local: +(http\S+)/))[1];
 }
 
 async function pressCtrlC() {
@@ -109,10 +109,10 @@ const asOperator = async (path, body) =>
       headers: { authorization: `Bearer ${stack.operatorToken}` },
     })
   ).body;
-const recorded = async (family) => (await asOperator('/v1/mails/search', { family, q: ADA })).items;
+const recordedMails = async (family) => (await asOperator('/v1/mails/search', { family, q: ADA })).items;
 
 /** Waits until the inbox shows `count` mails with this subject, and returns the text part of the newest. */
-async function inInbox(subject, count = 1) {
+async function waitInInbox(subject, count = 1) {
   const inbox = await browser.newPage();
   await inbox.goto(stack.inboxUrl);
   const rows = inbox.getByRole('listitem').filter({ hasText: ADA }).filter({ hasText: subject });
@@ -121,7 +121,7 @@ async function inInbox(subject, count = 1) {
   return (await request(`${stack.providerUrl}/_/mails?${new URLSearchParams({ to: ADA, subject })}`)).body[0].text;
 }
 
-async function askForCode(email, answer) {
+async function requestCode(email, response) {
   // Use a new IP address each time, so that Better Auth's own rate limit does not apply.
   await page.setExtraHTTPHeaders({ 'cf-connecting-ip': `192.0.2.${++visitors}` });
   await hydrated();
@@ -130,7 +130,7 @@ async function askForCode(email, answer) {
     page.waitForResponse(/send-verification-otp/),
     page.getByRole('button', { name: 'Send a code' }).click(),
   ]);
-  await page.getByText(answer).waitFor();
+  await page.getByText(response).waitFor();
 }
 
 test('the first guide has at most seven commands, and neither guide chains commands or bypasses types', () => {
@@ -141,9 +141,9 @@ test('the first guide has at most seven commands, and neither guide chains comma
 test('the app sends its first mail, and submitting again sends no second one', async () => {
   appUrl = await serve(steps);
   assert.equal(await submit(), 'on_its_way');
-  assert.match(await inInbox('Welcome'), /example\.com\/start/);
+  assert.match(await waitInInbox('Welcome'), /example\.com\/start/);
   await until(async () => (await submit()) === 'sent');
-  assert.equal((await recorded('welcome')).length, 1);
+  assert.equal((await recordedMails('welcome')).length, 1);
 });
 
 test('a bounce reaches the event handler, and the next order reports the suppressed recipient', async () => {
@@ -151,7 +151,7 @@ test('a bounce reaches the event handler, and the next order reports the suppres
   await until(async () => (await (await fetch(appUrl)).text()).includes('<button>Order<'), { timeoutMs: SHOWN_MS_MAX });
   // Sealpost refuses the order until it has loaded the changed family.
   await until(submit, { timeoutMs: SHOWN_MS_MAX });
-  await printed(/Bounced: \w+/);
+  await waitForOutput(/Bounced: \w+/);
   reader.edit('app/routes/home.tsx', 'A-1', 'A-2');
   await until(async () => (await submit()) === 'will_not_send recipient_suppressed');
 });
@@ -182,30 +182,32 @@ test("the template's lockfile has every package that the guides install, except 
 });
 
 test('a code is resent, is hidden from operators, and still signs in once the recipient is at the limit', async () => {
-  for (let count = 0; count < CODES_MAX; count++) await askForCode(ADA, 'Your code is on its way.');
-  const [code] = /\b\d{6}\b/.exec(await inInbox('Your sign-in code', CODES_MAX));
-  const shown = JSON.stringify(await asOperator(`/v1/intents/${(await recorded('sign_in_code'))[0].id}/message`, {}));
+  for (let count = 0; count < CODES_MAX; count++) await requestCode(ADA, 'Your code is on its way.');
+  const [code] = /\b\d{6}\b/.exec(await waitInInbox('Your sign-in code', CODES_MAX));
+  const shown = JSON.stringify(
+    await asOperator(`/v1/intents/${(await recordedMails('sign_in_code'))[0].id}/message`, {}),
+  );
   assert.match(shown, /Enter this code/);
   assert.doesNotMatch(shown, new RegExp(`\\b${code}\\b`));
 
-  await askForCode(ADA, 'Too many codes.');
+  await requestCode(ADA, 'Too many codes.');
   await page.getByLabel('Code').fill(code);
   await page.getByRole('button', { name: 'Sign in' }).click();
   await page.getByRole('button', { name: `Order as ${ADA}` }).waitFor();
 });
 
 test('the sign-in page shows an error for a suppressed or invalid address', async () => {
-  await askForCode('bounced@resend.dev', 'That did not work.');
+  await requestCode('bounced@resend.dev', 'That did not work.');
   await page.reload();
-  await askForCode(`${'a'.repeat(65)}@guide.example`, 'That did not work.');
-  await printed(/SealpostError/);
+  await requestCode(`${'a'.repeat(65)}@guide.example`, 'That did not work.');
+  await waitForOutput(/SealpostError/);
 });
 
 test('a repeated order sends no second receipt even after rewording, but a changed amount does', async () => {
   const button = page.getByRole('button', { name: 'Order as' });
   const orderId = await button.getAttribute('value');
   await button.click();
-  assert.equal(await inInbox('Your receipt'), `Thank you. You paid $19.00 for order ${orderId}.`);
+  assert.equal(await waitInInbox('Your receipt'), `Thank you. You paid $19.00 for order ${orderId}.`);
 
   const repeat = async () =>
     (
@@ -215,11 +217,11 @@ test('a repeated order sends no second receipt even after rewording, but a chang
   // This second edit is visible in the response, which shows when the server has loaded both edits.
   reader.edit('app/routes/home.tsx', 'Thank you for your order.', 'Ordered anew.');
   await until(async () => (await repeat()).includes('Ordered anew.'));
-  assert.equal((await recorded('receipt')).length, 1);
+  assert.equal((await recordedMails('receipt')).length, 1);
 
   reader.edit('app/routes/home.tsx', 'cents: 1900', 'cents: 2900');
-  await until(async () => (await repeat()) && (await recorded('receipt')).length === 2);
-  assert.equal(await inInbox('Your receipt', 2), `Many thanks. You paid $29.00 for order ${orderId}.`);
+  await until(async () => (await repeat()) && (await recordedMails('receipt')).length === 2);
+  assert.equal(await waitInInbox('Your receipt', 2), `Many thanks. You paid $29.00 for order ${orderId}.`);
 });
 
 test('the typecheck passes, also for the code of events.md and the README', async () => {
@@ -262,26 +264,26 @@ test('the deployed app and Sealpost sign a user in, send a receipt and handle a 
 });
 
 test('an app that followed the guide of 0.4.0 works unchanged', async () => {
-  mkdirSync(former.app);
-  renameSync(join(reader.app, 'node_modules'), join(former.app, 'node_modules'));
-  await former.create();
-  former.edit('app/routes/home.tsx', /.*/s, 'export default () => null;');
-  cpSync(join(root, 'tests/package/released-12fdd94'), join(former.app, 'mail'), { recursive: true });
+  mkdirSync(oldGuideReader.app);
+  renameSync(join(reader.app, 'node_modules'), join(oldGuideReader.app, 'node_modules'));
+  await oldGuideReader.create();
+  oldGuideReader.edit('app/routes/home.tsx', /.*/s, 'export default () => null;');
+  cpSync(join(root, 'tests/package/released-12fdd94'), join(oldGuideReader.app, 'mail'), { recursive: true });
   const recordedSteps = stepsOf(new URL('guide/released-12fdd94.txt', import.meta.url));
-  for (const step of recordedSteps.filter(({ file }) => file)) former.write(step);
+  for (const step of recordedSteps.filter(({ file }) => file)) oldGuideReader.write(step);
   const [dev, connect, appDev] = recordedSteps.flatMap(({ file, text }) => (file ? [] : [text])).slice(-3);
-  await former.start(dev, 'mail')(/sealpost ready/);
-  await former.run(connect);
-  const [, url] = await former.start(appDev)(/Local: +(http\S+)/);
+  await oldGuideReader.start(dev, 'mail')(/sealpost ready/);
+  await oldGuideReader.run(connect);
+  const [, url] = await oldGuideReader.start(appDev)(/Local: +(http\S+)/);
 
-  const answer = await fetch(`${url}signup`, {
+  const response = await fetch(`${url}signup`, {
     method: 'POST',
     body: new URLSearchParams({ id: 'form-1', name: 'Ada', email: ADA }),
   });
-  assert.match(await answer.text(), /Thank you/);
-  const { providerUrl } = JSON.parse(former.read('mail/.sealpost/dev.json'));
+  assert.match(await response.text(), /Thank you/);
+  const { providerUrl } = JSON.parse(oldGuideReader.read('mail/.sealpost/dev.json'));
   await until(async () =>
     (await request(`${providerUrl}/_/accepted`)).body.some(({ subject }) => subject === 'Ada, your account is ready'),
   );
-  await former.run('npm run typecheck');
+  await oldGuideReader.run('npm run typecheck');
 });

@@ -16,7 +16,7 @@ const PIXEL = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QD
 const LONG = 'W'.repeat(120);
 
 /** Starts a provider model for one test. Its preview shows a copy of the starter project. */
-async function started(context) {
+async function startInbox(context) {
   const home = mkdtempSync(join(pages.stack.home, 'inbox-'));
   cpSync(join(root, 'npm', 'starter'), home, { recursive: true });
   const provider = await startProvider({ home, more: ['--project', home] });
@@ -36,11 +36,11 @@ async function started(context) {
 const widthOf = (image) => image.evaluate((each) => each.naturalWidth);
 
 test('a mail shows its inline logo, remote pictures on request, and its files', async (context) => {
-  const { send, visit } = await started(context);
-  const asked = [];
-  const pictures = await serve('127.0.0.1:0', async (request, answer) => {
-    asked.push(request.url);
-    answer.end(Buffer.from(PIXEL, 'base64'));
+  const { send, visit } = await startInbox(context);
+  const requested = [];
+  const pictures = await serve('127.0.0.1:0', async (request, response) => {
+    requested.push(request.url);
+    response.end(Buffer.from(PIXEL, 'base64'));
   });
   context.after(() => pictures.close());
   const filename = `Übersicht-${LONG}.csv`;
@@ -58,9 +58,9 @@ test('a mail shows its inline logo, remote pictures on request, and its files', 
     await page.getByRole('link', { name }).click();
     await page.waitForLoadState();
   };
-  assert.deepEqual([await widthOf(image('Logo')), await widthOf(image('Far')), asked], [1, 0, []]);
+  assert.deepEqual([await widthOf(image('Logo')), await widthOf(image('Far')), requested], [1, 0, []]);
   await follow('Load remote pictures');
-  assert.deepEqual([await widthOf(image('Far')), asked], [1, ['/far.png']]);
+  assert.deepEqual([await widthOf(image('Far')), requested], [1, ['/far.png']]);
 
   const [opened] = await Promise.all([
     page.waitForEvent('popup'),
@@ -74,13 +74,13 @@ test('a mail shows its inline logo, remote pictures on request, and its files', 
   assert.equal(download.suggestedFilename(), filename);
 
   await follow('Another');
-  assert.deepEqual([await widthOf(image('Far')), asked], [0, ['/far.png']]);
+  assert.deepEqual([await widthOf(image('Far')), requested], [0, ['/far.png']]);
   await follow('Your invoice');
   await look(page, 'inbox-mail');
 });
 
 test('the inbox shows the newest mail, searches while the user types, and deletes the search results', async (context) => {
-  const { send, visit } = await started(context);
+  const { send, visit } = await startInbox(context);
   const page = await visit('/');
   for (const subject of ['Apples', 'Pears']) await send({ subject, text: 'Fresh' });
   await page.getByRole('heading', { name: 'Pears' }).waitFor();
@@ -94,15 +94,16 @@ test('the inbox shows the newest mail, searches while the user types, and delete
 });
 
 test('the preview has languages, widths and dark mode, and is redrawn on save and after a mistake', async (context) => {
-  const { home, visit } = await started(context);
+  const { home, visit } = await startInbox(context);
   const page = await visit('/preview');
   await page.getByRole('link', { name: 'de', exact: true }).click();
   await page.getByRole('link', { name: 'Dark' }).click();
   await page.getByRole('link', { name: 'sign_in_code' }).click();
   const [desktop, phone] = ['Desktop', 'Phone'].map((title) => page.frameLocator(`[title=${title}]`));
   await desktop.getByRole('heading', { name: 'Ihr Anmeldecode' }).waitFor();
-  const seen = () => phone.locator('body').evaluate((body) => [innerWidth, getComputedStyle(body).backgroundColor]);
-  assert.deepEqual(await seen(), [375, 'rgb(17, 19, 24)']);
+  const widthAndBackground = () =>
+    phone.locator('body').evaluate((body) => [innerWidth, getComputedStyle(body).backgroundColor]);
+  assert.deepEqual(await widthAndBackground(), [375, 'rgb(17, 19, 24)']);
   await until(() => phone.locator('html').evaluate((all) => all.scrollHeight === innerHeight), {
     what: 'the frame is as high as its mail',
   });

@@ -11,7 +11,7 @@ const EVENT = { id: 'evt_1', type: 'email.sent', data: { email_id: 'ntc_1', subj
 const [SECRET, OTHER] = [32, 25].map((bytes) => `whsec_${randomBytes(bytes).toString('base64')}`);
 
 /** Builds a webhook request whose `body` was signed `ageS` seconds ago. `sent` replaces the body after signing. */
-function signed({ secrets = [SECRET], ageS = 0, body = JSON.stringify(EVENT), sent = body, headers } = {}) {
+function signedRequest({ secrets = [SECRET], ageS = 0, body = JSON.stringify(EVENT), sent = body, headers } = {}) {
   const at = new Date(NOW_MS - ageS * 1_000);
   const signature = secrets.map((secret) => new Webhook(secret).sign('evt_1', at, body)).join(' ');
   const usual = { 'svix-id': 'evt_1', 'svix-timestamp': String(at / 1_000), 'svix-signature': signature };
@@ -20,7 +20,7 @@ function signed({ secrets = [SECRET], ageS = 0, body = JSON.stringify(EVENT), se
 
 test('an event is accepted if any signature matches any secret and its timestamp is within five minutes', async (context) => {
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
-  for (const [how, secret] of [
+  for (const [options, secret] of [
     [{}, SECRET],
     [{ secrets: [OTHER, SECRET] }, SECRET],
     [{}, [OTHER, SECRET]],
@@ -28,7 +28,7 @@ test('an event is accepted if any signature matches any secret and its timestamp
     [{ ageS: 300 }, SECRET],
     [{ ageS: -300 }, SECRET],
   ]) {
-    assert.deepEqual(await client.verifyEvent(signed(how), secret), EVENT);
+    assert.deepEqual(await client.verifyEvent(signedRequest(options), secret), EVENT);
   }
 });
 
@@ -36,20 +36,23 @@ test('a missing event id is read from the header, and forwarded Resend events ne
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
   const { id: _, ...bare } = EVENT;
   const [id, contact] = [
-    signed().headers.get('svix-id'),
+    signedRequest().headers.get('svix-id'),
     { type: 'contact.created', data: { email: 'ada@example.org' } },
   ];
-  assert.deepEqual(await client.verifyEvent(signed({ body: JSON.stringify(bare) }), SECRET), { id, ...bare });
-  assert.deepEqual(await client.verifyEvent(signed({ body: JSON.stringify(contact) }), SECRET, { forwarded: true }), {
-    id,
-    ...contact,
-    forwarded: true,
-  });
+  assert.deepEqual(await client.verifyEvent(signedRequest({ body: JSON.stringify(bare) }), SECRET), { id, ...bare });
+  assert.deepEqual(
+    await client.verifyEvent(signedRequest({ body: JSON.stringify(contact) }), SECRET, { forwarded: true }),
+    {
+      id,
+      ...contact,
+      forwarded: true,
+    },
+  );
 });
 
 test('an invalid request is rejected with a code that names the reason', async (context) => {
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
-  const right = signed().headers.get('svix-signature');
+  const right = signedRequest().headers.get('svix-signature');
   const withSignature = (signature) => ({ headers: { 'svix-signature': signature } });
   const refused = {
     headers_missing: ['id', 'timestamp', 'signature'].map((name) => ({ headers: { [`svix-${name}`]: '' } })),
@@ -63,20 +66,24 @@ test('an invalid request is rejected with a code that names the reason', async (
     timestamp_invalid: [{ ageS: 301 }, { ageS: -301 }],
     body_invalid: ['', 'null', '{"type":"contact.created","data":{}}'].map((body) => ({ body })),
   };
-  for (const [code, ways] of Object.entries(refused)) {
-    for (const how of ways)
-      await assert.rejects(client.verifyEvent(signed(how), SECRET), { name: 'EventError', code }, JSON.stringify(how));
+  for (const [code, cases] of Object.entries(refused)) {
+    for (const options of cases)
+      await assert.rejects(
+        client.verifyEvent(signedRequest(options), SECRET),
+        { name: 'EventError', code },
+        JSON.stringify(options),
+      );
   }
 });
 
 test('a malformed secret or an already read body throws a TypeError that does not reveal the secret', async () => {
   for (const secret of [undefined, '', [], 'whsec_', `shop:${SECRET}`, `${SECRET}!`]) {
-    await assert.rejects(client.verifyEvent(signed(), secret), {
+    await assert.rejects(client.verifyEvent(signedRequest(), secret), {
       name: 'TypeError',
       message: /^verifyEvent needs the secret [^=]*$/,
     });
   }
-  const read = signed();
+  const read = signedRequest();
   await read.text();
   await assert.rejects(client.verifyEvent(read, SECRET), { name: 'TypeError', message: /body is unread/ });
 });

@@ -50,12 +50,12 @@ test("wrangler's 503 for a binding without its Worker says what to start", async
 
 test('a mail to a suppressed recipient is reported as waiting until its final state is stored', async () => {
   const recorded = answer(202, { intents: [{ id: 'a', status: 'pending', waitsFor: 'recipient_suppressed' }] });
-  const is = (status) => answer(200, { intents: [{ status }] });
+  const statusResponse = (status) => answer(200, { intents: [{ status }] });
   // Columns: the responses to the status requests that `send` then makes, and the expected outcome.
   for (const [later, outcome] of [
-    [[is('enqueued'), is('suppressed')], 'will_not_send'],
-    [[is('enqueued'), is('sent')], 'sent'],
-    [[is('enqueued')], 'waiting'],
+    [[statusResponse('enqueued'), statusResponse('suppressed')], 'will_not_send'],
+    [[statusResponse('enqueued'), statusResponse('sent')], 'sent'],
+    [[statusResponse('enqueued')], 'waiting'],
     [[new Error('down')], 'waiting'],
   ]) {
     assert.equal((await against([recorded, ...later]).sealpost.send(mail)).outcome, outcome);
@@ -66,11 +66,11 @@ test('slow status requests count towards the time limit for waiting on a final s
   const { withStoredEnd } = await import(new URL('outcome.js', pathToFileURL(clientModule)));
   let now = 0;
   const world = { now: () => now, after: (_, then) => then() };
-  const slowLook = async () => {
+  const slowStatusRequest = async () => {
     now += 1_800;
     return [{ status: 'enqueued' }];
   };
-  await withStoredEnd({ status: 'pending', waitsFor: 'recipient_suppressed' }, slowLook, world);
+  await withStoredEnd({ status: 'pending', waitsFor: 'recipient_suppressed' }, slowStatusRequest, world);
   // `withStoredEnd` gave up after two requests of 1,800 ms each.
   assert.equal(now, 3_600);
 });

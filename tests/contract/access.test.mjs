@@ -34,35 +34,35 @@ describe('Cloudflare Access', () => {
   let [current, next, foreign] = [];
   let issuer;
   /** Responds to a request for the team's public keys. Tests replace it to rotate keys or to inject failures. */
-  let answerKeys;
+  let respondWithKeys;
   const publish = (...pairs) => {
-    answerKeys = (answer) =>
-      answer
+    respondWithKeys = (response) =>
+      response
         .writeHead(200, { 'content-type': 'application/json' })
         .end(JSON.stringify({ keys: pairs.map(({ jwk }) => jwk) }));
   };
   /** The paths requested from the key server during the current test. */
-  const asked = [];
-  const team = createServer(({ url }, answer) => {
-    asked.push(url);
-    if (url === CERTS) answerKeys(answer);
-    else answer.writeHead(404).end();
+  const requested = [];
+  const keyServer = createServer(({ url }, response) => {
+    requested.push(url);
+    if (url === CERTS) respondWithKeys(response);
+    else response.writeHead(404).end();
   });
 
   before(async () => {
     [current, next, foreign] = await Promise.all(['current', 'next', 'current'].map(keyPair));
-    await once(team.listen(0, '127.0.0.1'), 'listening');
-    issuer = `http://127.0.0.1:${team.address().port}`;
+    await once(keyServer.listen(0, '127.0.0.1'), 'listening');
+    issuer = `http://127.0.0.1:${keyServer.address().port}`;
     await stack.configure({ ACCESS_TEAM_DOMAIN: issuer, ACCESS_AUDIENCE: AUDIENCE, OPERATOR_RULES: RULES });
   });
   beforeEach(() => {
     publish(current);
-    asked.length = 0;
+    requested.length = 0;
   });
   after(async () => {
     await stack.configure({});
-    team.closeAllConnections();
-    team.close();
+    keyServer.closeAllConnections();
+    keyServer.close();
   });
 
   /** Returns the JWT claims of an admin, with `more` overriding single claims. */
@@ -90,10 +90,10 @@ describe('Cloudflare Access', () => {
     });
   const statusWith = async (jwt) => (await open(PAGES.viewer, jwt)).status;
 
-  async function assertRefused(jwt, status, words, what) {
+  async function assertRefused(jwt, status, pattern, what) {
     const page = await open(PAGES.viewer, jwt);
     assert.deepEqual([page.status, page.headers.get('set-cookie')], [status, null], what);
-    assert.match(page.body, words, what);
+    assert.match(page.body, pattern, what);
     assert.doesNotMatch(page.body, /formWord/, what);
   }
 
@@ -197,17 +197,17 @@ describe('Cloudflare Access', () => {
         "an operator's token": stack.secrets.operatorToken,
       };
       for (const [what, jwt] of Object.entries(tokens)) await assertRefused(await jwt, 401, /not valid here/, what);
-      assert.deepEqual([...new Set(asked)], [CERTS], 'no token chooses where the keys come from');
+      assert.deepEqual([...new Set(requested)], [CERTS], 'no token chooses where the keys come from');
     });
 
   if (!isObject)
     test('no mutation of a good token signs in, or breaks the Worker', async () => {
       const good = await token();
-      const LETTERS = 'AQgw09-_.=+/%"';
+      const CHARACTERS = 'AQgw09-_.=+/%"';
       const MUTATIONS = {
-        replace: (text, at, letter) => text.slice(0, at) + letter + text.slice(at + 1),
-        insert: (text, at, letter) => text.slice(0, at) + letter + text.slice(at),
-        append: (text, _, letter) => text + letter,
+        replace: (text, at, character) => text.slice(0, at) + character + text.slice(at + 1),
+        insert: (text, at, character) => text.slice(0, at) + character + text.slice(at),
+        append: (text, _, character) => text + character,
         remove: (text, at) => text.slice(0, at) + text.slice(at + 1),
         cut: (text, at) => text.slice(0, at),
         repeat: (text, at) => text + text.slice(at),
@@ -220,11 +220,14 @@ describe('Cloudflare Access', () => {
       };
       for (const [name, mutate] of Object.entries(MUTATIONS)) {
         for (let seed = 0; seed < 15; seed += 1) {
-          const dice = createHash('sha256').update(`${name} ${seed}`).digest();
+          const random = createHash('sha256').update(`${name} ${seed}`).digest();
           const parts = good.split('.');
           const part = parts[seed % 3];
           const jwt = parts
-            .with(seed % 3, mutate(part, dice.readUInt16BE() % part.length, LETTERS[dice[2] % LETTERS.length]))
+            .with(
+              seed % 3,
+              mutate(part, random.readUInt16BE() % part.length, CHARACTERS[random[2] % CHARACTERS.length]),
+            )
             .join('.');
           if (jwt !== good) assert.equal(await statusWith(jwt), 401, `${name}, seed ${seed}: ${jwt}`);
         }
@@ -235,12 +238,12 @@ describe('Cloudflare Access', () => {
   test('the keys are fetched again only for a new key, which works at once', async () => {
     const [old, fresh] = [await token({}, current), await token({}, next)];
     assert.deepEqual(
-      [await statusWith(fresh), await statusWith(old), await statusWith(old), asked.length],
+      [await statusWith(fresh), await statusWith(old), await statusWith(old), requested.length],
       [401, 200, 200, 1],
     );
     publish(next);
     assert.deepEqual(
-      [await statusWith(fresh), await statusWith(fresh), asked.length, await statusWith(old)],
+      [await statusWith(fresh), await statusWith(fresh), requested.length, await statusWith(old)],
       [200, 200, 2, 401],
     );
   });
@@ -248,17 +251,17 @@ describe('Cloudflare Access', () => {
   test('if the keys cannot be fetched the response is 503, and an operator token still signs in', async () => {
     const jwt = await token({}, { ...current, kid: 'not-cached' });
     const failures = {
-      'an error': (answer) => answer.writeHead(500).end(JSON.stringify({ keys: [current.jwk] })),
-      'no JSON': (answer) => answer.end('<html>'),
-      'no keys': (answer) => answer.end('{}'),
-      'a redirect': (answer) => answer.writeHead(302, { location: `${issuer}/other-keys` }).end(),
-      'a broken connection': (answer) => answer.destroy(),
+      'an error': (response) => response.writeHead(500).end(JSON.stringify({ keys: [current.jwk] })),
+      'no JSON': (response) => response.end('<html>'),
+      'no keys': (response) => response.end('{}'),
+      'a redirect': (response) => response.writeHead(302, { location: `${issuer}/other-keys` }).end(),
+      'a broken connection': (response) => response.destroy(),
     };
     for (const [what, fail] of Object.entries(failures)) {
-      answerKeys = fail;
+      respondWithKeys = fail;
       await assertRefused(jwt, 503, /did not give its keys.*name="token"/s, what);
     }
-    assert.deepEqual([...new Set(asked)], [CERTS]);
+    assert.deepEqual([...new Set(requested)], [CERTS]);
     const signedIn = await post('/dashboard/sign-in', jwt, { token: stack.secrets.operatorToken });
     assert.equal(signedIn.status, 303);
     assert.equal(
@@ -299,7 +302,7 @@ describe('Cloudflare Access', () => {
     );
     const members = async (headers) => Object.keys((await stack.fetch('/health', { headers })).body);
     assert.deepEqual(await members({ [HEADER]: jwt }), await members({}));
-    assert.deepEqual(asked, []);
+    assert.deepEqual(requested, []);
   });
 
   test("apps, the provider's events and unsubscribe links need no sign-in", async () => {
@@ -321,6 +324,6 @@ describe('Cloudflare Access', () => {
       200,
     );
     assert.equal((await operator('/v1/suppressions/lift', { address: to, family: 'announcement' })).status, 200);
-    assert.deepEqual(asked, []);
+    assert.deepEqual(requested, []);
   });
 });

@@ -7,7 +7,7 @@ import { notices } from './calls.mjs';
 import { drained, stack } from './stack.mjs';
 
 test('a flood sends as many mails as the limit allows, more when that is raised, and the rest can be purged', async (context) => {
-  const limit = (mails) =>
+  const setLimit = (mails) =>
     stack.configure({ PRODUCER_TOKENS: `flood:${hash('sha256', 'flood')}`, PRODUCER_RULES: `flood: per_day=${mails}` });
   context.after(async () => {
     await stack.configure({});
@@ -24,16 +24,16 @@ test('a flood sends as many mails as the limit allows, more when that is raised,
     await drained();
     return (await stack.accepted()).filter(({ to }) => to.join().includes('daily-flood-')).length;
   };
-  await limit(7);
+  await setLimit(7);
   await Promise.all(Array.from({ length: 40 }, (_, number) => send(number)));
   assert.equal(await sentAfterTick(), 7);
-  const answer = await send(40);
-  assert.deepEqual([answer.status, answer.body.cause], [200, 'app_limit']);
-  const held = await stack.fetch(`/emails/${answer.body.id}`, { token: 'flood' });
+  const response = await send(40);
+  assert.deepEqual([response.status, response.body.cause], [200, 'app_limit']);
+  const held = await stack.fetch(`/emails/${response.body.id}`, { token: 'flood' });
   assert.match(JSON.stringify(held.body), /"cause":"app_limit"/);
   assert.equal(await sentAfterTick(), 7);
   assert.notDeepEqual(await stack.sql("SELECT 1 FROM alarms WHERE code = 'app_limit'"), []);
-  await limit(12);
+  await setLimit(12);
   assert.equal(await sentAfterTick(), 12);
   const purge = { method: 'POST', token: stack.secrets.operatorToken, body: { app: 'flood', note: 'a test' } };
   // Of the 41 mails submitted, 12 were sent and 29 are still waiting.
@@ -41,6 +41,6 @@ test('a flood sends as many mails as the limit allows, more when that is raised,
   const intents = { method: 'POST', token: 'flood', body: { intents: notices('daily-flood-intent', 1) } };
   const [{ status, cause }] = (await stack.fetch('/v1/intents', intents)).body.intents;
   assert.deepEqual([status, cause], ['retry', 'app_limit']);
-  await limit(1_000);
+  await setLimit(1_000);
   assert.equal(await sentAfterTick(), 13);
 });

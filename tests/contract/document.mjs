@@ -41,7 +41,8 @@ function closedInside(schema) {
   };
   if (schema.properties) copy.properties = mapValues(schema.properties, closed);
   if (schema.items) copy.items = closed(schema.items);
-  for (const word of ['allOf', 'anyOf', 'oneOf']) if (schema[word]) copy[word] = schema[word].map(closedInside);
+  for (const keyword of ['allOf', 'anyOf', 'oneOf'])
+    if (schema[keyword]) copy[keyword] = schema[keyword].map(closedInside);
   return copy;
 }
 
@@ -81,10 +82,10 @@ export function misfits(request, body, answer) {
     : response && !response.content
       ? []
       : [`${type} is not described`];
-  const takes = requestBody?.content['application/json']?.schema;
-  if (takes && answer.status < 300 && typeof body === 'object' && !(body instanceof Uint8Array)) {
+  const requestSchema = requestBody?.content['application/json']?.schema;
+  if (requestSchema && answer.status < 300 && typeof body === 'object' && !(body instanceof Uint8Array)) {
     const sent = JSON.parse(JSON.stringify(body));
-    const errors = errorsOf(takes, sent, open);
+    const errors = errorsOf(requestSchema, sent, open);
     found.push(...errors.map((error) => `the request: ${error}`));
   }
   return found.map((what) => `${route.name}, ${answer.status}: ${what}`);

@@ -21,16 +21,16 @@ const GENERATED = join(import.meta.dirname, 'generated');
 const TEXT_OR_IGNORED = ['leaveEmpty', 'redirectTo', 'turnstileToken', 'cf-turnstile-response', '_charset_'];
 
 /** Resolves a schema to its last `anyOf` alternative other than null. Every optional field allows null. */
-function formOf(schema) {
-  const forms = resolved(schema).anyOf?.filter(({ type }) => type !== 'null');
-  return forms ? formOf(forms.at(-1)) : resolved(schema);
+function lastAlternative(schema) {
+  const alternatives = resolved(schema).anyOf?.filter(({ type }) => type !== 'null');
+  return alternatives ? lastAlternative(alternatives.at(-1)) : resolved(schema);
 }
 
 /**
  * Yields `[field name, changed value]` for each way to violate one constraint of a schema. `value` is a valid value to
  * start from, or undefined.
  */
-function* breaches(schema, value, name) {
+function* violations(schema, value, name) {
   const {
     properties = {},
     required = [],
@@ -39,23 +39,23 @@ function* breaches(schema, value, name) {
     maxLength,
     maximum,
     maxProperties,
-    enum: words,
-  } = formOf(schema);
+    enum: allowedValues,
+  } = lastAlternative(schema);
   const many = (count, make) => Array.from({ length: count + 1 }, (_, index) => make(index));
   // 0.5 is an invalid value for every field, so an error about it proves that the parser reads the field. `/emails` has
   // exceptions: it converts a numeric subject or file name to text, and drops an invalid `content_type`.
   if (name && name !== 'content_type') yield [name, ['subject', 'filename'].includes(name) ? {} : 0.5];
-  if (words) yield [name, 'other'];
+  if (allowedValues) yield [name, 'other'];
   if (maxLength) yield [name, 'x'.repeat(maxLength + 1)];
   if (maximum) yield [name, maximum + 1];
   if (maxProperties) yield [name, Object.fromEntries(many(maxProperties, (index) => [`x${index}`, 'x']))];
   if (maxItems) yield [name, many(maxItems, (index) => value?.[0] ?? `x${index}@example.org`)];
   if (items && typeof value?.[0] === 'object')
-    for (const [inner, item] of breaches(items, value[0])) yield [inner, [item]];
+    for (const [inner, item] of violations(items, value[0])) yield [inner, [item]];
   if (typeof value !== 'object') return;
   for (const member of required) yield [member, { ...value, [member]: undefined }];
   for (const [member, rules] of Object.entries(properties)) {
-    for (const [inner, changed] of breaches(rules, value[member], member))
+    for (const [inner, changed] of violations(rules, value[member], member))
       yield [inner, { ...value, [member]: changed }];
   }
 }
@@ -96,14 +96,14 @@ if (!isObject)
     });
 
     test('the Worker accepts its examples, reads every field, and refuses each violated constraint', async () => {
-      const producer = (request, body) => call(request, body, { as: 'producer' });
-      const application = await producer('POST /v1/flows/applications', {
+      const callAsApp = (request, body) => call(request, body, { as: 'producer' });
+      const application = await callAsApp('POST /v1/flows/applications', {
         id: randomUUID(),
         name: 'Ada',
         email: 'document@example.org',
         programme: 'Tea',
       });
-      const email = await producer('POST /emails', {
+      const email = await callAsApp('POST /emails', {
         to: 'document@example.org',
         subject: 'Later',
         text: 'Good news.',
@@ -117,16 +117,16 @@ if (!isObject)
         if (!example) continue;
         tried.push(name);
         const request = name.replace('{id}', (name.includes('/emails') ? email : application).body.id);
-        const taken = await producer(request, example);
-        if (taken.status >= 300) wrong.push(`${name}: ${JSON.stringify(taken.body)}`);
-        for (const [member = '', body] of breaches(schema, withParts(name, example))) {
+        const accepted = await callAsApp(request, example);
+        if (accepted.status >= 300) wrong.push(`${name}: ${JSON.stringify(accepted.body)}`);
+        for (const [member = '', body] of violations(schema, withAttachment(name, example))) {
           // `/emails` accepts a `secret` of any type.
           if (member === 'secret' && name.includes('/emails')) continue;
           // Only a family with a template accepts a `subject` outside `content`.
           if (body?.intents?.[0]?.subject) body.intents[0].family = 'invitation';
-          const { status, body: answer } = await producer(request, body);
+          const { status, body: response } = await callAsApp(request, body);
           // Errors in Resend's format have only a message, so look for the field's name there.
-          const errors = answer.errors ?? [{ path: answer.message }];
+          const errors = response.errors ?? [{ path: response.message }];
           const isNamed = errors.some(
             ({ path, code }) => path?.includes(member.replace('inline_', '')) && code !== 'field_unknown',
           );
@@ -134,18 +134,18 @@ if (!isObject)
           if (!isRight) wrong.push(`${name}, ${member}: ${status} ${JSON.stringify(errors)}`);
         }
       }
-      await producer(`POST /emails/${email.body.id}/cancel`);
+      await callAsApp(`POST /emails/${email.body.id}/cancel`);
       assert.deepEqual(wrong, []);
       assert.ok(tried.includes('POST /v1/intents'));
     });
 
     test('validation fails for a response with a missing or extra field, a wrong type or a wrong status', async () => {
-      const answer = await call('GET /v1/queues/main/stats');
-      const { dead, ...without } = answer.body;
-      const bodies = [without, { ...without, dead: { ...dead, colour: 1 } }, { ...answer.body, ready: '1' }];
+      const response = await call('GET /v1/queues/main/stats');
+      const { dead, ...without } = response.body;
+      const bodies = [without, { ...without, dead: { ...dead, colour: 1 } }, { ...response.body, ready: '1' }];
       for (const change of [{ status: 201 }, { status: 404 }, ...bodies.map((body) => ({ body }))]) {
         assert.equal(
-          misfits('GET /v1/queues/main/stats', undefined, { ...answer, ...change }).length,
+          misfits('GET /v1/queues/main/stats', undefined, { ...response, ...change }).length,
           1,
           JSON.stringify(change),
         );
@@ -154,7 +154,7 @@ if (!isObject)
   });
 
 /** Adds an attachment to a route's example, so that the fields of attachments are tested too. */
-function withParts(name, example) {
+function withAttachment(name, example) {
   const attachments = [{ filename: 'note.txt', content: 'SGk=' }];
   if (name === 'POST /emails') return { ...example, attachments };
   return name === 'POST /v1/intents'

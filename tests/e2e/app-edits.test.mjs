@@ -19,7 +19,7 @@ const IMPORT = "import { cloudflare } from '@cloudflare/vite-plugin';";
 const IMPORTS = `${IMPORT}«\nimport { sealpost } from 'sealpost/vite';»\n`;
 
 /** Asserts that `change` inserts exactly the text between « and », also in a file with a BOM and CRLF line ends. */
-function inserts(marked, change) {
+function assertInserts(marked, change) {
   for (const text of [marked, `\ufeff${marked.replaceAll('\n', '\r\n')}`])
     assert.equal(change(text.replace(/«.*?»/gs, '')), text.replace(/[«»]/g, ''));
 }
@@ -36,7 +36,7 @@ test("the Vite plugin is inserted before Cloudflare's plugin, outside any condit
     `${IMPORTS}if (a) plugins.push(«sealpost(), »cloudflare());`,
     'import { cloudflare as cf } from "@cloudflare/vite-plugin" // Ours.«\nimport { sealpost } from "sealpost/vite"»\nconst plugins = [«sealpost(), »cf()]',
   ])
-    inserts(marked, (text) => withPlugin(text, 'sealpost()'));
+    assertInserts(marked, (text) => withPlugin(text, 'sealpost()'));
 });
 
 test('a Vite configuration that is not understood stays as it is', () => {
@@ -64,7 +64,7 @@ test('the path of the wrangler file is detected only if it is a literal or the d
 
 test("the event handler's export follows the code style of the main module", () => {
   const marked = 'import a from "./a.js"\nexport default <p /> // End.«\n\nexport { Events } from "./events.js"\n»';
-  inserts(marked, (text) => withExport(text, 'Events', './events'));
+  assertInserts(marked, (text) => withExport(text, 'Events', './events'));
   assert.match(withExport('export default {};', 'Events', './events', '.js'), /\.\/events\.js/);
   const texts = [
     'export class Events {}',
@@ -85,7 +85,7 @@ test('the tests in workerd get a binding, unless their options are computed', ()
     'wrangler, miniflare: {\n\t«serviceBindings: { SEALPOST: b() },\n\t»bindings,\n}',
     'wrangler, miniflare: { serviceBindings: {« SEALPOST: b() »} }',
   ])
-    inserts(
+    assertInserts(
       `import a from 'a';«\nimport { testBinding } from 'sealpost/testing';»\na(async () => ({ ${options} }));`,
       add,
     );
@@ -100,7 +100,7 @@ test("the mail folder is added to ESLint's ignores if the config's list of entri
     'export default ts.config(@a)',
     'const a = defineConfig([@b]); export default a',
   ])
-    inserts(marked.replace('@', "«{ ignores: ['mail/'] }, »"), add);
+    assertInserts(marked.replace('@', "«{ ignores: ['mail/'] }, »"), add);
   for (const text of ['export default preset({})', 'export default imported', 'module.exports = []'])
     assert.equal(add(text), undefined);
 });
@@ -116,10 +116,10 @@ test('a binding is added, and comments stay where they are', () => {
     '{ "services": [{ "b": 2 }«, { "a": 1 }»] }',
     '{ "services": [«{ "a": 1 }»] }',
   ])
-    inserts(marked, add('wrangler.jsonc'));
-  inserts('{ "b": 2«, "c": { "services": [{ "a": 1 }] }» }', add('a.json', 'c'));
-  inserts('[env.qa.vars]\nA = "b" # End.«\n\n[[services]]\na = 1\n»', add('wrangler.toml'));
-  inserts('[env.qa]\n«\n[[env.qa.services]]\na = 1\n»', add('wrangler.toml', 'env', 'qa'));
+    assertInserts(marked, add('wrangler.jsonc'));
+  assertInserts('{ "b": 2«, "c": { "services": [{ "a": 1 }] }» }', add('a.json', 'c'));
+  assertInserts('[env.qa.vars]\nA = "b" # End.«\n\n[[services]]\na = 1\n»', add('wrangler.toml'));
+  assertInserts('[env.qa]\n«\n[[env.qa.services]]\na = 1\n»', add('wrangler.toml', 'env', 'qa'));
   assert.equal(add('wrangler.toml')('services = []\n'), undefined);
   for (const text of ['{ "services": [], "services": [] }', '{ "services": 1 }', '{'])
     assert.equal(add('wrangler.json')(text), undefined, text);

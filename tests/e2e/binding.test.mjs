@@ -80,15 +80,15 @@ const report = (content, more) => ({
 });
 
 /** Submits a mail, waits until its first attempt has an outcome, and returns the mail's state. */
-async function called(intent) {
+async function attemptMail(intent) {
   const [id] = await record(stack, [intent]);
   await until(async () => (await stack.intent(id)).attempts[0].outcome, { what: 'the call has an answer' });
   return stack.intent(id);
 }
 
 /** Sends a mail, and resolves with what Miniflare has kept of it. */
-async function sent(intent) {
-  const { id, status, cause } = await called(intent);
+async function sendAndRead(intent) {
+  const { id, status, cause } = await attemptMail(intent);
   assert.deepEqual([status, cause], ['sent', 'accepted']);
   const { messageId } = (await stack.fetch(SENT_PATH)).body.result.find(
     ({ subject }) => subject === intent.content.subject,
@@ -108,7 +108,7 @@ suite("Miniflare's own binding", () => {
       headers: { 'X-Topic': 'café', 'In-Reply-To': '<1@example.org>' },
     };
     const attachments = [{ filename: 'Übersicht.pdf', content: bytes.toString('base64') }];
-    const mail = await sent(report(content, { to: { email: 'ada@example.org', name: 'Ada' }, attachments }));
+    const mail = await sendAndRead(report(content, { to: { email: 'ada@example.org', name: 'Ada' }, attachments }));
     assert.deepEqual(
       [mail.from, mail.replyTo, mail.to],
       ['"Müller, Zoë \\"Z\\"" <zoe@example.com>', '"Hilfe für alle" <help@example.com>', ['ada@example.org']],
@@ -122,12 +122,12 @@ suite("Miniflare's own binding", () => {
     const file = () => readdirSync(files, { recursive: true }).find((name) => name.endsWith('.pdf'));
     await until(() => readFileSync(join(files, file())).equals(bytes), { what: 'the file has its own bytes' });
 
-    const plain = await sent(report({ subject: 'Text alone', text: 'Hi', from: 'post@example.com' }));
+    const plain = await sendAndRead(report({ subject: 'Text alone', text: 'Hi', from: 'post@example.com' }));
     assert.deepEqual(
       [plain.from, plain.text, plain.html, plain.attachments],
       ['post@example.com', 'Hi', undefined, []],
     );
-    const rich = await sent(report({ subject: 'HTML alone', html: '<p>Hi</p>' }));
+    const rich = await sendAndRead(report({ subject: 'HTML alone', html: '<p>Hi</p>' }));
     assert.deepEqual([rich.text, rich.html], ['Hi', '<p>Hi</p>']);
   });
 
@@ -159,7 +159,7 @@ suite("Miniflare's own binding", () => {
       `${mistake} leaves the mail waiting for a retry`,
       bind,
       async () => {
-        const { status, cause, attempts } = await called(report({ subject: 'Hello', text: 'Hi' }));
+        const { status, cause, attempts } = await attemptMail(report({ subject: 'Hello', text: 'Hi' }));
         assert.deepEqual(
           [status, cause, attempts[0].code],
           ['retry', code === 'testing_recipient' ? code : 'paused', code],

@@ -70,17 +70,17 @@ test('a bound app sends through both APIs, and onEvent receives the same events 
     subject: 'With a UUID',
     text: 'Hello.',
   });
-  const answer = await binding('shop').fetch('https://sealpost/emails', {
+  const response = await binding('shop').fetch('https://sealpost/emails', {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body,
   });
-  assert.match((await answer.json()).id, /^[\da-f-]{36}$/);
-  const heard = await until(async () => {
+  assert.match((await response.json()).id, /^[\da-f-]{36}$/);
+  const received = await until(async () => {
     const events = await (await app.fetch('https://app/')).json();
     return events.length === 2 && events;
   });
-  assert.deepEqual(new Set(heard), new Set(await Array.fromAsync(client('shop').events())));
+  assert.deepEqual(new Set(received), new Set(await Array.fromAsync(client('shop').events())));
 });
 
 test('each misconfigured binding gets an error that names the fix, while the correct one works', async () => {

@@ -59,7 +59,7 @@ function terminate() {
 }
 
 /** Invokes each of the Worker's three handlers. Without settings, they all finish without using the network. */
-const EVENTS = {
+const HANDLERS = {
   fetch: async (env) =>
     assert.equal((await new Worker({}, env).fetch(new Request('http://127.0.0.1/health'))).status, 503),
   async queue(env) {
@@ -83,7 +83,7 @@ async function cutOff(event, env, queue) {
   globalThis.queueMicrotask = real;
 }
 
-const WAYS = {
+const INTERRUPTIONS = {
   'while Rust runs': (event) =>
     cutOff(event, new Proxy({}, { get: terminate }), (task, real, done) => real(() => isTerminated(task) && done())),
   'while its next step waits among the microtasks, which are dropped': (event) =>
@@ -124,8 +124,8 @@ const WAYS = {
   },
 };
 
-for (const [way, cut] of Object.entries(WAYS)) {
-  for (const [name, event] of Object.entries(EVENTS)) {
+for (const [way, cut] of Object.entries(INTERRUPTIONS)) {
+  for (const [name, event] of Object.entries(HANDLERS)) {
     test(`${name} works after an invocation was ended ${way}`, async () => {
       const before = replacements();
       await cut(event);
@@ -138,10 +138,10 @@ for (const [way, cut] of Object.entries(WAYS)) {
 
 test('a replacement instance does not repeat the warm-up', async () => {
   const before = replacements();
-  await Object.values(WAYS)[0](EVENTS.fetch);
+  await Object.values(INTERRUPTIONS)[0](HANDLERS.fetch);
   // The warm-up calls `Date.now`, whereas a request without settings does not.
   const now = mock.method(Date, 'now');
-  await EVENTS.fetch({});
+  await HANDLERS.fetch({});
   assert.deepEqual([replacements(), now.mock.callCount()], [before + 1, 0]);
   now.mock.restore();
 });
@@ -150,7 +150,7 @@ test('overlapping invocations do not cause the instance to be replaced', async (
   const before = replacements();
   const started = [];
   for (let turn = 0; turn < 30; turn += 1) {
-    started.push(...Object.values(EVENTS).map((event) => event({})));
+    started.push(...Object.values(HANDLERS).map((event) => event({})));
     await Promise.resolve();
   }
   await Promise.all(started);

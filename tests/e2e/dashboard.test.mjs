@@ -18,19 +18,19 @@ async function signIn() {
   const cookies = [];
   // The dashboard's CSRF token, which is sent with every form.
   let formWord = '';
-  async function ask(path, fields) {
+  async function request(path, fields) {
     const form = fields && { method: 'POST', body: String(new URLSearchParams({ ...fields, formWord })) };
     const headers = {
       cookie: cookies.join('; '),
       ...(fields && { 'content-type': 'application/x-www-form-urlencoded' }),
     };
-    const answer = await exchange(stack.settings.workerUrl + path, { ...form, headers, timeoutMs: 60_000 });
-    cookies.push(...answer.headers.getSetCookie().map((cookie) => cookie.split(';')[0]));
-    return answer;
+    const response = await exchange(stack.settings.workerUrl + path, { ...form, headers, timeoutMs: 60_000 });
+    cookies.push(...response.headers.getSetCookie().map((cookie) => cookie.split(';')[0]));
+    return response;
   }
-  await ask('/dashboard/sign-in', { token: stack.secrets.operatorToken });
-  [, formWord] = (await ask('/dashboard')).text.match(/name="formWord" value="([^"]*)"/);
-  return ask;
+  await request('/dashboard/sign-in', { token: stack.secrets.operatorToken });
+  [, formWord] = (await request('/dashboard')).text.match(/name="formWord" value="([^"]*)"/);
+  return request;
 }
 
 /** Runs `sealpost file`, and returns its exit code and its output. */
@@ -40,12 +40,12 @@ async function fileCommand(id, position, ...more) {
     SEALPOST_URL: stack.settings.workerUrl,
     SEALPOST_OPERATOR_TOKEN: stack.secrets.operatorToken,
   };
-  const said = [];
+  const output = [];
   const machine = Object.assign(new Machine(), {
     variable: (name) => variables[name],
-    write: (_, text) => said.push(text) > 0,
+    write: (_, text) => output.push(text) > 0,
   });
-  return [await sealpost(machine, ['file', id, '--position', String(position), ...more]), said.join('')];
+  return [await sealpost(machine, ['file', id, '--position', String(position), ...more]), output.join('')];
 }
 
 test('attachments download byte for byte from R2 and the database, with headers that prevent rendering', async () => {
@@ -64,17 +64,17 @@ test('attachments download byte for byte from R2 and the database, with headers 
     [files[0][1].length, files[1][1].length],
   );
 
-  const ask = await signIn();
+  const request = await signIn();
   // Attachments are personal data, so a download is redirected until the operator chooses to show such data.
-  const hidden = await ask(`/dashboard/file?id=${id}&position=0`);
+  const hidden = await request(`/dashboard/file?id=${id}&position=0`);
   assert.deepEqual([hidden.status, hidden.headers.get('location')], [303, `/dashboard/mail/${id}`]);
-  await ask('/dashboard/show', {});
-  const links = [...(await ask(`/dashboard/mail/${id}`)).text.matchAll(/href="(\/dashboard\/file\?[^"]*)"/g)].map(
+  await request('/dashboard/show', {});
+  const links = [...(await request(`/dashboard/mail/${id}`)).text.matchAll(/href="(\/dashboard\/file\?[^"]*)"/g)].map(
     ([, link]) => link.replaceAll('&amp;', '&'),
   );
   assert.equal(links.length, files.length);
   for (const [position, [name, bytes]] of files.entries()) {
-    const download = await ask(links[position]);
+    const download = await request(links[position]);
     assert.equal(download.status, 200, name);
     assert.ok(download.bytes.equals(bytes), `${name} has ${download.bytes.length} of ${bytes.length} bytes, or others`);
     const wanted = {
@@ -98,7 +98,7 @@ test('attachments download byte for byte from R2 and the database, with headers 
   for (const { key } of await stack.files()) await bucket.delete(key);
   assert.equal((await fileCommand(id, 0))[0], 1);
   for (const link of links.slice(0, 2)) {
-    const { status, headers } = await ask(link);
+    const { status, headers } = await request(link);
     assert.deepEqual(
       [status, headers.get('content-disposition')],
       [404, null],
@@ -113,8 +113,8 @@ test('a search that also asks for personal data sets both cookies', async () => 
     [{}, ['sealpost_words'], false],
     [{ reveal: 'on' }, ['sealpost_reveal', 'sealpost_words'], true],
   ]) {
-    const ask = await signIn();
-    const { status, headers } = await ask('/dashboard/search', { q: 'lovel', ...ticked });
+    const request = await signIn();
+    const { status, headers } = await request('/dashboard/search', { q: 'lovel', ...ticked });
     assert.deepEqual(
       [
         status,
@@ -125,7 +125,7 @@ test('a search that also asks for personal data sets both cookies', async () => 
       ],
       [303, cookies],
     );
-    const { text } = await ask(headers.get('location'));
+    const { text } = await request(headers.get('location'));
     assert.match(text, /href="\/dashboard\/mail\/ntc_/);
     assert.equal(text.includes('lovelace-0@example.org'), isShown);
   }

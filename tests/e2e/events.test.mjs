@@ -18,18 +18,18 @@ const { createClient } = await import(clientModule);
  * The two ways to reach an app's webhook. Each returns options for `startStack`, and calls its first argument with the
  * path, headers and body of every webhook request.
  */
-const WAYS = {
-  async 'by its address'(take, context) {
+const TRANSPORTS = {
+  async 'by its address'(onRequest, context) {
     const app = await serve('127.0.0.1:0', async (request, response) => {
-      take(request.url, new Headers(request.headers), String(await bodyOf(request)));
+      onRequest(request.url, new Headers(request.headers), String(await bodyOf(request)));
       response.end();
     });
     context.after(() => app.close());
     return { webhookUrl: `${app.url}/` };
   },
-  async 'by a service binding'(take) {
+  async 'by a service binding'(onRequest) {
     const APP_WEBHOOK = async (request) => {
-      take(new URL(request.url).pathname, request.headers, await request.text());
+      onRequest(new URL(request.url).pathname, request.headers, await request.text());
       return new Response();
     };
     return { services: { APP_WEBHOOK } };
@@ -49,7 +49,7 @@ async function startApp({ home, secrets, parts }) {
 }
 
 suite('an app receives events about its mails', { concurrency: 2 }, () => {
-  for (const [way, connect] of Object.entries(WAYS)) {
+  for (const [way, connect] of Object.entries(TRANSPORTS)) {
     test(`${way}, and the feed has the same events`, async (context) => {
       const calls = [];
       const options = await connect((path, headers, payload) => calls.push({ path, headers, payload }), context);
@@ -57,7 +57,7 @@ suite('an app receives events about its mails', { concurrency: 2 }, () => {
       context.after(() => stack.stop());
       const sealpost = createClient({ url: stack.settings.workerUrl, token: stack.secrets.producerToken });
       const toApp = await startApp(stack);
-      const heard = async (type) => {
+      const waitForEvent = async (type) => {
         const call = await until(() => calls.find(({ payload }) => JSON.parse(payload).type === type), {
           what: `the app hears ${type}`,
         });
@@ -90,7 +90,7 @@ suite('an app receives events about its mails', { concurrency: 2 }, () => {
         { ...notice, idempotencyKey: 'later', delay: 3_600_000 },
       ];
       const [mail, later] = await toApp('/send', JSON.stringify(intents));
-      const sent = await heard('email.sent');
+      const sent = await waitForEvent('email.sent');
       assert.deepEqual(
         [sent.data.email_id, sent.data.to, sent.data.subject, sent.data.tags],
         [mail.id, [notice.to], 'Grüße', notice.tags],
@@ -99,13 +99,13 @@ suite('an app receives events about its mails', { concurrency: 2 }, () => {
       await stack.webhooks();
       const bounce = { type: 'Transient', subType: 'MailboxFull', message: 'Full.' };
       await stack.deliver((await stack.accepted())[0].id, 'email.bounced', { bounce });
-      const bounced = await heard('email.bounced');
+      const bounced = await waitForEvent('email.bounced');
       assert.deepEqual([bounced.data.email_id, bounced.data.bounce], [mail.id, bounce]);
 
       const feed = sealpost.events({ limit: 1 });
       assert.deepEqual(await Array.fromAsync(feed), [sent, bounced]);
       await sealpost.cancel(later.id);
-      const canceled = await heard('sealpost.canceled');
+      const canceled = await waitForEvent('sealpost.canceled');
       assert.deepEqual(await Array.fromAsync(sealpost.events({ after: feed.cursor })), [canceled]);
     });
   }

@@ -35,11 +35,11 @@ for (const isObject of [false, true]) {
     assert.equal(rules.at(-1).hits, 1, 'all others share one transaction');
 
     // Repeat all requests, one with a different recipient. Only that one may get a conflict.
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       others.map((intent, place) => stack.intents([place === 10 ? { ...intent, to: 'other@example.org' } : intent])),
     );
     assert.deepEqual(
-      answers.map(({ status, body }) => body.intents?.[0].id ?? status),
+      responses.map(({ status, body }) => body.intents?.[0].id ?? status),
       ids.with(10, 409),
     );
 

@@ -16,11 +16,11 @@ const home = mkdtempSync(join(tmpdir(), 'sealpost-inbox-'));
 const start = (file = join(home, 'inbox.db')) => startProvider({ home, ratePerSecond: 0, more: ['--file', file] });
 let provider = await start();
 
-const ask = (path, options) => fetch(provider.url + path, { redirect: 'manual', ...options });
+const request = (path, options) => fetch(provider.url + path, { redirect: 'manual', ...options });
 const post = (path, body) =>
-  ask(path, { method: 'POST', headers: { authorization: 'Bearer re_test' }, body: JSON.stringify(body) });
-const read = async (path, options) => (await ask(path, options)).json();
-const pageAt = async (path) => (await ask(path)).text();
+  request(path, { method: 'POST', headers: { authorization: 'Bearer re_test' }, body: JSON.stringify(body) });
+const read = async (path, options) => (await request(path, options)).json();
+const pageAt = async (path) => (await request(path)).text();
 const subjects = async (query = '') => (await read(`/_/mails?${query}`)).map(({ subject }) => subject);
 const mail = (fields) => ({
   from: 'Shop <shop@acme.test>',
@@ -31,9 +31,9 @@ const mail = (fields) => ({
 });
 
 async function send(fields) {
-  const answer = await (await post('/emails', mail(fields))).json();
-  assert.ok(answer.id, JSON.stringify(answer));
-  return answer.id;
+  const response = await (await post('/emails', mail(fields))).json();
+  assert.ok(response.id, JSON.stringify(response));
+  return response.id;
 }
 
 /** A test that begins with an empty inbox. `beforeEach` would run for the other files of this process too. */
@@ -45,7 +45,7 @@ after(async () => {
 });
 
 inboxTest("a mail's bodies, links, files and last event survive a kill of the server", async (context) => {
-  const receiver = await serve('127.0.0.1:0', async (_, answer) => answer.end());
+  const receiver = await serve('127.0.0.1:0', async (_, response) => response.end());
   context.after(() => receiver.close());
   await connectWebhook(provider.url, { url: receiver.url, secret: 'whsec_QUJD' });
   const html = '<a href="https://app.example/confirm?a=1&amp;b=2">Confirm</a>';
@@ -135,15 +135,15 @@ inboxTest('`waitMs` waits until a matching mail arrives', async () => {
 inboxTest('nothing is deleted by a wrong query, or by a page of another origin', async () => {
   const id = await send();
   for (const query of ['too=ada@example.com', 'to=', 'since=soon', 'limit=1'])
-    assert.equal((await ask(`/_/mails?${query}`, { method: 'DELETE' })).status, 400, query);
+    assert.equal((await request(`/_/mails?${query}`, { method: 'DELETE' })).status, 400, query);
   const headers = { origin: 'http://127.0.0.1:1' };
-  assert.equal((await ask('/inbox/delete', { method: 'POST', headers })).status, 403);
-  assert.equal((await ask('/_/mails', { method: 'DELETE', headers })).status, 403);
-  const underAnotherName = await new Promise((answered) =>
-    get(`${provider.url}/_/mails`, { headers: { host: 'other.test' } }, answered),
+  assert.equal((await request('/inbox/delete', { method: 'POST', headers })).status, 403);
+  assert.equal((await request('/_/mails', { method: 'DELETE', headers })).status, 403);
+  const underAnotherName = await new Promise((resolve) =>
+    get(`${provider.url}/_/mails`, { headers: { host: 'other.test' } }, resolve),
   );
   assert.equal(underAnotherName.resume().statusCode, 403);
-  await ask(`/inbox/${id}/delete`);
+  await request(`/inbox/${id}/delete`);
   assert.deepEqual(await subjects(), ['Hello']);
 });
 
@@ -169,16 +169,16 @@ inboxTest("the pages escape a mail's fields, and sandbox its HTML and files", as
     attachments,
   });
   for (const query of ['', 'part=text', 'part=source', 'part=links', 'part=details', `search=${mark}&scheme=${mark}`]) {
-    const answer = await ask(`/inbox/${id}?${query}`);
-    assert.match(answer.headers.get('content-security-policy'), /^default-src 'none';.* script-src 'self';/);
-    const page = await answer.text();
+    const response = await request(`/inbox/${id}?${query}`);
+    assert.match(response.headers.get('content-security-policy'), /^default-src 'none';.* script-src 'self';/);
+    const page = await response.text();
     assert.deepEqual([page.includes('<x-mark'), page.includes('&#60;x-mark')], [false, true], query);
   }
   assert.match(
     await pageAt(`/inbox/${id}`),
     /no file for cid:logo2\..*sandbox="allow-popups allow-popups-to-escape-sandbox"/s,
   );
-  const frame = await ask(`/inbox/${id}/html`);
+  const frame = await request(`/inbox/${id}/html`);
   assert.match(
     frame.headers.get('content-security-policy'),
     /^default-src 'none';.*; sandbox allow-popups allow-popups-to-escape-sandbox$/,
@@ -186,7 +186,7 @@ inboxTest("the pages escape a mail's fields, and sandbox its HTML and files", as
   assert.ok((await frame.text()).endsWith(html.replace('cid:logo', `/inbox/${id}/files/0`)));
 
   const file = async (rest) => {
-    const { headers } = await ask(`/inbox/${id}/files/${rest}`);
+    const { headers } = await request(`/inbox/${id}/files/${rest}`);
     return [
       headers.get('content-type'),
       headers.get('content-disposition').split(';')[0],
@@ -200,7 +200,7 @@ inboxTest("the pages escape a mail's fields, and sandbox its HTML and files", as
     ['application/pdf', 'attachment', false],
   ]);
   for (const path of [`/inbox/${id}/files/2`, `/inbox/${id}/files/4`, '/inbox/nobody', '/_/mails/nobody', '/preview'])
-    assert.equal((await ask(path)).status, 404, path);
+    assert.equal((await request(path)).status, 404, path);
 });
 
 inboxTest('the list has pages, and names the fault rules that are active', async () => {
@@ -217,7 +217,7 @@ inboxTest('the list has pages, and names the fault rules that are active', async
 });
 
 inboxTest('the list shows automatic events, and reports when their delivery was given up', async (context) => {
-  const receiver = await serve('127.0.0.1:0', async (_, answer) => answer.writeHead(500).end());
+  const receiver = await serve('127.0.0.1:0', async (_, response) => response.writeHead(500).end());
   context.after(() => receiver.close());
   await connectWebhook(provider.url, { url: receiver.url, secret: 'whsec_QUJD', auto: true });
   await send({ to: 'bounced@resend.dev' });

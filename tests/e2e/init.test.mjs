@@ -14,20 +14,20 @@ const folder = mkdtempSync(join(tmpdir(), 'sealpost-init-'));
 after(() => rmSync(folder, { recursive: true }));
 
 /** Writes the file for these `init` options, with a staging environment, and returns its path. */
-function written(choices) {
+function writeConfig(choices) {
   const config = join(folder, 'wrangler.toml');
   writeFileSync(config, withEnvironment(wranglerToml(choices), 'staging', {}));
   return config;
 }
 
-const environments = (choices) => ['', 'staging'].map((env) => readConfig({ config: written(choices), env }));
+const environments = (choices) => ['', 'staging'].map((env) => readConfig({ config: writeConfig(choices), env }));
 
 test("a new project's configuration equals the repository's, except for build command, sender and two settings", () => {
   const expected = readRawConfig({ config: projectConfig }).rawConfig;
   expected.build.command = 'npx sealpost build';
   for (const { vars } of [expected, expected.env.staging])
     Object.assign(vars, { RESEND_IDS: 'uuid', PERSONAL_DATA: 'shown', MAIL_FROM: expected.vars.MAIL_FROM });
-  assert.deepEqual(readRawConfig({ config: written({}) }).rawConfig, expected);
+  assert.deepEqual(readRawConfig({ config: writeConfig({}) }).rawConfig, expected);
 });
 
 for (const database of ['turso', 'cloudflare']) {

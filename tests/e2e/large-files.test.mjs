@@ -53,9 +53,9 @@ const post = (body) => stack.fetch('/emails', { method: 'POST', token: stack.sec
 /** Sends the files at once, and fails unless each arrives whole and once. */
 async function deliver(files) {
   await stack.provider.reset();
-  const answers = await Promise.all(files.map(mailWith).map(post));
-  for (const { status, body } of answers) assert.equal(status, 200, JSON.stringify(body));
-  const ids = answers.map(({ body }) => body.id);
+  const responses = await Promise.all(files.map(mailWith).map(post));
+  for (const { status, body } of responses) assert.equal(status, 200, JSON.stringify(body));
+  const ids = responses.map(({ body }) => body.id);
   await settled(stack, ids, { timeoutMs: 120_000 });
   assert.deepEqual(
     (await stack.accepted()).map(({ attachments }) => attachments[0].sha256).sort(),
@@ -105,9 +105,9 @@ test('a stalled upload gets a 503 when another upload needs its memory', async (
   const memory = async () => (await stack.fetch('/health', { token: stack.secrets.operatorToken })).body.memory;
   await until(async () => (await memory()).reservedBytes === FILE_BYTES_MAX, { what: 'the upload has its share' });
   await deliver([file]);
-  const [answer] = await refused;
+  const [response] = await refused;
   assert.deepEqual(
-    [answer.statusCode, (await json(answer)).code, (await memory()).stalledUploads],
+    [response.statusCode, (await json(response)).code, (await memory()).stalledUploads],
     [503, 'upload_too_slow', 1],
   );
   upload.destroy();

@@ -14,10 +14,10 @@ const STOPPED = 'recipient_limit';
  */
 export async function reachAndResetLimit(
   { workerUrl, inboxUrl, producerToken }: Record<string, string>,
-  said: () => string,
+  output: () => string,
   { ticks = false } = {},
 ) {
-  const ask = async (...addresses: string[]) => {
+  const requestCodes = async (...addresses: string[]) => {
     // Delayed mails count towards the limit without being sent during the test.
     const code = { family: 'sign_in_code', data: { validMinutes: 10 }, secret: { code: '482913' }, delay: 3_600_000 };
     const body = JSON.stringify({
@@ -30,31 +30,31 @@ export async function reachAndResetLimit(
     return intents.map(({ cause }) => cause);
   };
   const inbox = async (path = '', method = 'GET') => {
-    const answer = await fetch(inboxUrl + path, { method });
-    const text = await answer.text();
-    assert.equal(answer.status, 200, text);
+    const response = await fetch(inboxUrl + path, { method });
+    const text = await response.text();
+    assert.equal(response.status, 200, text);
     return text;
   };
   const note = `Not sent: 1 mail to ${ADA}, who has reached max_per_recipient of sign_in_code.`;
   const line = `${note} To reset the count, choose "Delete all" at ${inboxUrl}`;
 
-  for (const to of [ADA, BO]) assert.deepEqual(await ask(...Array(11).fill(to)), [...Array(10), STOPPED]);
-  if (ticks) await until(() => said().includes(line));
+  for (const to of [ADA, BO]) assert.deepEqual(await requestCodes(...Array(11).fill(to)), [...Array(10), STOPPED]);
+  if (ticks) await until(() => output().includes(line));
   // Only the last query resets a count, which is Bo's. Ada must stay at her limit.
   for (const query of [`to=${ADA}&subject=other`, 'to=nobody', `to=${BO.toUpperCase()}`])
     await inbox(`_/mails?${query}`, 'DELETE');
-  await until(() => said().includes(line));
+  await until(() => output().includes(line));
   const page = await inbox();
   assert.deepEqual(
     [note, '<button>Delete all', BO].map((text) => page.includes(text)),
     [true, true, false],
   );
-  assert.deepEqual(await ask(ADA, BO), [STOPPED, undefined]);
+  assert.deepEqual(await requestCodes(ADA, BO), [STOPPED, undefined]);
 
   for (const [path, method] of Object.entries({ 'inbox/delete': 'POST', '_/mails': 'DELETE' })) {
-    assert.equal(said().split(line).length, 2, 'it is said once');
+    assert.equal(output().split(line).length, 2, 'it is said once');
     await inbox(path, method);
     assert.doesNotMatch(await inbox(), /Not sent/);
-    assert.deepEqual(await ask(...Array(10).fill(ADA)), [...Array(10)]);
+    assert.deepEqual(await requestCodes(...Array(10).fill(ADA)), [...Array(10)]);
   }
 }

@@ -19,7 +19,7 @@ stack.parts.push(provider);
 const model = providerControl(provider.url);
 
 /** Empties the database and the provider model, and gives the Worker these settings. */
-async function project(vars) {
+async function resetProject(vars) {
   await stack.database.reset({ data: true });
   await migrate(stack.settings.databaseUrl);
   await model.reset();
@@ -43,10 +43,10 @@ const report = (more) => ({
   ...more,
 });
 const inbox = async (query = '') => (await request(`${provider.url}/_/mails?${query}`)).body;
-const wayOf = ({ tags }) => tags.find(({ name }) => name === 'sealpost_provider')?.value;
+const providerOf = ({ tags }) => tags.find(({ name }) => name === 'sealpost_provider')?.value;
 
 /** Submits a mail, waits until its first attempt has an outcome, and returns the mail's state. */
-async function called(intent) {
+async function attemptMail(intent) {
   const [id] = await record(stack, [intent]);
   await until(async () => (await stack.intent(id)).attempts[0].outcome, { what: 'the call has an answer' });
   return stack.intent(id);
@@ -54,9 +54,11 @@ async function called(intent) {
 
 /** Waits until the model has no event left to post, and fails if one was refused. */
 async function untilEventsAreOut() {
-  const news = async () => (await request(`${provider.url}/_/state`)).body.news;
-  await until(async () => (await news()).sent > 0 && (await news()).waiting === 0, { what: 'the events are out' });
-  assert.equal((await news()).refused, 0);
+  const eventCounts = async () => (await request(`${provider.url}/_/state`)).body.news;
+  await until(async () => (await eventCounts()).sent > 0 && (await eventCounts()).waiting === 0, {
+    what: 'the events are out',
+  });
+  assert.equal((await eventCounts()).refused, 0);
 }
 
 suite('SMTP and SES on the local stack', () => {
@@ -81,7 +83,7 @@ suite('SMTP and SES on the local stack', () => {
 
   for (const PROVIDER of ['smtp', 'ses']) {
     test(`a mail through ${PROVIDER} is in the inbox with its recipients, files and images`, async () => {
-      await project({ PROVIDER });
+      await resetProject({ PROVIDER });
       const [pdf, logo] = [randomBytes(100_000), randomBytes(300)];
       const content = {
         subject: 'Grüße, 你好',
@@ -95,12 +97,12 @@ suite('SMTP and SES on the local stack', () => {
         { filename: 'logo.png', content: logo.toString('base64'), contentId: 'logo' },
       ];
       const to = { email: 'ada@example.org', name: 'Müller, Ada' };
-      const { status, providerMessageId } = await called(
+      const { status, providerMessageId } = await attemptMail(
         report({ to, cc: 'alan@example.org', bcc: 'grace@xn--bcher-kva.example', content, attachments }),
       );
       const [mail, ...others] = await inbox();
       assert.deepEqual(
-        [status, providerMessageId.endsWith(mail.id), wayOf(mail), others],
+        [status, providerMessageId.endsWith(mail.id), providerOf(mail), others],
         ['sent', true, PROVIDER, []],
       );
       assert.deepEqual(
@@ -127,37 +129,40 @@ suite('SMTP and SES on the local stack', () => {
         ['invalid_key', 'retry', 0],
         ['accept_then_drop', 'unknown', 1],
       ]) {
-        await project({ PROVIDER });
+        await resetProject({ PROVIDER });
         // Turn off automatic events, because an event would mark the mail whose response was lost as sent.
         await connectWebhook(provider.url, { url: stack.settings.receiptsUrl, secret: stack.secrets.webhookSecret });
         await model.faults({ kind, count: -1 });
-        assert.deepEqual([kind, (await called(report())).status, (await inbox()).length], [kind, status, mails]);
+        assert.deepEqual([kind, (await attemptMail(report())).status, (await inbox()).length], [kind, status, mails]);
       }
     });
   }
 
   test('the Worker gets no events for an SMTP mail, but does for a Resend mail of the same project', async () => {
-    await project({ PROVIDER: 'smtp, notice:resend' });
-    const mails = [await called(report({ to: 'bounced+smtp@resend.dev' })), await called(report({ family: 'notice' }))];
+    await resetProject({ PROVIDER: 'smtp, notice:resend' });
+    const mails = [
+      await attemptMail(report({ to: 'bounced+smtp@resend.dev' })),
+      await attemptMail(report({ family: 'notice' })),
+    ];
     await untilEventsAreOut();
     const [bySmtp, byResend] = await Promise.all(mails.map(({ id }) => stack.intent(id)));
     assert.deepEqual([bySmtp.status, bySmtp.delivery ?? null, byResend.delivery], ['sent', null, 'delivered']);
     // Sign with a wrong secret, so that a 401 shows which event reached the Worker. The Resend mail is listed first.
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       (await inbox()).map(({ id }) => model.deliver({ id, type: 'email.opened', secret: 'whsec_QUJD' })),
     );
     assert.deepEqual(
-      answers.map(({ status }) => status),
+      responses.map(({ status }) => status),
       [401, 200],
     );
   });
 
   test("SES's events come signed, and name each recipient", async () => {
-    await project({ PROVIDER: 'ses' });
+    await resetProject({ PROVIDER: 'ses' });
     const bounced = 'bounced+ses@resend.dev';
-    await called(report({ cc: bounced }));
+    await attemptMail(report({ cc: bounced }));
     await untilEventsAreOut();
-    assert.equal((await called(report())).status, 'sent');
+    assert.equal((await attemptMail(report())).status, 'sent');
     const [id] = await record(stack, [report({ to: bounced })]);
     await until(async () => (await stack.intent(id)).status === 'suppressed', {
       what: 'the one who bounced is suppressed',
@@ -172,7 +177,7 @@ suite('SMTP and SES on the local stack', () => {
     ['cloudflare', 'smtp', 'cloudflare-', 'invalid_key'],
   ]) {
     test(`a fault takes ${PROVIDER} down, and ${FALLBACK_PROVIDER} sends until a health check passes`, async () => {
-      await project({ PROVIDER, FALLBACK_PROVIDER });
+      await resetProject({ PROVIDER, FALLBACK_PROVIDER });
       await model.faults({ kind, count: -1, match: { key } });
       const [id] = await record(stack, [report()]);
       await until(async () => (await stack.intent(id)).status === 'sent', { what: 'the mail is sent' });
@@ -186,7 +191,7 @@ suite('SMTP and SES on the local stack', () => {
       assert.equal(await pausesAfterCheck(), 1);
       await model.clearFaults();
       assert.equal(await pausesAfterCheck(), 0);
-      assert.deepEqual((await inbox()).map(wayOf), [FALLBACK_PROVIDER]);
+      assert.deepEqual((await inbox()).map(providerOf), [FALLBACK_PROVIDER]);
     });
   }
 });

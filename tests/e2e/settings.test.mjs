@@ -76,7 +76,7 @@ const SECRETS = {
  * - `0.4.0`: it gets the less detailed list of that release.
  * - `first`: no Worker is deployed yet.
  */
-function found(how, setting, before, after) {
+function findings(how, setting, before, after) {
   const runningVars = how === 'first' ? undefined : { [setting]: before };
   const listing = ['admin', '0.4.0'].includes(how) ? listingFrom(runningVars, SECRETS) : undefined;
   if (how === '0.4.0') listing.items = listing.items.map(({ ownRules, dropped, ...item }) => item);
@@ -103,7 +103,7 @@ test('deploy refuses a rule for an unknown name if a typo could leave a real tok
     [/^$/, 'ci', 'OPERATOR_RULES', '', 'help-desk: role=viewer; ada@a.example: role=admin'],
     [/^OPERATOR_RULES names lead/, 'first', 'OPERATOR_RULES', '', 'lead: role=viewer'],
   ])
-    assert.match(found(...row), expected, String(row));
+    assert.match(findings(...row), expected, String(row));
 });
 
 test('a bound app needs no token, and deploy warns of a new app name that may be a rename', () => {
@@ -113,9 +113,9 @@ test('a bound app needs no token, and deploy warns of a new app name that may be
     warnings: [],
   });
   for (const how of ['admin', 'ci']) {
-    assert.match(found(how, 'BINDING_APPS', '', 'blog'), /^BINDING_APPS names blog, which is a new app.*\(app/);
-    assert.match(found(how, 'BINDING_APPS', 'blog', 'news'), /names news.*\(blog/);
-    assert.equal(found(how, 'BINDING_APPS', 'blog', 'blog, app, shop'), '');
+    assert.match(findings(how, 'BINDING_APPS', '', 'blog'), /^BINDING_APPS names blog, which is a new app.*\(app/);
+    assert.match(findings(how, 'BINDING_APPS', 'blog', 'news'), /names news.*\(blog/);
+    assert.equal(findings(how, 'BINDING_APPS', 'blog', 'blog, app, shop'), '');
   }
 });
 
@@ -161,20 +161,25 @@ test('deploy reports each restriction that the new settings would remove', () =>
       'help-desk: role=support',
     ],
   ])
-    assert.match(found(...row), expected, String(row));
+    assert.match(findings(...row), expected, String(row));
 });
 
 test('in this repository the stack binds the example app, optionally with events, unless other apps are bound', () => {
   const hooked = { vars: { APP_WEBHOOK_URL: 'app:https://real.example/' }, services: [{ binding: 'APP_WEBHOOK' }] };
-  const ways = (config) => [
+  const summary = (config) => [
     config.added.vars.BINDING_APPS,
     endpointsOf(config).length,
     handlersOf(config).length,
     Boolean(config.added.tables),
   ];
-  assert.deepEqual(ways(withExample(hooked, true)), ['app', 0, 2, true]);
-  assert.deepEqual(ways(withExample(hooked, false)), ['app', 2, 0, false]);
-  assert.deepEqual(ways(withExample({ vars: {}, services: [{ binding: 'APP_EVENTS' }] }, true)), ['app', 0, 2, false]);
+  assert.deepEqual(summary(withExample(hooked, true)), ['app', 0, 2, true]);
+  assert.deepEqual(summary(withExample(hooked, false)), ['app', 2, 0, false]);
+  assert.deepEqual(summary(withExample({ vars: {}, services: [{ binding: 'APP_EVENTS' }] }, true)), [
+    'app',
+    0,
+    2,
+    false,
+  ]);
   const own = { vars: { BINDING_APPS: 'shop' } };
   assert.equal(withExample(own, true), own);
 });

@@ -22,7 +22,7 @@ const family = (template, prefix = 'tea') =>
   `[family.tea]\nprefix = "${prefix}"\ntemplate = "${template}"\nkey = ["id"]\nretry_limit = 5\npriority = 1\n`;
 
 /** Creates a project and watches it. `shows` waits until the compiled module or the last message contains a text. */
-async function watched(context) {
+async function startWatching(context) {
   const folder = mkdtempSync(join(tmpdir(), 'sealpost-watch-'));
   const at = (path) => join(folder, path);
   const write = (path, text) => {
@@ -40,9 +40,9 @@ async function watched(context) {
   write('families.toml', family('tea'));
   templates('templates', 'first');
   const lines = new EventEmitter();
-  let said = '';
+  let lastMessage = '';
   const tell = (line) => {
-    said = line;
+    lastMessage = line;
     lines.emit('line', line);
   };
   const stop = await watchProject({ folder, out: at('build'), tell });
@@ -51,7 +51,7 @@ async function watched(context) {
     rmSync(folder, { recursive: true });
   });
   const shows = async (text) => {
-    while (!(said + readFileSync(at('build/project.js'), 'utf8')).includes(text))
+    while (!(lastMessage + readFileSync(at('build/project.js'), 'utf8')).includes(text))
       await once(lines, 'line', { signal: context.signal });
   };
   const move = (from, to) => renameSync(at(from), at(to));
@@ -62,7 +62,7 @@ async function watched(context) {
 const SUBJECT = 'templates/tea/subject.txt';
 
 /** Different ways to save a change. Each sets the mail's subject to `text`. */
-const WAYS = {
+const WAYS_TO_SAVE = {
   'written in place': ({ write }, text) => write(SUBJECT, text),
   'saved by renaming': ({ write, move }, text) => {
     write('templates/tea/sed4Xk2', text);
@@ -102,9 +102,9 @@ const WAYS = {
   },
 };
 
-for (const [way, save] of Object.entries(WAYS)) {
+for (const [way, save] of Object.entries(WAYS_TO_SAVE)) {
   test(`a change is compiled, and so is the next: ${way}`, { timeout: 60_000 }, async (context) => {
-    const project = await watched(context);
+    const project = await startWatching(context);
     for (const text of ['one', 'two']) {
       await save(project, text);
       await project.shows(`subject.txt":"${text}"`);
@@ -122,7 +122,7 @@ for (const [way, save] of Object.entries(WAYS)) {
 test('a file in an unsupported encoding is reported, and UTF-16 files are read', {
   timeout: 60_000,
 }, async (context) => {
-  const { at, write, remove, shows } = await watched(context);
+  const { at, write, remove, shows } = await startWatching(context);
   write(SUBJECT, Buffer.from('Grüße', 'latin1'));
   await shows('templates/tea/subject.txt: line 1 is not in the encoding UTF-8');
   write(SUBJECT, Buffer.from('\ufeffGrüße\r\n', 'utf16le'));

@@ -50,7 +50,7 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
   });
   const secret = `whsec_${randomBytes(32).toString('base64')}`;
   await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret, auto: true });
-  const brought = {
+  const shellSecrets = {
     RESEND_API_KEY: 're_key',
     WEBHOOK_SECRETS: secret,
     SEALPOST_OPERATOR_TOKEN: 'of_another_deployment',
@@ -58,10 +58,10 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
   const variables = pooled({
     ...env,
     ...accountEnv(account, home, { [`${name}.acme.workers.dev`]: edge.url }),
-    ...brought,
+    ...shellSecrets,
   });
   const PATH = [join(import.meta.dirname, 'quick'), join(folder, 'node_modules', '.bin'), env.PATH].join(delimiter);
-  const says = async (line: string, wanted: number, pattern: RegExp): Promise<string> => {
+  const assertCommand = async (line: string, wanted: number, pattern: RegExp): Promise<string> => {
     // The deploy command uses the real npx and its own process, because it shares its terminal with the app's build.
     // The other commands use the faster process pool.
     const how = line === command ? { SEALPOST_TEST_OWN_PROCESS: 'true' } : { PATH };
@@ -77,15 +77,15 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
   // The uploads are Sealpost, the app, and Sealpost again with its binding to the app. Send a mail just before the
   // third upload, when its events cannot be delivered yet. They are retried below.
   const uploads: string[] = [];
-  let early = Promise.resolve('');
+  let earlyCheck = Promise.resolve('');
   account.beforeUpload = async (worker: string) => {
     if (uploads.push(worker) === 3)
-      early = says('npx sealpost check', 1, /stopped at "app".*handler_missing.*has not bound it yet/);
-    await early.catch(() => {});
+      earlyCheck = assertCommand('npx sealpost check', 1, /stopped at "app".*handler_missing.*has not bound it yet/);
+    await earlyCheck.catch(() => {});
   };
-  const said = await says(command, 0, /No token is needed for .*\nEvents go to MailEvents/);
+  const output = await assertCommand(command, 0, /No token is needed for .*\nEvents go to MailEvents/);
   assert.deepEqual(uploads, [name, app, name]);
-  assert.doesNotMatch(said, /producerToken|RESEND_BASE_URL|Left to do|^warning/m);
+  assert.doesNotMatch(output, /producerToken|RESEND_BASE_URL|Left to do|^warning/m);
   const { operatorToken, producerToken, keySecrets, recipientSecret } = JSON.parse(
     read('mail/.sealpost/deployed.json'),
   );
@@ -93,15 +93,15 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
   const uploaded =
     JSON.stringify(metadata) + (await Promise.all(modules.map(([, file]: [string, File]) => file.text())));
   for (const value of [operatorToken, producerToken, keySecrets, recipientSecret, secret])
-    assert.ok(!(uploaded + said).includes(value), 'a secret is out');
+    assert.ok(!(uploaded + output).includes(value), 'a secret is out');
 
-  const ask = async (path: string) =>
+  const getAsOperator = async (path: string) =>
     (await request(edge.url + path, { headers: { authorization: `Bearer ${operatorToken}` } })).body;
-  const [, id, retry] = /^recorded +(\w+).*`(npx sealpost retry-events.*?)`/ms.exec(await early) ?? [];
-  await says(`unset SEALPOST_OPERATOR_TOKEN; ${retry} --yes`, 0, /\d/);
-  await says('npx sealpost check', 0, /^app +The app's endpoint accepted/m);
+  const [, id, retry] = /^recorded +(\w+).*`(npx sealpost retry-events.*?)`/ms.exec(await earlyCheck) ?? [];
+  await assertCommand(`unset SEALPOST_OPERATOR_TOKEN; ${retry} --yes`, 0, /\d/);
+  await assertCommand('npx sealpost check', 0, /^app +The app's endpoint accepted/m);
   await until(async () => {
-    const { timeline } = await ask(`/v1/intents/${id}/timeline`);
+    const { timeline } = await getAsOperator(`/v1/intents/${id}/timeline`);
     return timeline.flatMap(({ outcome }: { outcome?: string }) => outcome ?? []).join() === 'accepted,accepted';
   });
 

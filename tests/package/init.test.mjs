@@ -42,9 +42,9 @@ async function newApp(context, config = {}) {
   const all = () =>
     readdirSync(home, { recursive: true }).map((file) => [file, statSync(at(file)).isFile() && read(file)]);
   /** Like `says`, but also asserts that the command changes no file. */
-  const changesNothing = async (...said) => {
+  const changesNothing = async (...args) => {
     const before = all();
-    await says(...said);
+    await says(...args);
     assert.deepEqual(all(), before);
   };
   return { at, read, write, says, changesNothing };

@@ -38,7 +38,7 @@ export async function newProject(context, { init, released = 'released', ...acco
     hosts: {},
 
     /** Runs a shell command, and returns its exit `code` and output (`said`). The callback gets the output so far. */
-    async sh(line, hear) {
+    async sh(line, onOutput) {
       const variables = { ...env, ...accountEnv(account, home, project.hosts) };
       const child = spawn('sh', ['-c', `exec 2>&1; ${line}`], {
         cwd: home,
@@ -48,7 +48,7 @@ export async function newProject(context, { init, released = 'released', ...acco
       let said = '';
       child.stdout.setEncoding('utf8').on('data', (text) => {
         said += text;
-        hear?.(said);
+        onOutput?.(said);
       });
       const [code] = await once(child, 'close');
       return { code, said };
@@ -103,8 +103,8 @@ export async function newProject(context, { init, released = 'released', ...acco
 }
 
 /** Finds the suggested command (an indented line) that contains `text` in a command's output. */
-export function printed(said, text) {
-  const line = said.split('\n').find((each) => each.startsWith('  ') && each.includes(text));
-  assert.ok(line, `no command with "${text}" in:\n${said}`);
+export function printed(output, text) {
+  const line = output.split('\n').find((each) => each.startsWith('  ') && each.includes(text));
+  assert.ok(line, `no command with "${text}" in:\n${output}`);
   return line.trim();
 }

@@ -20,7 +20,7 @@ test("deploy reads wrangler's variables from .env files, and warns of settings t
   write('wrangler.jsonc', '{}');
   project.edit('\nALLOWED_RECIPIENTS =', '\n"ALARM_URL\u200b" = ""\nOWN = { a = 1 }\nALLOWED_RECIPIENT =');
   appendFileSync(join(project.home, 'wrangler.toml'), 'PERSONAL_DATA = "on_request"\n');
-  const said = await project.says(
+  const output = await project.says(
     `unset CLOUDFLARE_API_TOKEN; OF_SHELL=${API_TOKEN} npx sealpost deploy staging --dry-run`,
     0,
     /ALLOWED_RECIPIENT under \[env\.staging\.vars\] .* Did you mean ALLOWED_RECIPIENTS\?/,
@@ -30,7 +30,7 @@ test("deploy reads wrangler's variables from .env files, and warns of settings t
     /does not use REDIRECT_TO of \.env\.staging:/,
     /wrangler\.jsonc is not read/,
   );
-  assert.doesNotMatch(said, /private/);
+  assert.doesNotMatch(output, /private/);
 });
 
 test('a configuration that cannot be read is refused with its cause', async (context) => {

@@ -118,33 +118,33 @@ suite('sealpost/testing', () => {
 
   test('send says whether a mail is on its way, waits or will not go out', async () => {
     const sealpost = await createTestClient({ project, vars: { ALLOWED_RECIPIENTS: '@example.com' } });
-    async function says(expected, key, more, by = sealpost) {
+    async function assertOutcome(expected, key, more, by = sealpost) {
       const result = await by.send(notice(key, more));
       assert.equal([result.outcome, result.reason].join(' ').trim(), expected, key);
       return result;
     }
-    const first = await says('on_its_way', 'first');
-    await says('sent', 'first');
+    const first = await assertOutcome('on_its_way', 'first');
+    await assertOutcome('sent', 'first');
     const later = { delay: HOUR_MS, id: 'digest' };
-    const { id } = await says('waiting scheduled', 'later', later);
-    await says('merged', 'merged', later);
+    const { id } = await assertOutcome('waiting scheduled', 'later', later);
+    await assertOutcome('merged', 'merged', later);
     await sealpost.cancel(id);
-    await says('will_not_send canceled_by_producer', 'later', later);
-    await says('waiting held', 'held', { family: 'in_hold' });
-    await says('waiting paced', 'bulk', { family: 'announcement' });
-    await says('will_not_send shadow_mode', 'shadowed', { family: 'in_shadow' });
-    await says('will_not_send window_missed', 'late', { notAfter: new Date(Date.now() - HOUR_MS) });
-    await says('will_not_send recipient_not_allowed', 'outside', { to: 'ada@example.org' });
-    await says('on_its_way', 'within', { family: 'limited' });
-    await says('will_not_send recipient_limit', 'beyond', { family: 'limited' });
+    await assertOutcome('will_not_send canceled_by_producer', 'later', later);
+    await assertOutcome('waiting held', 'held', { family: 'in_hold' });
+    await assertOutcome('waiting paced', 'bulk', { family: 'announcement' });
+    await assertOutcome('will_not_send shadow_mode', 'shadowed', { family: 'in_shadow' });
+    await assertOutcome('will_not_send window_missed', 'late', { notAfter: new Date(Date.now() - HOUR_MS) });
+    await assertOutcome('will_not_send recipient_not_allowed', 'outside', { to: 'ada@example.org' });
+    await assertOutcome('on_its_way', 'within', { family: 'limited' });
+    await assertOutcome('will_not_send recipient_limit', 'beyond', { family: 'limited' });
     await sealpost.report(first, 'email.bounced');
-    await says('will_not_send recipient_suppressed', 'bounced');
-    await says('on_its_way', 'to the other', { to: ['ada@example.com', 'alan@example.com'] });
+    await assertOutcome('will_not_send recipient_suppressed', 'bounced');
+    await assertOutcome('on_its_way', 'to the other', { to: ['ada@example.com', 'alan@example.com'] });
     assert.deepEqual(subjects(sealpost), ['first', 'bulk', 'within', 'to the other']);
 
     const limited = await createTestClient({ project, vars: { PRODUCER_RULES: 'app: per_day=1' } });
-    await says('on_its_way', 'today', {}, limited);
-    await says('waiting app_limit', 'tomorrow', {}, limited);
+    await assertOutcome('on_its_way', 'today', {}, limited);
+    await assertOutcome('waiting app_limit', 'tomorrow', {}, limited);
   });
 
   test('a test inside workerd reads its own mails, and not those of another runtime', async (context) => {
@@ -267,9 +267,9 @@ suite('sealpost/testing', () => {
   });
 
   test('a client without a token sends through its binding, and onEvent may send or throw', async () => {
-    const heard = [];
+    const received = [];
     async function onEvent({ type, data }) {
-      heard.push(`${type} ${data.subject}`);
+      received.push(`${type} ${data.subject}`);
       if (type === 'email.bounced') await own.recordIntents([notice('alert', { to: 'team@example.com' })]);
       if (type === 'email.complained') throw new Error('of the handler');
     }
@@ -281,7 +281,7 @@ suite('sealpost/testing', () => {
     const own = createClient({ fetcher: sealpost.binding });
     const [mail] = await own.recordIntents([notice('first')]);
     await sealpost.report(mail, 'email.bounced');
-    assert.deepEqual(heard, ['email.sent first', 'email.bounced first', 'email.sent alert']);
+    assert.deepEqual(received, ['email.sent first', 'email.bounced first', 'email.sent alert']);
     await assert.rejects(sealpost.report(mail, 'email.complained'), /of the handler/);
     await assert.rejects(own.recordIntents([notice('a', { family: 'invitation' })]), /remove `template`/);
     await assert.rejects(

@@ -31,7 +31,7 @@ const {
 
 const { trusted, untrusted } = postfix.ports;
 
-function use(scheme, port = trusted[scheme], password = undefined) {
+function configureSmtp(scheme, port = trusted[scheme], password = undefined) {
   return stack.configure({
     PROVIDER: 'smtp',
     SMTP_URL: smtpUrl(port, { scheme, password, query: scheme === 'smtp' ? '?starttls' : '' }),
@@ -46,7 +46,7 @@ async function mailsTo(address) {
 /** Asserts that the mail has not arrived yet, and that it arrives exactly once over a working connection. */
 async function assertRecovers(scheme, id, to) {
   assert.equal((await mailsTo(to)).length, 0);
-  await use(scheme);
+  await configureSmtp(scheme);
   await resume();
   await sent(id);
   assert.equal((await mailsTo(to)).length, 1);
@@ -56,22 +56,22 @@ async function assertRecovers(scheme, id, to) {
  * Makes one attempt to send a mail through a proxy with this fault. With `smtps` the proxy can read the whole dialogue,
  * and with STARTTLS only the part before encryption starts.
  */
-async function triedThrough(context, scheme, fault, intent) {
+async function attemptThroughProxy(context, scheme, fault, intent) {
   const proxy = Object.assign(await startProxy(trusted[scheme], scheme === 'smtps' ? postfix.secure : undefined), {
     fault,
   });
   context.after(() => proxy.stop());
-  await use(scheme, proxy.port);
-  const [story] = await tried(intent);
+  await configureSmtp(scheme, proxy.port);
+  const [state] = await tried(intent);
   await soon(() => proxy.strikes > 0, 'the connection was cut');
-  return story;
+  return state;
 }
 
 for (const scheme of ['smtps', 'smtp']) {
   const name = scheme === 'smtps' ? 'TLS from the start' : 'STARTTLS';
 
   test(`${name}: a mail arrives unchanged`, async () => {
-    await use(scheme);
+    await configureSmtp(scheme);
     const intent = { ...HARD, to: [{ ...HARD.to[0], email: somebody() }] };
     const [{ id, status, providerMessageId }] = await tried(mail(intent));
     const mails = await mailsTo(intent.to[0].email);
@@ -81,25 +81,25 @@ for (const scheme of ['smtps', 'smtp']) {
   });
 
   test(`${name}: an untrusted certificate pauses and keeps the mail`, async () => {
-    await use(scheme, untrusted[scheme]);
+    await configureSmtp(scheme, untrusted[scheme]);
     const intent = mail();
-    const [story] = await tried(intent);
-    await assertKept(story, 'tls_failed');
-    await assertRecovers(scheme, story.id, intent.to);
+    const [state] = await tried(intent);
+    await assertKept(state, 'tls_failed');
+    await assertRecovers(scheme, state.id, intent.to);
   });
 
   test(`${name}: a wrong password pauses and keeps the mail`, async () => {
-    await use(scheme, trusted[scheme], 'not-the-password');
+    await configureSmtp(scheme, trusted[scheme], 'not-the-password');
     const intent = mail();
-    const [story] = await tried(intent);
-    await assertKept(story, 'unauthorized');
-    await assertUntold(story.id, ['not-the-password']);
-    await assertRecovers(scheme, story.id, intent.to);
+    const [state] = await tried(intent);
+    await assertKept(state, 'unauthorized');
+    await assertUntold(state.id, ['not-the-password']);
+    await assertRecovers(scheme, state.id, intent.to);
   });
 }
 
 test('a recipient whom Postfix does not know is left out and suppressed', async () => {
-  await use('smtps');
+  await configureSmtp('smtps');
   const to = ['nobody@example.org', somebody()];
   const [{ status, recipientsLeftOut }] = await tried(mail({ to }));
   assert.deepEqual(
@@ -109,7 +109,7 @@ test('a recipient whom Postfix does not know is left out and suppressed', async 
 });
 
 /** Returns two table rows for an SMTP command: one loses the command, and one loses its reply. */
-const both = (scheme, command) =>
+const lossesOf = (scheme, command) =>
   ['command', 'reply'].map((loses) => [
     `the ${loses} of ${command}`,
     scheme,
@@ -122,25 +122,25 @@ const both = (scheme, command) =>
  */
 const BEFORE_THE_DOT = [
   ['the greeting', 'smtps', { at: /^$/, loses: 'reply' }],
-  ...both('smtp', 'STARTTLS'),
+  ...lossesOf('smtp', 'STARTTLS'),
   // workerd reports a broken handshake in the same way as a bad certificate.
   ['the handshake', 'smtp', { at: /STARTTLS\r\n./s, loses: 'reply' }, 'tls_failed'],
   // For a single recipient, RCPT TO and DATA are pipelined with MAIL FROM, so they cannot be cut separately.
-  ...['EHLO', 'AUTH', 'MAIL FROM'].flatMap((command) => both('smtps', command)),
+  ...['EHLO', 'AUTH', 'MAIL FROM'].flatMap((command) => lossesOf('smtps', command)),
 ];
 for (const [step, scheme, fault, reason = 'unreachable'] of BEFORE_THE_DOT) {
   test(`after a disconnect loses ${step}, the mail is sent once`, async (context) => {
     const intent = mail();
-    const story = await triedThrough(context, scheme, fault, intent);
-    await assertKept(story, reason);
-    await assertRecovers(scheme, story.id, intent.to);
+    const state = await attemptThroughProxy(context, scheme, fault, intent);
+    await assertKept(state, reason);
+    await assertRecovers(scheme, state.id, intent.to);
   });
 }
 
-for (const [step, scheme, fault] of both('smtps', 'DATA')) {
+for (const [step, scheme, fault] of lossesOf('smtps', 'DATA')) {
   test(`after a disconnect loses ${step}, a mail to two recipients is sent once, and nothing pauses`, async (context) => {
     const intent = mail({ cc: somebody() });
-    const { id, status, lastError } = await triedThrough(context, scheme, fault, intent);
+    const { id, status, lastError } = await attemptThroughProxy(context, scheme, fault, intent);
     assert.deepEqual([status, lastError, await pauses()], ['retry', 'unreachable', {}]);
     await assertRecovers(scheme, id, intent.to);
   });
@@ -151,7 +151,7 @@ test('after a cut in the middle of the message, the mail goes out once, and noth
   const intent = mail({
     attachments: [{ filename: 'large.pdf', content: randomBytes(18 * 2 ** 20).toString('base64') }],
   });
-  const { id, status, lastError } = await triedThrough(
+  const { id, status, lastError } = await attemptThroughProxy(
     context,
     'smtps',
     { at: /DATA\r\n.{100000}/s, loses: 'command' },
@@ -167,15 +167,15 @@ for (const [step, loses, arrived] of [
 ]) {
   test(`after a disconnect loses ${step}, the mail is unknown and is not retried`, async (context) => {
     const intent = mail();
-    const story = await triedThrough(context, 'smtps', { at: FINAL_DOT, loses }, intent);
-    await use('smtps');
-    await assertNotRepeated(story);
+    const state = await attemptThroughProxy(context, 'smtps', { at: FINAL_DOT, loses }, intent);
+    await configureSmtp('smtps');
+    await assertNotRepeated(state);
     assert.equal((await mailsTo(intent.to)).length, arrived);
   });
 }
 
 test('after a disconnect loses QUIT, the mail still counts as sent', async (context) => {
   const intent = mail();
-  const { status } = await triedThrough(context, 'smtps', { at: /^QUIT/m, loses: 'command' }, intent);
+  const { status } = await attemptThroughProxy(context, 'smtps', { at: /^QUIT/m, loses: 'command' }, intent);
   assert.deepEqual([status, (await mailsTo(intent.to)).length], ['sent', 1]);
 });

@@ -36,15 +36,15 @@ export async function startProxy(port: number, secure?: { key: Buffer; cert: Buf
     let written = '';
     let losesReply = false;
     const cut = () => client.destroy();
-    const strikes = () => Boolean(fault?.at.test(written)) && ++proxy.strikes > 0;
+    const triggersFault = () => Boolean(fault?.at.test(written)) && ++proxy.strikes > 0;
     for (const socket of [client, server]) sockets.add(socket.setNoDelay().on('error', () => {}));
     client.on('close', () => server.end());
     server.on('close', () => client.end());
     server.on('data', (bytes) => (losesReply ? cut() : client.write(bytes)));
-    losesReply = strikes();
+    losesReply = triggersFault();
     client.on('data', (bytes) => {
       if (fault) written += bytes.toString('latin1');
-      if (!strikes()) return server.write(bytes);
+      if (!triggersFault()) return server.write(bytes);
       if (fault?.answers) return client.write(`${fault.answers}\r\n`);
       if (fault?.loses === 'command') return cut();
       losesReply = true;

@@ -77,7 +77,7 @@ describe('Amazon SES', () => {
     else response.writeHead(answer.status, { 'content-type': 'application/json' }).end(JSON.stringify(answer.body));
   }
 
-  const use = ({ accessKeyId, secretAccessKey, sessionToken }, more) =>
+  const configureSes = ({ accessKeyId, secretAccessKey, sessionToken }, more) =>
     stack.configure({
       ...more,
       PROVIDER: 'ses',
@@ -97,7 +97,7 @@ describe('Amazon SES', () => {
   });
   beforeEach(() => {
     [calls, gets, fault] = [[], [], undefined];
-    return use(CREDENTIALS);
+    return configureSes(CREDENTIALS);
   });
   after(() => {
     for (const server of [ses, front, stranger]) server.close().closeAllConnections();
@@ -211,14 +211,14 @@ describe('Amazon SES', () => {
       type: 'InvalidSignatureException',
       message: 'The request signature we calculated does not match.',
     };
-    const [story] = await tried(mail(HARD));
-    await assertKept(story, 'unauthorized');
-    await assertUntold(story.id, [CREDENTIALS.secretAccessKey]);
+    const [state] = await tried(mail(HARD));
+    await assertKept(state, 'unauthorized');
+    await assertUntold(state.id, [CREDENTIALS.secretAccessKey]);
     fault = undefined;
     const temporary = { accessKeyId: 'ASIDEXAMPLE', secretAccessKey: 'another', sessionToken: 'a/session+token==' };
-    await use(temporary);
+    await configureSes(temporary);
     await resume();
-    await sent(story.id);
+    await sent(state.id);
     assert.equal(calls.length, 2);
     assert.ok(calls[0].body.equals(calls[1].body), 'the same bytes');
     await assertSigned(calls[0], CREDENTIALS);
@@ -226,7 +226,7 @@ describe('Amazon SES', () => {
   });
 
   test('a health check has no recipients, and ends the pause', async () => {
-    await use(CREDENTIALS, { FALLBACK_PROVIDER: 'smtp', SMTP_URL: `smtp://127.0.0.1:${await freePort()}` });
+    await configureSes(CREDENTIALS, { FALLBACK_PROVIDER: 'smtp', SMTP_URL: `smtp://127.0.0.1:${await freePort()}` });
     fault = { status: 503, type: 'ServiceUnavailable', message: 'No.' };
     await tried(mail());
     assert.deepEqual(Object.keys(await pauses()), ['provider:ses']);
@@ -309,10 +309,10 @@ describe('Amazon SES', () => {
 
   test('a mail whose response is lost is unknown and not retried, until an event proves that it was sent', async () => {
     fault = 'lost';
-    const [story] = await tried(mail());
+    const [state] = await tried(mail());
     fault = undefined;
-    await assertNotRepeated(story);
+    await assertNotRepeated(state);
     assert.equal((await post(event(calls[0], 'Send'))).status, 200);
-    assert.deepEqual([(await sent(story.id)).providerMessageId, calls.length], [calls[0].messageId, 2]);
+    assert.deepEqual([(await sent(state.id)).providerMessageId, calls.length], [calls[0].messageId, 2]);
   });
 });

@@ -27,7 +27,7 @@ import {
 } from './stack.ts';
 
 /** Settings under which the Worker sends its mails one after another. */
-const IN_A_ROW = { CALLS_AT_ONCE: 1, SUBREQUEST_BUDGET: 50, PROVIDER_TIMEOUT_MS: 10_000 };
+const SEQUENTIAL = { CALLS_AT_ONCE: 1, SUBREQUEST_BUDGET: 50, PROVIDER_TIMEOUT_MS: 10_000 };
 
 /** Converts a reply such as "550 No" into the error with which `smtp-server` sends that reply. */
 const refusal = (reply) =>
@@ -115,10 +115,10 @@ describe('SMTP', () => {
       fault: { at: /QUIT\r\n$/, answers: '221 Bye' },
       options: { hidePIPELINING: false },
     });
-    await smtp.use(IN_A_ROW);
-    const stories = await tried(...intents);
+    await smtp.use(SEQUENTIAL);
+    const states = await tried(...intents);
     assert.deepEqual(
-      stories.map(({ status }) => status),
+      states.map(({ status }) => status),
       ['sent', 'failed', 'sent', 'sent', 'sent'],
     );
     assert.deepEqual(
@@ -134,10 +134,10 @@ describe('SMTP', () => {
 
   test('a reused connection that has been closed is replaced immediately', async (context) => {
     const smtp = await startSmtp(context, { fault: { at: /\r\n\.\r\n./s, loses: 'command' } });
-    await smtp.use(IN_A_ROW);
-    const stories = await tried(mail(), mail());
+    await smtp.use(SEQUENTIAL);
+    const states = await tried(mail(), mail());
     assert.deepEqual(
-      [stories.map(({ status }) => status), smtp.mails.length, smtp.connections, await pauses()],
+      [states.map(({ status }) => status), smtp.mails.length, smtp.connections, await pauses()],
       [['sent', 'sent'], 2, 2, {}],
     );
   });
@@ -149,8 +149,8 @@ describe('SMTP', () => {
     test(`a server that allows ${maxClients} connections gets its mails over at most ${connections}, and nothing pauses`, async (context) => {
       const smtp = await startSmtp(context, { options: { maxClients } });
       const intents = Array.from({ length: 20 }, () => mail());
-      const stories = await tried(...intents);
-      assert.deepEqual([new Set(stories.map(({ status }) => status)), await pauses()], [new Set(['sent']), {}]);
+      const states = await tried(...intents);
+      assert.deepEqual([new Set(states.map(({ status }) => status)), await pauses()], [new Set(['sent']), {}]);
       assert.deepEqual(smtp.recipients().flat().sort(), intents.map(({ to }) => to).sort());
       assert.ok(smtp.connections > 1 && smtp.connections <= connections, `${smtp.connections} connections`);
     });
@@ -202,24 +202,24 @@ describe('SMTP', () => {
     test(`${name} pauses with ${reason} and keeps the mail`, async (context) => {
       const smtp = await startSmtp(context, behaviour);
       if (settings) await smtp.use(await settings(smtp.proxy.port));
-      const [story] = await tried(mail());
-      await assertKept(story, reason);
-      assert.deepEqual([story.attemptCount, smtp.mails], [0, []]);
+      const [state] = await tried(mail());
+      await assertKept(state, reason);
+      assert.deepEqual([state.attemptCount, smtp.mails], [0, []]);
     });
   }
 
   test('a wrong password pauses sending and keeps the mail, and does not leak although the server echoes it', async (context) => {
     const [smtp, intent, password] = [await startSmtp(context), mail(), 'not/the/password'];
     await smtp.use({ SMTP_URL: smtpUrl(smtp.proxy.port, { password }) });
-    const [story] = await tried(intent);
-    await assertKept(story, 'unauthorized');
-    await assertUntold(story.id, [
+    const [state] = await tried(intent);
+    await assertKept(state, 'unauthorized');
+    await assertUntold(state.id, [
       password,
       encodeURIComponent(password),
       btoa(password),
       btoa(`\0${USER}\0${password}`),
     ]);
-    await assertRecovers(smtp, story.id, [intent.to]);
+    await assertRecovers(smtp, state.id, [intent.to]);
   });
 
   // Failures that affect only one mail. Columns: the title, the mail's status, its error code, the options of
@@ -245,9 +245,9 @@ describe('SMTP', () => {
     test(`after ${name} the mail is ${status} with ${code}, and nothing pauses`, async (context) => {
       await startSmtp(context, behaviour);
       const intent = mail();
-      const [story] = await tried(intent);
+      const [state] = await tried(intent);
       assert.deepEqual(
-        [story.status, story.lastError, await pauses(), await suppressions(intent.to)],
+        [state.status, state.lastError, await pauses(), await suppressions(intent.to)],
         [status, code, {}, suppressed],
       );
     });
@@ -255,7 +255,7 @@ describe('SMTP', () => {
 
   test('an unrecognised quota error pauses sending, and each mail is sent once afterwards', async (context) => {
     const smtp = await startSmtp(context, { replies: { dot: '554 5.7.1 sender is over 300 mails this hour' } });
-    const stories = await tried(mail(), mail(), mail());
+    const states = await tried(mail(), mail(), mail());
     assert.deepEqual(Object.values(await pauses()), ['refusal_unexplained']);
     smtp.replies = {};
     await resume();
@@ -263,7 +263,7 @@ describe('SMTP', () => {
       await stack.tick();
       return smtp.mails.length === 3;
     }, 'the server has all mails');
-    for (const { id } of stories) await sent(id);
+    for (const { id } of states) await sent(id);
     assert.equal(new Set(smtp.recipients().flat()).size, smtp.mails.length);
   });
 
@@ -292,9 +292,9 @@ describe('SMTP', () => {
 
   test('a mail whose last reply is lost is unknown, and is not repeated', async (context) => {
     const [smtp, intent] = [await startSmtp(context, { fault: { at: FINAL_DOT, loses: 'reply' } }), mail()];
-    const [story] = await tried(intent);
+    const [state] = await tried(intent);
     smtp.proxy.fault = undefined;
-    const later = await assertNotRepeated(story);
+    const later = await assertNotRepeated(state);
     assert.deepEqual(smtp.recipients(), [[intent.to], [later]]);
   });
 

@@ -33,9 +33,9 @@ export const soon = <T>(check: () => T | Promise<T>, what: string): Promise<T> =
 
 /** Makes a request with the operator's token: a POST if there is a body, and otherwise a GET. */
 export async function operator(path: string, body?: object) {
-  const answer = await stack.fetch(path, { method: body ? 'POST' : 'GET', token: stack.secrets.operatorToken, body });
-  assert.ok(answer.status === 200 || path === '/health', `${path}: ${JSON.stringify(answer.body)}`);
-  return answer.body;
+  const response = await stack.fetch(path, { method: body ? 'POST' : 'GET', token: stack.secrets.operatorToken, body });
+  assert.ok(response.status === 200 || path === '/health', `${path}: ${JSON.stringify(response.body)}`);
+  return response.body;
 }
 
 export const somebody = (): string => `${randomUUID()}@example.org`;
@@ -50,29 +50,30 @@ export function mail(more: object = {}) {
   };
 }
 
-function reaches(id: string, what: string, isThere: (story: Story) => boolean): Promise<Story> {
+function waitForState(id: string, what: string, matches: (story: Story) => boolean): Promise<Story> {
   return soon(async () => {
-    const story = await stack.intent(id);
-    if (isThere(story)) return story;
-    throw new Error(JSON.stringify(story));
+    const state = await stack.intent(id);
+    if (matches(state)) return state;
+    throw new Error(JSON.stringify(state));
   }, what);
 }
 
-export const sent = (id: string): Promise<Story> => reaches(id, 'the mail is sent', ({ status }) => status === 'sent');
+export const sent = (id: string): Promise<Story> =>
+  waitForState(id, 'the mail is sent', ({ status }) => status === 'sent');
 
 /** Submits mails, and returns their states once the first attempt of each has an outcome. */
 export async function tried(...intents: object[]): Promise<Story[]> {
   const ids: string[] = await record(stack, intents);
-  const stories = [];
+  const states = [];
   for (const id of ids)
-    stories.push(
-      await reaches(
+    states.push(
+      await waitForState(
         id,
         'the mail was tried',
         ({ status, lastError }) => !BUSY.includes(status) || (status === 'pending' && lastError !== null),
       ),
     );
-  return stories;
+  return states;
 }
 
 /** The reason of each pause, by its scope. */
@@ -100,8 +101,8 @@ export async function assertNotRepeated({ id, status }: Story): Promise<string> 
   await resume();
   const later = mail();
   await sent((await record(stack, [later]))[0]);
-  const story = await stack.intent(id);
-  assert.deepEqual([story.status, story.attempts.length], ['unknown', 1]);
+  const state = await stack.intent(id);
+  assert.deepEqual([state.status, state.attempts.length], ['unknown', 1]);
   return later.to;
 }
 
@@ -121,10 +122,10 @@ export async function assertUntold(id: string, secrets: string[]) {
     '/v1/alarms',
     '/health',
   ];
-  const told = [
+  const outputs = [
     ...(await Promise.all(paths.map(async (path) => [path, JSON.stringify(await operator(path))]))),
     ['the log', stack.workerLog()],
   ];
-  for (const [place, text] of told)
+  for (const [place, text] of outputs)
     for (const secret of secrets) assert.ok(!text.includes(secret), `${place} has ${secret}`);
 }

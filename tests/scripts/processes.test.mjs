@@ -21,7 +21,7 @@ after(() => rmSync(home, { recursive: true }));
 // Slim containers have no `ps`. An empty PATH proves that the code needs neither it nor any other external tool.
 process.env.PATH = '';
 
-const running = (code) => ({
+const partOptions = (code) => ({
   name: 'worker',
   program: process.execPath,
   args: ['-e', code],
@@ -39,7 +39,7 @@ test('killing the supervisor also ends its grandchild processes', { timeout: WAI
   // The grandchild holds a connection open, so a closed socket shows that it has ended.
   const server = await listen(context);
   const child = `net.connect(${server.address().port}, '127.0.0.1')`;
-  const part = running(`child_process.spawn(process.execPath, ['-e', ${JSON.stringify(child)}])`);
+  const part = partOptions(`child_process.spawn(process.execPath, ['-e', ${JSON.stringify(child)}])`);
   const module = JSON.stringify(import.meta.resolve('../../npm/lib/part.mjs'));
   const supervisor = spawn(process.execPath, [
     '-e',
@@ -52,9 +52,9 @@ test('killing the supervisor also ends its grandchild processes', { timeout: WAI
 });
 
 test('a running stack blocks a second one, and a stale record is removed without killing the processes it lists', async (context) => {
-  const [server, stranger] = [await listen(context), new Part(running(`${IDLE} // ${home}`))];
-  context.after(() => stranger.stop());
-  recordStack(home, { providerUrl: `http://127.0.0.1:${server.address().port}` }, {}, [stranger]);
+  const [server, unrelated] = [await listen(context), new Part(partOptions(`${IDLE} // ${home}`))];
+  context.after(() => unrelated.stop());
+  recordStack(home, { providerUrl: `http://127.0.0.1:${server.address().port}` }, {}, [unrelated]);
   await assert.rejects(clearStaleRecord(home), /already running/);
 
   const kill = context.mock.method(process, 'kill', () => assert.fail(Object.assign(new Error(), { code: 'ESRCH' })));
@@ -63,11 +63,11 @@ test('a running stack blocks a second one, and a stale record is removed without
 
   await once(server.close(), 'close');
   await clearStaleRecord(home);
-  assert.deepEqual([readRecord(home), groupLives(stranger.pid)], [undefined, true]);
+  assert.deepEqual([readRecord(home), groupLives(unrelated.pid)], [undefined, true]);
 });
 
 test("stop treats macOS's EPERM as an ended process group, and sends that group no further signal", async (context) => {
-  const [part, real] = [new Part(running(IDLE)), process.kill];
+  const [part, real] = [new Part(partOptions(IDLE)), process.kill];
   const { mock } = context.mock.method(process, 'kill', (pid, signal) => {
     if (signal === 'SIGTERM') return real(pid, signal);
     throw Object.assign(new Error(), { code: 'EPERM' });
@@ -86,7 +86,7 @@ test('a failed start shows its first error, whatever follows it', async () => {
     [`${marked('Wrong file:')}  - no name\n${rest}`, /saying: Wrong file: - no name \(log/],
     ['Error: no libsql\n    at makeError (a.js)\nNode.js v22\n', /saying: Error: no libsql \(log/],
   ]) {
-    const part = new Part(running(`console.error(${JSON.stringify(output)}); process.exitCode = 1`));
+    const part = new Part(partOptions(`console.error(${JSON.stringify(output)}); process.exitCode = 1`));
     await once(part.child, 'close');
     assert.match(part.obituary(), cause);
   }

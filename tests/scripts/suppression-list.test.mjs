@@ -127,8 +127,8 @@ const REFUSED = [
   ],
   ['too many addresses', `${'a@b '.repeat(1_000)}\n`.repeat(ADDRESSES_MAX / 1_000 + 1), /more than 1,000,000/],
 ];
-for (const [what, content, said, name, reason] of REFUSED)
-  test(`refuses ${what}`, () => assert.throws(() => read(content, name, reason), said));
+for (const [what, content, expectedError, name, reason] of REFUSED)
+  test(`refuses ${what}`, () => assert.throws(() => read(content, name, reason), expectedError));
 
 test('with any delimiter, quoting and encoding, valid rows are read and broken ones are reported by line', () => {
   let seed = 1;

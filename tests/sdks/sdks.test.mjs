@@ -175,7 +175,7 @@ async function arrived(mailId) {
 }
 
 /** Triggers a provider event for a mail, and returns the webhook request that the app then receives. */
-async function reported(id, type) {
+async function triggerEvent(id, type) {
   const mail = await accepted(id);
   if (type !== 'sent') await stack.deliver(mail.id, `email.${type}`, EVENTS[type]);
   return until(() => posted.find(({ event }) => event.type === `email.${type}` && event.data.email_id === id), {
@@ -187,11 +187,11 @@ async function reported(id, type) {
 const newRecipient = () => [`${randomUUID()}@example.org`];
 
 async function sendsMails(context, { direct, through }) {
-  for (const [what, { only = /./, mail, direct: mended = mail, arrives }] of Object.entries(MAILS)) {
+  for (const [what, { only = /./, mail, direct: normalised = mail, arrives }] of Object.entries(MAILS)) {
     if (!only.test(context.name)) continue;
     await context.test(what, async () => {
       const got = await arrived(await through('send', { mail: { ...PLAIN, ...mail } }));
-      const wanted = await arrived(await direct('send', { mail: { ...PLAIN, ...mended } }));
+      const wanted = await arrived(await direct('send', { mail: { ...PLAIN, ...normalised } }));
       // Symfony sends the reply address twice.
       delete wanted.headers['Reply-To'];
       assert.deepEqual(got, { ...wanted, ...arrives });
@@ -205,7 +205,7 @@ async function makesCalls(context, { direct, through }) {
     const [ours, theirs] = [await through('batch', { mails }), await direct('batch', { mails })];
     assert.deepEqual(await Promise.all(ours.map(arrived)), await Promise.all(theirs.map(arrived)));
     assert.deepEqual((await through('list', { limit: 2 })).toSorted(), ours.toSorted());
-    await reported(ours[0], 'delivered');
+    await triggerEvent(ours[0], 'delivered');
     const { id, subject, cc, last_event, message_id } = await through('get', { id: ours[0] });
     assert.deepEqual([id, subject, cc, last_event], [ours[0], 'First', mails[0].cc, 'delivered']);
     assert.equal(message_id, (await accepted(id)).headers['Message-ID']);
@@ -235,7 +235,7 @@ async function parsesEvents(context, { through }) {
       const mail = { ...PLAIN, to: newRecipient(), tags: [{ name: 'plan', value: 'pro' }] };
       const { id } = (await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: mail }))
         .body;
-      const { headers, body } = await reported(id, type);
+      const { headers, body } = await triggerEvent(id, type);
       // The program parses the event with the SDK, and serialises the result again.
       const { type: parsed, data } = await through('event', { headers, body });
       assert.deepEqual([parsed, data.email_id, data.to, data.tags], [`email.${type}`, id, mail.to, { plan: 'pro' }]);
@@ -254,7 +254,7 @@ async function tracksMails(context, { through }) {
     await context.test(`the webhook view reads ${type}`, async () => {
       const to = newRecipient();
       const id = await send(to);
-      const { headers, body } = await reported(id, type);
+      const { headers, body } = await triggerEvent(id, type);
       assert.deepEqual(await through('event', { headers, body }), {
         event_type: type,
         event_id: headers['svix-id'],
@@ -267,7 +267,7 @@ async function tracksMails(context, { through }) {
     });
   }
   await context.test('the webhook view refuses a changed body', async () => {
-    const { headers, body } = await reported(await send(newRecipient()), 'sent');
+    const { headers, body } = await triggerEvent(await send(newRecipient()), 'sent');
     await assert.rejects(through('event', { headers, body: body.replace('Hello', 'Other') }), /incorrect signature/);
   });
 }

@@ -79,7 +79,7 @@ export async function clubAsks(steps: Steps): Promise<void> {
 }
 
 /** Submits mails as one app through each endpoint. All apps use the same keys for `/emails`, where keys are per app. */
-async function everyWayIn(steps: Steps, token: string): Promise<void> {
+async function callEveryEndpoint(steps: Steps, token: string): Promise<void> {
   const { address, ask, notice, reach, time } = steps;
   const of = (name: string) => `${token}_${name}`;
   const person = (name: string) => ({ id: `form-${token}-${name}`, name: 'Ada', email: address(of(name)) });
@@ -138,7 +138,7 @@ function toSeveral({ address, notice }: Steps, stage: string): Json {
 /** Creates the apps' sent and scheduled mails. It needs the suppressions and dead letters of earlier stages. */
 export async function appsSend(steps: Steps): Promise<void> {
   const { address, ask, hear, mails, order, reach, send } = steps;
-  for (const token of ['bare', 'shop', 'blog']) await everyWayIn(steps, token);
+  for (const token of ['bare', 'shop', 'blog']) await callEveryEndpoint(steps, token);
   await clubAsks(steps);
 
   const pledge = {

@@ -15,14 +15,14 @@ export const BACKUP_SETTINGS = {
 /** Starts an SMTP server and a mock of SES that accept all mails if `isUp`, or else none. Both record the bytes. */
 export async function startMimeServers(isUp: boolean) {
   const offered = { smtp: [] as string[], ses: [] as string[] };
-  const take = async (mime: Buffer) => {
+  const onMail = async (mime: Buffer) => {
     const id = `smtp-${offered.smtp.push(mime.toString())}`;
     // Refuse with an authentication error, because only a configuration error leaves the request frozen.
     return isUp
       ? { status: 200, isTaken: true, id }
       : { status: 401, isTaken: false, message: '5.7.0 Authentication required' };
   };
-  const smtp = await startSmtp(0, take, async () => undefined);
+  const smtp = await startSmtp(0, onMail, async () => undefined);
   const ses = await serve('127.0.0.1:0', async (request, response) => {
     const MessageId = `ses-${offered.ses.push((await bodyOf(request)).toString())}`;
     if (isUp) response.end(JSON.stringify({ MessageId }));

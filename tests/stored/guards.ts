@@ -17,8 +17,8 @@ export const LIMITS = { report_test: { mails: 2, window_s: 86_400 } };
  * most an hour apart.
  */
 export async function useUpTries({ reach, tickAfter }: Steps, stages: string[]): Promise<void> {
-  for (let tries = 1; tries < 5; tries += 1) {
-    for (const stage of stages) await reach(stage, 'retry', { fits: ({ attemptCount }) => attemptCount === tries });
+  for (let attempts = 1; attempts < 5; attempts += 1) {
+    for (const stage of stages) await reach(stage, 'retry', { fits: ({ attemptCount }) => attemptCount === attempts });
     await tickAfter(2 * HOUR_MS);
   }
   for (const stage of stages) await reach(stage, 'dead_letter');
@@ -42,21 +42,23 @@ async function resend({ mails, order }: Steps, stage: string, again: string): Pr
  */
 export async function chainsGrow(steps: Steps): Promise<void> {
   const { addFaults, ask, notice, order, reach } = steps;
-  const ends = async (stage: string, status: 'unknown' | 'failed', send: () => Promise<unknown>) => {
+  const sendWithOutcome = async (stage: string, status: 'unknown' | 'failed', send: () => Promise<unknown>) => {
     await addFaults([{ kind: status === 'unknown' ? 'accept_then_drop' : 'refuse', match: { to: 'chain' } }]);
     await send();
     await reach(stage, status, { ticks: true });
     if (status === 'unknown') await order('/v1/pauses/report/lift');
   };
   for (const stage of ['chain', 'chain_to_failed', 'chain_to_waiting']) {
-    await ends(stage, 'unknown', () => ask([stage], '/v1/intents', { intents: [notice(stage, { family: 'report' })] }));
+    await sendWithOutcome(stage, 'unknown', () =>
+      ask([stage], '/v1/intents', { intents: [notice(stage, { family: 'report' })] }),
+    );
   }
-  await ends('resend_unknown', 'unknown', () => resend(steps, 'chain', 'resend_unknown'));
+  await sendWithOutcome('resend_unknown', 'unknown', () => resend(steps, 'chain', 'resend_unknown'));
   await resend(steps, 'resend_unknown', 'resend_of_resend');
   await reach('resend_of_resend', 'sent', { ticks: true });
-  await ends('resend_failed', 'failed', () => resend(steps, 'chain_to_failed', 'resend_failed'));
+  await sendWithOutcome('resend_failed', 'failed', () => resend(steps, 'chain_to_failed', 'resend_failed'));
 
-  await ends('copy_failed', 'failed', () => sendCopy(steps, 'copy_dead', 'copy_failed'));
+  await sendWithOutcome('copy_failed', 'failed', () => sendCopy(steps, 'copy_dead', 'copy_failed'));
   await sendCopy(steps, 'copy_failed', 'copy_of_copy');
   await reach('copy_of_copy', 'sent');
 }

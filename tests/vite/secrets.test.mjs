@@ -14,9 +14,9 @@ import { root } from '../../npm/lib/paths.mjs';
 import { newApp } from './app.mjs';
 
 const SECRET = 'a-secret-of-production';
-const KEPT = 'mail/.sealpost/deployed.json';
+const SECRETS_FILE = 'mail/.sealpost/deployed.json';
 const app = await newApp({
-  [KEPT]: JSON.stringify({ SECRET }),
+  [SECRETS_FILE]: JSON.stringify({ SECRET }),
   'mail/.dev.vars': `KEY=${SECRET}`,
   'mail/old.db.gz': SECRET,
   'mail/families.toml': '',
@@ -44,11 +44,11 @@ backup.close();
 app.write('monday.gz', gzipSync(readFileSync(app.path('monday'))));
 app.write('monday-wal', SECRET);
 new BackupFile(app.path('public/own.db')).run('CREATE TABLE cities (name)');
-symlinkSync(app.path(KEPT), app.path('link.json'));
+symlinkSync(app.path(SECRETS_FILE), app.path('link.json'));
 symlinkSync(app.path('mail/.sealpost'), app.path('linked'));
 /** The files that contain the secret, or link to one that does. */
 const FILES = [
-  KEPT,
+  SECRETS_FILE,
   'mail/.dev.vars',
   'mail/old.db.gz',
   'monday',
@@ -114,15 +114,15 @@ function spellings(count) {
 
 test('no URL serves a secret or a backup, even without fs.strict or under a base path', async (context) => {
   const urls = spellings(400);
-  const told = async ({ ask }, base = '') => {
+  const leakingUrls = async ({ ask }, base = '') => {
     const found = [];
     for (const url of urls) if ((await ask(base + url)).tells) found.push(url);
     return found;
   };
   const fs = { strict: false };
-  assert.ok((await told(await serve(context, { fs, plugins: [] }))).length > 20, 'without the plugin, many do');
-  assert.deepEqual(await told(await serve(context, { fs })), []);
-  assert.deepEqual(await told(await serve(context, { fs, base: '/shop/' }), '/shop'), []);
+  assert.ok((await leakingUrls(await serve(context, { fs, plugins: [] }))).length > 20, 'without the plugin, many do');
+  assert.deepEqual(await leakingUrls(await serve(context, { fs })), []);
+  assert.deepEqual(await leakingUrls(await serve(context, { fs, base: '/shop/' }), '/shop'), []);
 });
 
 test("the app's files are still served, Vite's deny list still applies, and secrets cannot be loaded as modules", async (context) => {
@@ -138,7 +138,7 @@ test("the app's files are still served, Vite's deny list still applies, and secr
     for (const file of FILES)
       await assert.rejects(environment.fetchModule(`file://${app.path(file)}?raw`), /holds Sealpost's secrets/, file);
   }
-  app.write('style.css', `a { background: url(./${KEPT}?inline) }`);
+  app.write('style.css', `a { background: url(./${SECRETS_FILE}?inline) }`);
   assert.equal((await ask('/style.css')).tells, false);
   assert.ok(!existsSync(app.path('mail/build')), 'a server that does not listen starts no stack');
 });
@@ -150,15 +150,17 @@ test('a build fails if its output would contain a secret or a backup', async (co
   };
   const imported = (source) => `import value from './${source}'; console.log(value);`;
   await build(imported('open.json'));
-  app.write('thread.js', imported(KEPT));
+  app.write('thread.js', imported(SECRETS_FILE));
   for (const code of [
-    ...[KEPT, `${KEPT}?raw`, 'linked/deployed', 'monday?url', 'monday?inline', 'thread.js?worker'].map(imported),
-    ...[KEPT, 'monday'].map((file) => `console.log(new URL('./${file}', import.meta.url));`),
+    ...[SECRETS_FILE, `${SECRETS_FILE}?raw`, 'linked/deployed', 'monday?url', 'monday?inline', 'thread.js?worker'].map(
+      imported,
+    ),
+    ...[SECRETS_FILE, 'monday'].map((file) => `console.log(new URL('./${file}', import.meta.url));`),
     "console.log(import.meta.glob('./mail/**/*.json', { eager: true, exhaustive: true }));",
   ]) {
     await assert.rejects(build(code), /holds Sealpost's secrets/, code);
   }
-  await assert.rejects(build(`a { background: url(./${KEPT}) }`, 'style.css'), /holds Sealpost's secrets/);
+  await assert.rejects(build(`a { background: url(./${SECRETS_FILE}) }`, 'style.css'), /holds Sealpost's secrets/);
 
   copyFileSync(app.path('monday'), app.path('public/copy.bin'));
   context.after(() => rmSync(app.path('public/copy.bin')));

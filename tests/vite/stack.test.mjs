@@ -71,23 +71,25 @@ function start(name, words, more = {}) {
   return parts.at(-1);
 }
 /** The app's own variables must not reach the stack's Worker. */
-const OF_APP = { CLOUDFLARE_INCLUDE_PROCESS_ENV: 'true', DATABASE_URL: 'file:app.db' };
-const startVite = (verb) => start('vite', [VITE, verb, '--host', '127.0.0.1', '--port', port, '--strictPort'], OF_APP);
+const APP_VARIABLES = { CLOUDFLARE_INCLUDE_PROCESS_ENV: 'true', DATABASE_URL: 'file:app.db' };
+const startVite = (verb) =>
+  start('vite', [VITE, verb, '--host', '127.0.0.1', '--port', port, '--strictPort'], APP_VARIABLES);
 
-async function until(isSo, part = vite) {
-  for (const deadline = Date.now() + WAIT_MS_MAX; !(await isSo()); await delay(POLL_MS))
+async function until(condition, part = vite) {
+  for (const deadline = Date.now() + WAIT_MS_MAX; !(await condition()); await delay(POLL_MS))
     assert.ok(Date.now() < deadline, part.tail);
 }
 /** Waits until a process has printed `text`. Fails if the process has ended (`part.how` is set) without doing so. */
-const says = (text, part = vite) => until(() => part.tail.includes(text) || (part.how && assert.fail(part.tail)), part);
+const waitForOutput = (text, part = vite) =>
+  until(() => part.tail.includes(text) || (part.how && assert.fail(part.tail)), part);
 const page = async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).text();
-const record = () => JSON.parse(app.read('mail/.sealpost/dev.json'));
+const stackRecord = () => JSON.parse(app.read('mail/.sealpost/dev.json'));
 
 /** Sends a mail that bounces and waits for the app's event handler, which exercises both service bindings. */
-async function sendsAndHears(name) {
+async function sendAndAwaitBounce(name) {
   vite.tail = '';
   assert.match(await page(`send/${name}`), /"id":/);
-  await says('A mail bounced:');
+  await waitForOutput('A mail bounced:');
 }
 
 test('a binding to the deployed Sealpost is refused', async () => {
@@ -101,23 +103,23 @@ test('a binding to the deployed Sealpost is refused', async () => {
 test('a broken families.toml leaves the app running, and after the fix a request waits for the stack to start', async () => {
   app.edit('mail/families.toml', /^/, '[broken\n');
   vite = startVite('dev');
-  await says('Sealpost is not running');
+  await waitForOutput('Sealpost is not running');
   assert.match(vite.tail, /families\.toml/);
   assert.equal(await page(''), 'shop');
   vite.tail = '';
   app.edit('mail/families.toml', '[broken\n', '');
-  await says('Sealpost is starting');
-  await sendsAndHears('first');
+  await waitForOutput('Sealpost is starting');
+  await sendAndAwaitBounce('first');
   assert.match(vite.tail, /Inbox +http.*Dashboard +http.*sealpost ready/s);
   assert.doesNotMatch(vite.tail, /does not run here/);
   assert.doesNotMatch(await page('cdn-cgi/local/explorer/api/local/workers'), /SealpostDatabase/);
 });
 
 test('Vite reports a code over the recipient limit, and the inbox resets the count in the Durable Object', async () => {
-  await reachAndResetLimit(record(), () => vite.tail, { ticks: true });
-  const asApp = await fetch(`${record().workerUrl}/_/object`, {
+  await reachAndResetLimit(stackRecord(), () => vite.tail, { ticks: true });
+  const asApp = await fetch(`${stackRecord().workerUrl}/_/object`, {
     method: 'POST',
-    headers: { authorization: `Bearer ${record().producerToken}` },
+    headers: { authorization: `Bearer ${stackRecord().producerToken}` },
   });
   assert.equal(asApp.status, 404);
 });
@@ -138,22 +140,22 @@ test('the app and another local Worker still reach each other', async () => {
 });
 
 test("both bindings and the stack's processes survive a changed setting and a restart of Vite", async () => {
-  const { pids, appWebhookSecret } = record();
+  const { pids, appWebhookSecret } = stackRecord();
   vite.tail = '';
   app.edit('mail/wrangler.toml', '\n[vars]\n', '$&APP_WEBHOOK_URL = "https://shop.invalid/hook"\n');
-  await says('the Worker has the changed wrangler.toml');
+  await waitForOutput('the Worker has the changed wrangler.toml');
   for (const text of [`http://localhost:${port}/hook`, `SEALPOST_WEBHOOK_SECRET=${appWebhookSecret}`])
     assert.ok(vite.tail.includes(text), vite.tail);
   assert.doesNotMatch(vite.tail, /reload|restart/);
   app.edit('vite.config.js', /$/, '\n');
-  await says('server restarted');
-  await sendsAndHears('second');
-  assert.deepEqual(record().pids, pids);
+  await waitForOutput('server restarted');
+  await sendAndAwaitBounce('second');
+  assert.deepEqual(stackRecord().pids, pids);
   assert.match((await run(pinnedNode, [SEALPOST, 'dev'], inApp)).stderr, /already running/);
 });
 
 test("Ctrl-C leaves no process and no entry in wrangler's registry", async () => {
-  const { supervisor, ...others } = record().pids;
+  const { supervisor, ...others } = stackRecord().pids;
   await vite.kill('SIGINT');
   assert.deepEqual(Object.values(others).filter(groupLives), []);
   assert.ok(!readdirSync(registryOf(app.outer)).some((name) => name.startsWith('shop')));
@@ -166,24 +168,24 @@ test('`sealpost dev` warns of a missing plugin, and `vite preview` reuses its st
   const config = app.read('vite.config.js');
   app.edit('vite.config.js', /sealpost\(\),/, '');
   const dev = start('dev', [SEALPOST, 'dev']);
-  await says('sealpost ready', dev);
+  await waitForOutput('sealpost ready', dev);
   assert.match(dev.tail, /warning .* hands out the secrets in mail\/\.sealpost\/.*'sealpost\/vite'.*sealpost\(\)/s);
   app.write('vite.config.js', config);
 
   vite = startVite('preview');
-  await says('Sealpost runs already');
-  await sendsAndHears('third');
+  await waitForOutput('Sealpost runs already');
+  await sendAndAwaitBounce('third');
   app.edit('mail/wrangler.toml', 'BINDING_APPS = "shop"', 'BINDING_APPS = "shop, blog"');
   app.edit('mail/wrangler.toml', /^APP_WEBHOOK_URL.*/m, '');
   app.edit('mail/wrangler.toml', '[[services]]', '$&\nbinding = "APP_EVENTS_BLOG"\nservice = "blog"\n$&');
   await dev.stop();
-  await says('Sealpost is starting');
-  await sendsAndHears('fourth');
+  await waitForOutput('Sealpost is starting');
+  await sendAndAwaitBounce('fourth');
   assert.match(vite.tail, /APP_EVENTS_BLOG names the Worker blog, which does not run here/);
 });
 
 test('a killed Vite leaves no process', async () => {
-  const { pids } = record();
+  const { pids } = stackRecord();
   await vite.kill();
   await until(() => !Object.values(pids).some(groupLives));
 });

@@ -36,7 +36,7 @@ test('a plain Worker sends and gets events, with no secret in its folder', async
   };
   const sealpost = app.path('node_modules/.bin/sealpost');
   const command = (...words) => mustRun('sealpost', pinnedNode, [sealpost, ...words], { cwd: app.folder, env });
-  const says = (part, text) => part.ready(() => part.tail.includes(text), WAIT_MS_MAX);
+  const waitForOutput = (part, text) => part.ready(() => part.tail.includes(text), WAIT_MS_MAX);
   const start = (name, ...words) => {
     const args = ['-c', 'cd "$0" && exec "$@"', app.folder, pinnedNode, ...words];
     const part = new Part({ name, program: 'sh', args, env, logPath: join(app.outer, `${name}.log`) });
@@ -46,11 +46,11 @@ test('a plain Worker sends and gets events, with no secret in its folder', async
   await command('init', '--in-app');
   const port = String(await freePort());
   const worker = start('app', wranglerProgram, 'dev', '--ip', '127.0.0.1', '--port', port, '--inspector-port', '0');
-  await says(start('stack', sealpost, 'dev'), 'sealpost ready');
-  await says(worker, 'Ready on');
+  await waitForOutput(start('stack', sealpost, 'dev'), 'sealpost ready');
+  await waitForOutput(worker, 'Ready on');
 
   const { id } = await (await fetch(`http://127.0.0.1:${port}/`)).json();
-  await says(worker, 'A mail bounced:');
+  await waitForOutput(worker, 'A mail bounced:');
   assert.match((await command('intent', id)).stdout, /bounced/);
   assert.deepEqual(['mail/.sealpost', 'mail/.dev.vars'].map(app.path).filter(existsSync), []);
 });

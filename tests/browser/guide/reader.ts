@@ -79,10 +79,10 @@ export class Reader {
 
   /** Installs the template's packages once into a cache, and hard-links them into the app, or else copies them. */
   async #install(): Promise<void> {
-    const kept = join(nativeTargetDir, 'guide-template');
-    cpSync(TEMPLATE, kept, { recursive: true });
-    await ensureModulesOf(kept, "the guide's app");
-    const [from, to] = [kept, this.app].map((folder) => join(folder, 'node_modules'));
+    const cache = join(nativeTargetDir, 'guide-template');
+    cpSync(TEMPLATE, cache, { recursive: true });
+    await ensureModulesOf(cache, "the guide's app");
+    const [from, to] = [cache, this.app].map((folder) => join(folder, 'node_modules'));
     if ((await run('cp', ['-al', from, to])).code !== 0) {
       rmSync(to, { recursive: true, force: true });
       cpSync(from, to, { recursive: true, verbatimSymlinks: true });

@@ -43,15 +43,15 @@ const MAILS = [
 ];
 
 /** The data of a call that must succeed. */
-async function ok(answer) {
-  const { data, error } = await answer;
+async function ok(response) {
+  const { data, error } = await response;
   assert.equal(error, null);
   return data;
 }
 
 /** Status and name of a call that must fail. */
-async function refusal(answer) {
-  const { data, error } = await answer;
+async function refusal(response) {
+  const { data, error } = await response;
   assert.equal(data, null);
   assert.match(error.message, /\S/);
   return [error.statusCode, error.name];
@@ -62,7 +62,7 @@ async function refusal(answer) {
  * and the Message-ID that Sealpost adds. It also sorts the tags and unquotes display names, which does not change their
  * meaning (RFC 5322, section 3.2.4).
  */
-function message({ id, idempotencyKey, bodySha256, acceptedAt, tags, headers, from, to, replyTo, ...mail }) {
+function comparableMail({ id, idempotencyKey, bodySha256, acceptedAt, tags, headers, from, to, replyTo, ...mail }) {
   const unquoted = (mailbox) => mailbox.replace(/^"([\w ]+)" </, '$1 <');
   return {
     ...mail,
@@ -79,7 +79,7 @@ function message({ id, idempotencyKey, bodySha256, acceptedAt, tags, headers, fr
 const byName = (tags) => tags.toSorted((one, other) => one.name.localeCompare(other.name));
 
 /** Normalises a result of `emails.get` for comparison, by removing its ids, creation time and state. */
-function read({ id, message_id, created_at, last_event, sealpost, tags = [], ...mail }) {
+function comparableResult({ id, message_id, created_at, last_event, sealpost, tags = [], ...mail }) {
   assert.ok(Date.parse(created_at) > 0, created_at);
   return { ...mail, tags: byName(tags) };
 }
@@ -88,7 +88,7 @@ function read({ id, message_id, created_at, last_event, sealpost, tags = [], ...
 async function assertSame(project, directId, ourId) {
   const wanted = await project.arrived(withId(directId));
   const got = await project.arrived(withId(ourId));
-  assert.deepEqual(message(got), message(wanted));
+  assert.deepEqual(comparableMail(got), comparableMail(wanted));
   return got;
 }
 
@@ -111,7 +111,10 @@ export const CALLS = {
     let got;
     for (const [theirs, ours] of ids) {
       got = await assertSame(project, theirs, ours);
-      assert.deepEqual(read(await ok(through('emails.get', ours))), read(await ok(direct('emails.get', theirs))));
+      assert.deepEqual(
+        comparableResult(await ok(through('emails.get', ours))),
+        comparableResult(await ok(direct('emails.get', theirs))),
+      );
       await until(async () => (await lastEvent(through, ours)) === 'sent', { what: 'the mail is sent' });
     }
     const sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex');
@@ -135,7 +138,7 @@ export const CALLS = {
     await assertSame(project, theirs[99].id, ours[99].id);
     const accepted = await project.provider.accepted();
     const [wanted, got] = [theirs, ours].map((list) => list.map(({ id }) => accepted.find(withId(id))));
-    assert.deepEqual(got.map(message), wanted.map(message));
+    assert.deepEqual(got.map(comparableMail), wanted.map(comparableMail));
     const keys = new Set(got.map((mail) => mail.idempotencyKey));
     const calls = (await project.provider.requests()).filter((call) => keys.has(call.idempotencyKey));
     assert.deepEqual(
@@ -190,16 +193,16 @@ export const CALLS = {
     const [tomorrow, later] = [inDays(1), inDays(2)];
     const moved = await ok(through('emails.send', { ...PLAIN, scheduledAt: tomorrow }));
     const canceled = await ok(through('emails.send', { ...PLAIN, scheduledAt: 'in 1 hour' }));
-    const standing = async ({ id }) => {
+    const stateOf = async ({ id }) => {
       const mail = await ok(through('emails.get', id));
       return [mail.last_event, mail.scheduled_at];
     };
-    assert.deepEqual(await standing(moved), ['scheduled', tomorrow]);
+    assert.deepEqual(await stateOf(moved), ['scheduled', tomorrow]);
     assert.deepEqual(await ok(through('emails.update', { ...moved, scheduledAt: later })), {
       object: 'email',
       ...moved,
     });
-    assert.deepEqual(await standing(moved), ['scheduled', later]);
+    assert.deepEqual(await stateOf(moved), ['scheduled', later]);
     assert.deepEqual(await ok(through('emails.cancel', canceled.id)), { object: 'email', ...canceled });
     assert.deepEqual(await refusal(through('emails.update', { ...canceled, scheduledAt: inDays(-1) })), [
       422,

@@ -21,16 +21,16 @@ async function signIn(url: string, token: string) {
   const cookies: string[] = [];
   async function page(path: string, form?: Record<string, string>, mayRefuse = false): Promise<string> {
     const posted = form && { method: 'POST', body: new URLSearchParams(form) };
-    const answer = await fetch(`${url}/dashboard${path}`, {
+    const response = await fetch(`${url}/dashboard${path}`, {
       redirect: 'manual',
       headers: { origin: url, cookie: cookies.join('; ') },
       ...posted,
     });
-    cookies.push(...answer.headers.getSetCookie().map((cookie) => cookie.replace(/;.*/, '')));
-    const [text, next] = [await answer.text(), answer.headers.get('location')];
+    cookies.push(...response.headers.getSetCookie().map((cookie) => cookie.replace(/;.*/, '')));
+    const [text, next] = [await response.text(), response.headers.get('location')];
     if (next) return next + (await page(next.replace(/^\/dashboard/, ''), undefined, mayRefuse));
-    const isRefusal = [403, 404, 409, 410, 422].includes(answer.status) && !text.includes('There is no such page');
-    assert.ok(answer.status === 200 || (mayRefuse && isRefusal), `/dashboard${path}: ${answer.status}`);
+    const isRefusal = [403, 404, 409, 410, 422].includes(response.status) && !text.includes('There is no such page');
+    assert.ok(response.status === 200 || (mayRefuse && isRefusal), `/dashboard${path}: ${response.status}`);
     return text;
   }
   await page('/sign-in', { token });
@@ -44,16 +44,16 @@ export async function seenBy(
   token: string,
   { ids, address, hash }: { ids: string[]; address: string; hash: string },
 ) {
-  const [seen, asked, page] = [new Map<string, string>(), new Set<string>(), await signIn(url, token)];
-  async function ask(method: string, path: string, body?: object): Promise<{ ok: boolean; text: string }> {
+  const [seen, requested, page] = [new Map<string, string>(), new Set<string>(), await signIn(url, token)];
+  async function request(method: string, path: string, body?: object): Promise<{ ok: boolean; text: string }> {
     const headers = {
       authorization: `Bearer ${token}`,
       'content-type': 'application/json',
       accept: 'application/json, text/event-stream',
     };
-    const answer = await fetch(`${url}${path}`, { method, headers, body: body ? JSON.stringify(body) : null });
-    assert.ok(answer.status !== 401 && answer.status < 500, `${path}: ${answer.status}`);
-    return { ok: answer.ok, text: await answer.text() };
+    const response = await fetch(`${url}${path}`, { method, headers, body: body ? JSON.stringify(body) : null });
+    assert.ok(response.status !== 401 && response.status < 500, `${path}: ${response.status}`);
+    return { ok: response.ok, text: await response.text() };
   }
   for (const id of ids) {
     const day = new Date().toISOString().slice(0, 10);
@@ -71,25 +71,31 @@ export async function seenBy(
       note: 'a test',
       dryRun: true,
     };
-    const only = (has: (name: string) => boolean) =>
+    const valuesWhere = (has: (name: string) => boolean) =>
       Object.fromEntries(Object.entries(values).filter(([name]) => has(name)));
     for (const { path, method, operationId: name, requestBody } of CATALOGUE) {
-      const inPath = only((one) => path.includes(`{${one}}`));
+      const inPath = valuesWhere((one) => path.includes(`{${one}}`));
       const body =
-        requestBody && only((one) => one in (requestBody.content['application/json']?.schema.properties ?? {}));
+        requestBody && valuesWhere((one) => one in (requestBody.content['application/json']?.schema.properties ?? {}));
       const filled = path.replace(/\{(\w+)\}/, (_, one) => String(inPath[one] ?? 'account'));
-      if (asked.has(name + filled)) continue;
-      asked.add(name + filled);
+      if (requested.has(name + filled)) continue;
+      requested.add(name + filled);
       const { dryRun: _, ...given } = { ...inPath, ...body };
       const query = new URLSearchParams(
         Object.entries(given).map(([one, value]): [string, string] => [one, String(value)]),
       );
-      const { ok, text } = await ask(method, filled, body);
+      const { ok, text } = await request(method, filled, body);
       seen.set(`request ${name} ${id}`, text);
       seen.set(
         `tool ${name} ${id}`,
-        (await ask('POST', '/mcp', { jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: given } }))
-          .text,
+        (
+          await request('POST', '/mcp', {
+            jsonrpc: '2.0',
+            id: 1,
+            method: 'tools/call',
+            params: { name, arguments: given },
+          })
+        ).text,
       );
       // The dashboard may refuse an operation only if the HTTP API refused it too.
       seen.set(`page ${name} ${id}`, await page(`/${name}?${query}`, undefined, !ok));

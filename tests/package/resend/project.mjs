@@ -41,15 +41,15 @@ export async function startProject() {
   });
   const ended = once(child, 'exit');
   process.once('exit', () => child.kill('SIGINT'));
-  let said = '';
+  let output = '';
   child.stdout.on('data', (text) => {
-    said += text;
+    output += text;
   });
-  await until(() => said.includes('sealpost ready') || child.exitCode !== null, {
+  await until(() => output.includes('sealpost ready') || child.exitCode !== null, {
     what: 'sealpost dev is up',
     timeoutMs: WORKER_READY_MS,
   });
-  assert.equal(child.exitCode, null, said);
+  assert.equal(child.exitCode, null, output);
 
   const stack = JSON.parse(readFileSync(join(home, 'dev.json'), 'utf8'));
   const { webhookSecret, providerKey } = loadSecrets(home);
@@ -68,7 +68,7 @@ export async function startProject() {
     home,
     provider,
     providerKey,
-    said: () => said,
+    said: () => output,
     supportToken: added.stdout.trim(),
 
     /** Waits for the first mail that the provider has accepted and that `matches`; resolves with it, and its HTML and text. */

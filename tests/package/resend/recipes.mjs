@@ -23,14 +23,14 @@ const APP_URL = 'http://127.0.0.1:1';
 async function afterComplaint(project) {
   const resend = new Resend(project.producerToken, { baseUrl: project.workerUrl });
   const email = `${randomUUID()}@example.org`;
-  const news = async () =>
+  const sendNewsletter = async () =>
     (await resend.emails.send({ from: 'news@acme.test', to: email, subject: 'News', text: 'News.' })).data.id;
-  const ends = (id, event) =>
+  const waitForEvent = (id, event) =>
     until(async () => (await resend.emails.get(id)).data.last_event === event, { what: `the mail is ${event}` });
-  const first = await news();
+  const first = await sendNewsletter();
   await project.provider.deliver({ id: (await project.arrived(withId(first))).id, type: 'email.complained' });
-  await ends(first, 'complained');
-  await ends(await news(), 'suppressed');
+  await waitForEvent(first, 'complained');
+  await waitForEvent(await sendNewsletter(), 'suppressed');
   return { resend, email };
 }
 
@@ -38,8 +38,8 @@ async function afterComplaint(project) {
  * Asserts that the tokens and subjects of better-auth's mails do not leak, even when provider events quote them. It
  * searches everything that support and admin operators can see, the app's event feed, and the Worker's log.
  */
-async function assertClosed(project, address) {
-  const ask = async (token, path, body) =>
+async function assertSecretsHidden(project, address) {
+  const call = async (token, path, body) =>
     (
       await request(`${project.workerUrl}${path}`, {
         method: body ? 'POST' : 'GET',
@@ -61,10 +61,10 @@ async function assertClosed(project, address) {
     await project.provider.deliver({ id, type: 'email.bounced', data: { bounce, email_id: null } });
   }
   const anySecret = new RegExp(`\\b(${secrets.join('|')})\\b`);
-  const [{ hash }] = (await ask(project.operatorToken, '/v1/parking')).items;
+  const [{ hash }] = (await call(project.operatorToken, '/v1/parking')).items;
   for (const token of [project.supportToken, project.operatorToken]) {
     const seen = await seenBy(project.workerUrl, token, { ids, address, hash });
-    for (const [where, answer] of seen) assert.doesNotMatch(answer, anySecret, where);
+    for (const [where, response] of seen) assert.doesNotMatch(response, anySecret, where);
     for (const id of ids) {
       for (const surface of ['request', 'page'])
         assert.match(seen.get(`${surface} message ${id}`), /554 5\.7\.1 Looks like spam/);
@@ -72,7 +72,7 @@ async function assertClosed(project, address) {
       assert.match(seen.get(`request send_again ${id}`), /secret_for_other_recipient/);
     }
     for (const path of ['/v1/mails/search', '/v1/mails/find']) {
-      const found = async (q) => (await ask(token, path, { q })).items.filter(({ id }) => ids.includes(id)).length;
+      const found = async (q) => (await call(token, path, { q })).items.filter(({ id }) => ids.includes(id)).length;
       assert.deepEqual(
         await Promise.all([address, ...secrets].map(found)),
         [ids.length, ...secrets.map(() => 0)],
@@ -82,7 +82,7 @@ async function assertClosed(project, address) {
   }
   const events = [];
   for (let page = { hasMore: true, next: '' }; page.hasMore; events.push(...page.items)) {
-    page = await ask(project.producerToken, `/v1/events?limit=100${page.next && `&after=${page.next}`}`);
+    page = await call(project.producerToken, `/v1/events?limit=100${page.next && `&after=${page.next}`}`);
   }
   assert.equal(
     events.filter(({ type, data }) => type === 'email.clicked' && ids.includes(data.email_id)).length,
@@ -157,9 +157,9 @@ export const RECIPES = {
     const fetchRequest = resend.fetchRequest;
     let calls = 0;
     resend.fetchRequest = async (...args) => {
-      const answer = await fetchRequest.apply(resend, args);
+      const response = await fetchRequest.apply(resend, args);
       calls += 1;
-      return calls === 1 ? { data: null, error: { name: 'application_error', statusCode: null } } : answer;
+      return calls === 1 ? { data: null, error: { name: 'application_error', statusCode: null } } : response;
     };
     await post('/sign-up/email', { email, name: 'Ada', password: 'first password' });
     assert.deepEqual([calls, await signIn('first password')], [2, undefined]);
@@ -181,14 +181,14 @@ export const RECIPES = {
 
     const subjects = (await resend.emails.list({ limit: 5 })).data.data.map(({ subject }) => subject);
     assert.deepEqual(subjects, [...Array(4).fill('******'), 'News']);
-    await assertClosed(project, email);
+    await assertSecretsHidden(project, email);
 
     // Request twelve mails. The first ten arrive, and the recipient limit stops the last code and the last link. The
     // newest code and link that did arrive must still work.
     const eager = `${randomUUID()}@example.org`;
-    const askForLink = () => post('/sign-in/magic-link', { email: eager });
-    const askForCode = () => post('/email-otp/send-verification-otp', { email: eager, type: 'sign-in' });
-    for (const ask of [askForLink, ...Array(10).fill(askForCode), askForLink]) await ask();
+    const requestLink = () => post('/sign-in/magic-link', { email: eager });
+    const requestCode = () => post('/email-otp/send-verification-otp', { email: eager, type: 'sign-in' });
+    for (const call of [requestLink, ...Array(10).fill(requestCode), requestLink]) await call();
     const stopped = (await resend.emails.list({ limit: 3 })).data.data.map((mail) => mail.last_event === 'suppressed');
     assert.deepEqual(stopped, [true, true, false]);
     const arrived = async () => (await request(`${project.providerUrl}/_/mails?to=${eager}`)).body;
