@@ -177,7 +177,7 @@ test('init leaves conflicting or unrecognised files unchanged, and prints what t
   await changesNothing(INIT, 1, /\.dev\.vars has SEALPOST_URL/);
   write('.dev.vars', '');
   write('mail/send.js', '');
-  await changesNothing(INIT, 1, /mail is there, and is no Sealpost project/);
+  await changesNothing(INIT, 1, /mail exists, and is not a Sealpost project/);
   await changesNothing(`cd src; ${INIT}`, 1, /needs the folder of an app/);
   write('vite.config.mts', viteConfig('{ configPath }'));
   write('src/mail-events.js', '// Ours.');

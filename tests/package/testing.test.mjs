@@ -291,7 +291,7 @@ suite('sealpost/testing', () => {
   });
 
   test('a wrong project or setting throws an error that names the mistake', async () => {
-    await assert.rejects(createTestClient({ project: join(project, 'templates') }), /is no Sealpost project/);
+    await assert.rejects(createTestClient({ project: join(project, 'templates') }), /is not a Sealpost project/);
     await assert.rejects(
       createTestClient({ project, vars: { MAIL_FROM: 'Acme Ltd' } }),
       /wrangler\.toml: MAIL_FROM must be one mailbox/,

@@ -61,3 +61,38 @@ pub fn correct(record: &mut Json) {
         }
     }
 }
+
+/// Pieces of alarm texts as earlier releases worded them, each with its current wording.
+const REWORDED: &[(&str, &str)] = &[
+    (
+        "At the limit its mails wait, urgent ones too.",
+        "Its bulk mails wait from now on, and at the limit urgent ones do too.",
+    ),
+    ("the room of the next days", "the quota of the next days"),
+    ("in the parking,", "in the quarantine (sealpost parked),"),
+    ("what to mend", "what to fix"),
+    ("For the provider's answer", "For the provider's response"),
+    (
+        "Mails have been owed for more than ten minutes. Explain says of one why: the relay, the queue, its consumer or the provider.",
+        "Mails have been due for more than ten minutes. Run sealpost explain on one to see why: relay, queue, consumer or provider.",
+    ),
+    (
+        "Input arrived that nobody understood.",
+        "Sealpost could not read some input.",
+    ),
+    (
+        "Explain says of each why, and whether to retry it or to cancel it.",
+        "Run sealpost explain on each to see whether to retry or cancel it.",
+    ),
+    (
+        "The provider took these mails within the last day, and then did not send them: a quota, a domain, a key. Its events say why.",
+        "The provider accepted these mails within the last day, but did not send them. Its events give the reason, such as a quota.",
+    ),
+];
+
+/// Returns a recorded text in its current wording.
+pub fn reworded(text: &str) -> String {
+    REWORDED
+        .iter()
+        .fold(text.to_owned(), |text, (old, new)| text.replace(old, new))
+}

@@ -150,12 +150,6 @@ async fn open_whole(record: &Json) -> Program {
     open(record, "", &[]).await
 }
 
-/// A sentence of the alarm `app_limit_near` in 0.5.0, and its current wording.
-const NEAR_LIMIT: [&str; 2] = [
-    "At the limit its mails wait, urgent ones too.",
-    "Its bulk mails wait from now on, and at the limit urgent ones do too.",
-];
-
 /// Adds a fault for each value of `was` that is missing or different in `is`. New members and list entries are allowed.
 fn compare(path: &str, was: &Json, is: &Json, faults: &mut Vec<String>) {
     match (was, is) {
@@ -191,7 +185,7 @@ fn compare(path: &str, was: &Json, is: &Json, faults: &mut Vec<String>) {
         }
         // 0.3.0 gave these mails a `Message-ID`, but returned null for it.
         (Json::Null, Json::String(is)) if path.ends_with("/message_id") && is.ends_with(".stored@example.org>") => {}
-        (Json::String(was), Json::String(is)) if was.replace(NEAR_LIMIT[0], NEAR_LIMIT[1]) == *is => {}
+        (Json::String(was), Json::String(is)) if corrected::reworded(was) == *is => {}
         // The record has `0` where the Worker wrote `0.0`.
         (Json::Number(was), Json::Number(is)) if was.as_f64() == is.as_f64() => {}
         _ if was == is => {}

@@ -134,7 +134,10 @@ const SUBJECT_INVALID: Fault = Fault::new(
     FieldCode::SubjectInvalid,
     "Send one line of text: it stands in the subject.",
 );
-const CONTENT_TOO_LARGE: Fault = Fault::new(FieldCode::ContentTooLarge, "Send content of at most 256 KiB.");
+const CONTENT_TOO_LARGE: Fault = Fault::new(
+    FieldCode::ContentTooLarge,
+    "Send less data: the rendered mail may have 512,000 bytes.",
+);
 
 /// The error to report to the caller. `None` if the caller cannot fix it; the mail is then recorded, and waits for a
 /// corrected deployment.
