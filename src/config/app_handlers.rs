@@ -1,5 +1,10 @@
-//! `APP_EVENTS`: service bindings to an app's method `onEvent`. Each serves endpoints that have no address, under the names that they
-//! would have with one, so waiting events follow an app from its address to its handler and back.
+//! Decides whose events each handler gets. A handler is an app's method `onEvent`, called over a service binding.
+//!
+//! Each event goes to one endpoint: that of the app that submitted the mail, or else the shared one. The binding
+//! `APP_EVENTS_SHOP` is the handler of the app `shop`, which must be bound (listed in `BINDING_APPS`).
+//!
+//! `APP_EVENTS` is the default handler: it serves the shared endpoint and, if only one app is bound, that app, unless
+//! they have an address or handler of their own. An isolated app (`mails=own`) never shares its handler.
 
 use super::app_endpoints::{Written, binding_of};
 use super::apps::App;
@@ -7,50 +12,56 @@ use super::read::{Lookup, SettingError};
 
 const BINDING: &str = "APP_EVENTS";
 
-/// An endpoint that a handler serves.
-#[derive(serde::Serialize)]
+/// An endpoint, and the binding of the handler that serves it.
+#[derive(Clone, serde::Serialize)]
 pub(super) struct Handler {
-    /// The app whose events it gets; empty for the common endpoint.
+    /// The app's name, or empty for the shared endpoint. Waiting events are stored under this name, so they still
+    /// arrive after an app changes from a webhook to a handler, or back.
     pub(super) name: String,
     pub(super) binding: String,
 }
 
-/// `APP_EVENTS_SHOP` leads to the bound app `shop`. `APP_EVENTS` leads to the only bound app, if there is just one, and serves the
-/// common endpoint unless that app is kept apart.
+/// Reads the handlers of the `bound` apps and the shared endpoint. `webhooks` are the endpoints that have an address.
 pub(super) fn read(
     lookup: &dyn Lookup,
     bound: &[String],
     apps: &[App],
-    addressed: &[Written],
+    webhooks: &[Written],
 ) -> Result<Vec<Handler>, SettingError> {
-    let is_set = |binding: &str| lookup.get(binding).is_some_and(|value| !value.trim().is_empty());
-    let own = bound.iter().map(|name| (name.as_str(), binding_of(BINDING, name)));
-    let mut offered = Vec::from_iter(own.filter(|(_, binding)| is_set(binding)));
-    if offered
+    let handler_if_set = |name: &str, binding: &str| {
+        lookup
+            .get(binding)
+            .filter(|value| !value.trim().is_empty())
+            .map(|_| Handler {
+                name: name.to_owned(),
+                binding: binding.to_owned(),
+            })
+    };
+    let has_binding = |list: &[Handler], handler: &Handler| list.iter().any(|other| other.binding == handler.binding);
+
+    let mut configured = Vec::new();
+    for own in bound
         .iter()
-        .any(|one| offered.iter().any(|other| one.0 != other.0 && one.1 == other.1))
+        .filter_map(|app| handler_if_set(app, &binding_of(BINDING, app)))
     {
-        let rule = "has names that differ only in case, - and _, whose events would reach one handler";
-        return Err(SettingError::invalid("BINDING_APPS", rule));
-    }
-    if is_set(BINDING) {
-        let only = bound.first().filter(|_| bound.len() == 1 && offered.is_empty());
-        offered.extend(only.map(|name| (name.as_str(), BINDING.to_owned())));
-        if !apps.iter().any(|app| Some(&app.name) == only && app.has_own_mails) {
-            offered.push(("", BINDING.to_owned()));
+        if has_binding(&configured, &own) {
+            let rule = "has names that differ only in case, - and _, whose events would reach one handler";
+            return Err(SettingError::invalid("BINDING_APPS", rule));
         }
+        configured.push(own);
     }
-    let free = offered
-        .iter()
-        .filter(|(name, _)| addressed.iter().all(|one| one.name != *name));
-    let handlers = Vec::from_iter(free.map(|(name, binding)| Handler {
-        name: (*name).to_owned(),
-        binding: binding.clone(),
-    }));
-    if offered
-        .iter()
-        .any(|(_, binding)| handlers.iter().all(|one| one.binding != *binding))
-    {
+
+    let only_app = bound.first().filter(|_| bound.len() == 1 && configured.is_empty());
+    configured.extend(only_app.and_then(|app| handler_if_set(app, BINDING)));
+    let is_isolated = apps.iter().any(|app| Some(&app.name) == only_app && app.has_own_mails);
+    if !is_isolated {
+        configured.extend(handler_if_set("", BINDING));
+    }
+
+    // An endpoint's address takes precedence over its handler.
+    let mut handlers = configured.clone();
+    handlers.retain(|handler| webhooks.iter().all(|webhook| webhook.name != handler.name));
+    if !configured.iter().all(|handler| has_binding(&handlers, handler)) {
         let rule = "would get no event, because APP_WEBHOOK_URL or APP_WEBHOOK takes them. Remove one of the two, or give an app of BINDING_APPS a binding of its own, such as APP_EVENTS_SHOP";
         return Err(SettingError::invalid(BINDING, rule));
     }
@@ -64,16 +75,17 @@ mod tests {
 
     #[test]
     fn a_handler_serves_the_endpoints_that_have_no_address() {
-        let (common, own, apart) = ("https://a.example", "a:https://a.example", "a: mails=own");
+        let (shared, own, isolated) = ("https://a.example", "a:https://a.example", "a: mails=own");
+        // `wanted` lists the endpoints that the binding serves ("" is the shared one), or names the invalid setting.
         for (bound, binding, urls, rules, wanted) in [
             ("", "APP_EVENTS", "", "", Ok(vec![""])),
             ("a", "APP_EVENTS", "", "", Ok(vec!["a", ""])),
-            ("a", "APP_EVENTS", "", apart, Ok(vec!["a"])),
-            ("a", "APP_EVENTS", common, "", Ok(vec!["a"])),
+            ("a", "APP_EVENTS", "", isolated, Ok(vec!["a"])),
+            ("a", "APP_EVENTS", shared, "", Ok(vec!["a"])),
             ("a", "APP_EVENTS", own, "", Ok(vec![""])),
-            ("a, b", "APP_EVENTS", "", apart, Ok(vec![""])),
-            ("a, b-c,", "APP_EVENTS_B_C", common, "", Ok(vec!["b-c"])),
-            ("a, b", "APP_EVENTS", common, "", Err("APP_EVENTS")),
+            ("a, b", "APP_EVENTS", "", isolated, Ok(vec![""])),
+            ("a, b-c,", "APP_EVENTS_B_C", shared, "", Ok(vec!["b-c"])),
+            ("a, b", "APP_EVENTS", shared, "", Err("APP_EVENTS")),
             ("a", "APP_EVENTS_A", own, "", Err("APP_EVENTS")),
             ("a, A", "APP_EVENTS_A", "", "", Err("BINDING_APPS")),
             ("a, a", "APP_EVENTS", "", "", Err("BINDING_APPS")),
@@ -96,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn the_common_types_hold_for_all_that_the_common_handler_gets() {
+    fn the_shared_types_hold_for_all_that_the_shared_handler_gets() {
         let config = read(&[
             ("BINDING_APPS", "a"),
             ("APP_EVENTS", "set"),
