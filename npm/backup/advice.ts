@@ -1,5 +1,5 @@
 // What to do about a closed database. It follows from the database's state, because the wrong step sends mails twice or drops them.
-import type { State } from './worker.ts';
+import { type Phase, phaseOf, type State } from './state.ts';
 
 export interface Commands {
   command(words: string): string;
@@ -14,26 +14,23 @@ export function commandsFor({ env, url }: Record<string, string>): Commands {
   };
 }
 
-export function closedAdvice(
-  { move, isInUse, isLoading, mayReopen, awaits }: Partial<State>,
-  { command, deploy }: Commands,
-): string {
+export function closedAdvice(state: Partial<State>, { command, deploy }: Commands): string {
   const restore = command('restore --file FILE');
-  if (move)
-    return `The mails have moved to ${move.to}, and the version of the Worker from before that has answered. If a deployment is under way, wait for it.
-After a rollback or a failed upload, run ${deploy()} again, with that database in wrangler.toml and an admin's token.`;
-  if (isInUse)
-    return `The Worker waits for a backup, but its database is open and has mails of its own.
-If they are this deployment's latest, ${deploy('--leave-mails')} goes on with them. Otherwise see "A lost database" in docs/backups.md.`;
-  if (isLoading)
-    return `A restore has begun, and the database takes no mail until one ends. Unless it is still running, run ${restore} again.`;
-  if (mayReopen)
-    return `The database is closed, and lacks nothing. Unless a move or a restore is under way, ${command('restore --reopen')} lets it take mail again.`;
-  if (awaits)
-    return `The database takes no mail until the move ends. Run ${restore} with the file of your last \`backup --close\`.`;
-  if (mayReopen === undefined)
-    return `The database is closed, and only a Worker of this release tells an admin why. See "A closed database" in docs/backups.md.`;
-  return `The database lacks mails, or another may have sent them, so it takes no mail. Run ${restore} with your newest backup; sending is then paused.`;
+  const reopened = 'The database was closed a moment ago, and is open again.';
+  const advice: Record<Phase, string> = {
+    empty: reopened,
+    in_use: reopened,
+    closed: `The database is closed, and lacks nothing. Unless a move or a restore is under way, ${command('restore --reopen')} lets it take mail again.`,
+    restoring: `A restore has begun, and the database takes no mail until one ends. Unless it is still running, run ${restore} again.`,
+    awaits_move: `The database takes no mail until the move ends. Run ${restore} with the file of your last \`backup --close\`.`,
+    needs_backup: `The database lacks mails, or another may have sent them, so it takes no mail. Run ${restore} with your newest backup; sending is then paused.`,
+    conflict: `The Worker waits for a backup, but its database is open and has mails of its own.
+If they are this deployment's latest, ${deploy('--leave-mails')} goes on with them, and gives up the backup's. Otherwise see "A lost database" in docs/backups.md.`,
+    moved: `The mails have moved to ${state.move?.to}, and the version of the Worker from before that has responded. If a deployment is under way, wait for it.
+After a rollback or a failed upload, run ${deploy()} again, with that database in wrangler.toml and an admin's token.`,
+    unknown: `The database is closed, and only a Worker of this release tells an admin why. See "A closed database" in docs/backups.md.`,
+  };
+  return advice[phaseOf(state)];
 }
 
 /** A Worker of 0.4.0 cannot tell whether its closed database was left by a move. */

@@ -6,14 +6,13 @@ import type { BackupFile } from './file.ts';
 import { ignore } from './git.ts';
 import { newId, requireFree, Scratch } from './scratch.ts';
 import { reportSecrets } from './secrets.ts';
-import { type Cell, counted, type Rows, type State, Worker } from './worker.ts';
+import { ANY_BACKUP, type State } from './state.ts';
+import { type Cell, counted, type Rows, Worker } from './worker.ts';
 
 /** Time between two looks at a closed database whose last mails are still being sent. */
 const POLL_MS = 250;
 /** Reads in a row after which more changes are left than ever before, until the backup gives up. */
 const STALLED_READS_MAX = 200;
-/** How `expects` begins while the Worker waits for whichever backup is restored. */
-const ANY_BACKUP = 'any_';
 
 interface Changes {
   next: number;

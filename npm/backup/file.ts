@@ -1,6 +1,7 @@
 // A backup's file: a SQLite database with Sealpost's schema and rows, and two tables of its own.
 import Database from 'libsql';
-import type { Cell, Proofs, Rows } from './worker.ts';
+import type { Proofs } from './state.ts';
+import type { Cell, Rows } from './worker.ts';
 
 /** What a backup says of itself, in its table `backup_info`. */
 export interface Info extends Proofs {

@@ -1,6 +1,7 @@
 // What a restore would cost, counted without changing anything.
 import type { BackupFile } from './file.ts';
-import { type Cell, counted, type Rows, type State, type Worker } from './worker.ts';
+import type { State } from './state.ts';
+import { type Cell, counted, type Rows, type Worker } from './worker.ts';
 
 export async function losses(worker: Worker, state: State, file: BackupFile): Promise<string> {
   if (lacksNothing(state, file))

@@ -8,7 +8,8 @@ import { BackupFile } from './file.ts';
 import { losses, undoneOperations } from './losses.ts';
 import { newId, Scratch } from './scratch.ts';
 import { checkSecrets } from './secrets.ts';
-import { type Cell, counted, type State, Worker } from './worker.ts';
+import { phaseOf, type State } from './state.ts';
+import { type Cell, counted, Worker } from './worker.ts';
 
 /** Characters of the texts in one request, unless a single row has more. */
 const REQUEST_CHARS_MAX = 500_000;
@@ -53,7 +54,7 @@ export async function restore(options: Record<string, string>): Promise<void> {
   const info = file.info();
   const what = `${counted(file.count('outbox'), 'mail')}${info ? ` of ${info.takenAt}` : ''}`;
   // Closing stops all mail, so it is advised only once nothing else would refuse the file.
-  const mustClose = state.holdsData && !state.isClosed;
+  const mustClose = phaseOf(state) === 'in_use';
   if (dryRun === 'true' || mustClose) {
     sayPart('restore', `${path} has ${what}, and fits ${url}`);
     say(await losses(worker, state, file));

@@ -1,7 +1,7 @@
 // Compares the secrets of a backup, of the Worker and of this machine by their proofs.
 import { findEnvironment } from '../deploy/environment.ts';
 import { Failure, sayPart } from '../lib/say.mjs';
-import type { Proofs, State } from './worker.ts';
+import type { Proofs, State } from './state.ts';
 
 const NAMES = ['KEY_SECRETS', 'RECIPIENT_SECRET'] as const;
 

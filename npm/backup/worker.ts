@@ -30,38 +30,6 @@ export type Cell = string | number | null;
 /** The names of the columns, and then the rows. */
 export type Rows = [string[], ...Cell[][]];
 
-/** Hashes that are equal where the secrets are. */
-export interface Proofs {
-  keySecrets: string[];
-  recipientSecret: string;
-}
-
-/** A Worker of an earlier release may lack the optional members. */
-export interface State extends Proofs {
-  holdsData: boolean;
-  /** Whether the Worker takes no mail. */
-  isClosed: boolean;
-  /** Whether the database itself is open and holds data, whatever the Worker waits for. */
-  isInUse?: boolean;
-  isLoading?: boolean;
-  mayReopen?: boolean;
-  /** Whether a restore leaves the present suppressions, and can be told what else it undoes. */
-  keepsSuppressions?: true;
-  /** When the last backup was saved, in Unix ms. */
-  lastBackupAt?: number | null;
-  /** Where the mails have gone since this version of the Worker. */
-  move?: { to: string } | null;
-  /** The backup that a move has yet to bring. */
-  awaits: string | null;
-  /** The only backup that can lack nothing. */
-  expects: string | null;
-  hasFileStore: boolean;
-  /** Each name with the columns of its key, separated by commas. A table comes after those that it refers to. */
-  tables: [string, string][];
-  /** The script that leads to each version of the schema. */
-  migrations: string[];
-}
-
 interface RawResponse {
   status: number;
   bytes: Buffer;

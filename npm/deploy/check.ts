@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { backupAge, closedAdvice, commandsFor } from '../backup/advice.ts';
-import type { State } from '../backup/worker.ts';
+import type { State } from '../backup/state.ts';
 import { compileProject } from '../lib/project.mjs';
 import { Failure, sayPart, seconds } from '../lib/say.mjs';
 import { advice, type Deployment, endpointAdvice, isFinal, type Mail, pauseAdvice, pauseOf } from './advice.ts';

@@ -1,4 +1,5 @@
 // Reads all that the plan of a deployment depends on, and changes nothing. What cannot be read is never taken for "nothing there".
+import type { State } from '../backup/state.ts';
 import { endpointsOf } from '../lib/webhook.mjs';
 import type { Account } from './account.ts';
 import { addressOf, lacksAddress, ownDomainOf } from './address.ts';
@@ -10,25 +11,6 @@ import { isCi } from './secret-plan.ts';
 import { adminTokens, type DeployedFile, readDeployedFile } from './secrets.ts';
 import type { Listing } from './tokens/token.ts';
 import { type Health, type JsonResponse, requestJson, requestWithTokens } from './worker.ts';
-
-/** Where the mails of a database have gone, and the variables of the version that took them over. */
-export interface Move {
-  epoch: number;
-  to: string;
-  awaited: string | null;
-}
-
-/** What is read of `POST /v1/backup/state`. Release 0.4.0 lacks the optional members. */
-export interface State {
-  holdsData: boolean;
-  holdsFiles: boolean;
-  isClosed: boolean;
-  expects: string | null;
-  deployment?: string | null;
-  move?: Move | null;
-  createdAt?: string;
-  appWebhookSha256?: string | null;
-}
 
 /** The version of a Worker that Cloudflare has deployed. */
 export interface Running {

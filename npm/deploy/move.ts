@@ -1,117 +1,177 @@
-// Plans on what terms the new version gets its database, so that no mail is left behind unasked and only one database is open.
+// The part of `deploy` that plans which mails the new version of the Worker starts with.
+//
+// Changing the database in wrangler.toml takes three commands, together called a move: `backup --close` closes the old
+// database and saves it, `deploy` uploads a version that refuses mail until it has that backup, and `restore` loads it.
+// The plan keeps two rules: mails are given up only with `--leave-mails`, and two databases are never open at once,
+// because both would send the waiting mails.
 import { randomBytes } from 'node:crypto';
+import { ANY_BACKUP, type Phase, phaseOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';
 import type { Turso } from './database.ts';
 import { OBJECT_CLASS } from './environment.ts';
 import type { Facts, Running } from './facts.ts';
 
-/** For so long after this machine has begun a first deployment, queues without a Worker are taken for its own. */
+/** How long the note `firstBegunAt` in `.sealpost/deployed.json` shows an interrupted first deployment. */
 const FIRST_DEPLOYMENT_MS = 86_400_000;
 
-/** How `AWAITED_BACKUP` begins where the Worker starts without earlier mails, and where it waits for whichever backup there is. */
-const MARKS = { 'leave-mails': 'none_', 'await-backup': 'any_' };
+/** The prefix of `AWAITED_BACKUP` for a version that starts without the earlier mails, and so needs no restore. */
+const NO_BACKUP = 'none_';
 
 export interface DatabasePlan {
-  /** Its `DATABASE_EPOCH` and its `AWAITED_BACKUP`. */
+  /** The new version's `DATABASE_EPOCH`. It grows with each change of database, so that a rollback is recognised. */
   epoch: number;
-  awaited: string | undefined;
-  /** Set if the running version has to give up its database first: while this backup has closed it, in any case, or else while it is empty. */
-  retire?: { backup?: string; force?: true };
-  /** Why mails are missing, although nobody has said so. */
+  /** The new version's `AWAITED_BACKUP`: a backup's id, `any_…` or `none_…`. */
+  awaited?: string | undefined;
+  /**
+   * Set if the old database is to be retired before the upload, so that no earlier version can open it again. The
+   * Worker first checks that `backup` still has all its mails or, without `backup`, that the database is still empty.
+   * `force` skips that check.
+   */
+  retire?: { backup?: string; force?: true } | undefined;
+  /** The evidence that mails were lost, if `deploy` has discovered a loss by itself. */
   loss?: string;
 }
 
-/** Whether the Worker takes no mail with this `AWAITED_BACKUP`. */
-export const awaitsBackup = (awaited: string | undefined): boolean =>
-  awaited?.startsWith(MARKS['leave-mails']) === false;
-
-export const awaitsAnyBackup = (awaited: string | undefined): boolean =>
-  awaited?.startsWith(MARKS['await-backup']) ?? false;
-
-/** The version whose database has the mails. Fails where the deployed and the newest one differ in that, and nothing shows which is right. */
-export function versionWithMails({ environment, running, newest, health: { body } }: Facts): Running | undefined {
-  if (!running || !newest || newest.database === running.database) return running;
-  const { state, vars } = running;
-  const troubles = (body.deployment ?? undefined) === vars.DEPLOYMENT_ID ? body.troubles : undefined;
-  const isOpen = state ? !state.isClosed : troubles?.every((trouble) => !/^(database_(?!full)|setting)/.test(trouble));
-  if (isOpen || state?.move === null) return running;
-  // Only `deploy` gives these new values. An upload of a branch lacks or inherits them, but so do most versions of 0.4.0.
-  const hasRun = ['DEPLOYMENT_ID', 'AWAITED_BACKUP'].some(
-    (name) => newest.vars[name] && newest.vars[name] !== vars[name],
-  );
-  if (hasRun && (state || troubles?.includes('database_closed')))
-    return { ...newest, migrationTag: running.migrationTag, isRolledBack: true };
-  if (state?.move) return running;
-  throw new Failure(`The deployed version has ${running.database}, which is closed or did not answer, and the newest version has ${newest.database}. Nothing was uploaded.
-The wrong one would lack mails, or send some a second time. \`${environment.wrangler('deployments list')}\` shows which versions have run.
-If the mails were moved and the Worker was rolled back, return to the last version that had them, and name its database in wrangler.toml:
-  ${environment.wrangler('versions deploy')}
-If they have never left ${running.database}, as after the upload of a branch, name that in wrangler.toml, and make a newer version, which gets no requests:
-  ${environment.wrangler('versions upload')}
-Then run \`${environment.command('deploy')}\` again.`);
+/** The facts, and what follows from them about the running version's database and the one in wrangler.toml. */
+interface Situation extends Facts {
+  epoch: number;
+  nextEpoch: number;
+  /** The database in wrangler.toml is known to be open and to have mails. */
+  isTargetInUse: boolean;
+  /** Both databases were created at the same moment: one database has two addresses, or one is a copy. */
+  isSameOrCopy: boolean;
+  /** The database changes, and the running version can retire the old one. */
+  canRetire: boolean;
 }
 
-/** Whether a Sealpost has given this answer to `/health`; nothing if one may be behind it. */
+/** A situation in which wrangler.toml names another database than the running version uses. */
+type Change = Situation & { running: Running };
+
+/** Whether a version with this `AWAITED_BACKUP` refuses mail until a restore. */
+export const awaitsBackup = (awaited: string | undefined): boolean => awaited?.startsWith(NO_BACKUP) === false;
+
+export const awaitsAnyBackup = (awaited: string | undefined): boolean => awaited?.startsWith(ANY_BACKUP) ?? false;
+
+/** How a change of database is planned, by the phase of the old database. */
+const ON_CHANGE: Record<Phase, (change: Change) => DatabasePlan> = {
+  empty: (change) => ({ ...newEpoch(change, NO_BACKUP), retire: change.canRetire ? {} : undefined }),
+  in_use: refuse,
+  closed: handOver,
+  // An unfinished move or restore may be redirected: the new database then waits for the same backup.
+  restoring: handOver,
+  awaits_move: handOver,
+  needs_backup: handOver,
+  conflict: handOver,
+  moved: resumeMove,
+  unknown: refuse,
+};
+
+/** `turso` describes the database in wrangler.toml. A Durable Object cannot be read before the upload. */
+export function planDatabase(facts: Facts, turso: Turso | undefined): DatabasePlan {
+  const { environment, running, flag } = facts;
+  const situation = situationOf(facts, turso);
+  const phase = phaseOf(running?.state);
+  const stays = running?.database === environment.database;
+  checkFollowsMove(facts);
+  const mayBeInUse = situation.isTargetInUse || (running?.state ? phase === 'in_use' : stays && !turso);
+  if (flag === 'await-backup' && mayBeInUse)
+    throw new Failure(
+      '--await-backup is for a database that is lost, and this one may be in use. Nothing was uploaded. Run the command without it.',
+    );
+  if (flag && phase !== 'moved') {
+    const plan = newEpoch(situation, flag === 'leave-mails' ? NO_BACKUP : ANY_BACKUP);
+    return { ...plan, retire: situation.canRetire ? { force: true } : undefined };
+  }
+  if (!running) return planWithoutWorker(situation);
+  if (!stays || phase === 'moved') return ON_CHANGE[phase]({ ...situation, running });
+  if (turso && !turso.createdAt)
+    return { ...newEpoch(situation, ANY_BACKUP), loss: `${environment.database} has lost its tables` };
+  // The new version inherits the wait for a backup, unless the database is seen to be open.
+  const isOpen = phase === 'empty' || phase === 'in_use';
+  return { epoch: situation.epoch, awaited: (!isOpen && running.vars.AWAITED_BACKUP) || undefined };
+}
+
+function situationOf(facts: Facts, turso: Turso | undefined): Situation {
+  const { environment, running, kept, now } = facts;
+  const epoch = Number(running?.vars.DATABASE_EPOCH ?? 0);
+  const remembered = kept.database === running?.database && !running?.isObject && kept.databaseCreatedAt;
+  const isSameOrCopy = Boolean(turso?.createdAt) && turso?.createdAt === (running?.state?.createdAt ?? remembered);
+  const isOtherDatabase = running?.database !== environment.database && !isSameOrCopy;
+  return {
+    ...facts,
+    epoch,
+    nextEpoch: Math.max(now, epoch + 1),
+    isTargetInUse: Boolean(turso?.isOpen && turso.hasMails),
+    isSameOrCopy,
+    // `move` is null only if the Worker has responded, supports moves, and has not retired its database already.
+    canRetire: isOtherDatabase && running?.state?.move === null && running.name === environment.config.name,
+  };
+}
+
+/** The value is random because a database remembers each `AWAITED_BACKUP` that it has already satisfied. */
+function newEpoch({ nextEpoch }: Situation, prefix: string): DatabasePlan {
+  return { epoch: nextEpoch, awaited: prefix + randomBytes(12).toString('hex') };
+}
+
+/** Retires the old database, and has the new one wait for the backup that holds the mails. */
+function handOver(change: Change): DatabasePlan {
+  const backup = change.running.state?.expects;
+  if (!change.canRetire || !backup) return refuse(change);
+  const plan = { epoch: change.nextEpoch, retire: { backup } };
+  if (!change.isTargetInUse) return { ...plan, awaited: backup };
+  // After a loss, a database with mails is the lost one found again, and needs no restore.
+  return awaitsAnyBackup(backup) ? plan : refuse(change);
+}
+
+/** Repeats the upload of a move that was interrupted or rolled back, with the values that the old database recorded. */
+function resumeMove(change: Change): DatabasePlan {
+  const move = change.running.state?.move ?? refuse(change);
+  return { epoch: move.epoch, awaited: move.awaited ?? undefined };
+}
+
+/** After a move, wrangler.toml must name the new database: it may be open, and only a version using it can close it. */
+function checkFollowsMove({ environment, running }: Facts): void {
+  const movedTo = running?.isRolledBack ? running.database : running?.state?.move?.to;
+  if (movedTo && movedTo !== environment.database)
+    throw new Failure(`The mails were moved to ${movedTo}, and the Worker has an earlier database: it was rolled back, or a deployment was stopped. Nothing was uploaded.
+Name ${movedTo} in wrangler.toml, and run \`${environment.command('deploy')}\`. To return to the earlier one, put wrangler.toml back after that, and deploy once more.`);
+}
+
+/** Distinguishes a first deployment from a deleted Worker, which leaves its queues and bucket behind. */
+function planWithoutWorker(situation: Situation): DatabasePlan {
+  const { environment, kept, shell, queues } = situation;
+  // Mails at Turso outlive their Worker.
+  if (situation.isTargetInUse) return { epoch: 0 };
+  const isResumed = situation.now - Number(kept.firstBegunAt) < FIRST_DEPLOYMENT_MS;
+  // People also create the bucket beforehand, so it counts only if they bring the secrets of a deployment too.
+  const hasBucket = Boolean(shell.KEY_SECRETS ?? kept.keySecrets) && situation.hasBucket;
+  const leftovers = queues.length > 0 ? 'its queues are there' : hasBucket && 'its bucket is there';
+  const evidence = kept.workerUrl ? 'this machine has deployed it before' : !isResumed && leftovers;
+  if (evidence) {
+    const loss = `Cloudflare has no Worker ${environment.config.name}, although ${evidence}`;
+    return { ...newEpoch(situation, ANY_BACKUP), loss };
+  }
+  if (isAddressTaken(situation.health))
+    throw new Failure(`Another Sealpost answers at PUBLIC_URL, and this one would lack its mails. Nothing was uploaded.
+Give ${environment.title} an address of its own. If you have renamed the Worker and its queues, put their names back.
+To replace that Sealpost, save its mails with \`backup --close\`, and run \`${environment.command('deploy')} --await-backup\`.`);
+  if (hasBucket === undefined && !isResumed)
+    throw new Failure(`Cloudflare did not say whether the bucket exists (${situation.bucketFault}), which would show that a Worker was deleted. Nothing was uploaded; run the command again.
+If it fails again, add --await-backup after a deletion, or --leave-mails for a first deployment.`);
+  return { epoch: 0 };
+}
+
+/** Whether this response to `/health` came from a Sealpost. Undefined if an error may hide one. */
 export function isAddressTaken({ status, body, error }: Facts['health']): boolean | undefined {
   if (body.troubles || body.code?.startsWith('setting')) return true;
   return [200, 404].includes(status) || ['ENOTFOUND', 'ERR_INVALID_URL'].includes(error ?? '') ? false : undefined;
 }
 
-export function planDatabase(facts: Facts, turso: Turso | undefined): DatabasePlan {
-  const { environment, running, flag, kept, now } = facts;
-  const [state, epoch] = [running?.state, Number(running?.vars.DATABASE_EPOCH ?? 0)];
-  const next = Math.max(now, epoch + 1, (state?.move?.epoch ?? 0) + 1);
-  const anew = (how: keyof typeof MARKS): DatabasePlan => ({
-    epoch: next,
-    awaited: MARKS[how] + randomBytes(12).toString('hex'),
-  });
-  const [stays, isInUse] = [running?.database === environment.database, turso?.isOpen && turso.hasMails];
-  const isAlias =
-    Boolean(turso?.createdAt) &&
-    turso?.createdAt ===
-      (state?.createdAt ?? (kept.database === running?.database && !running?.isObject && kept.databaseCreatedAt));
-  const canRetire = !stays && !isAlias && state?.move === null && running?.name === environment.config.name;
-  // The database that has taken over may be open, and only a version that has it can close it.
-  const movedTo = running?.isRolledBack ? running.database : state?.move?.to;
-  if (movedTo && movedTo !== environment.database)
-    throw new Failure(`The mails were moved to ${movedTo}, and the Worker has an earlier database: it was rolled back, or a deployment was stopped. Nothing was uploaded.
-Name ${movedTo} in wrangler.toml, and run \`${environment.command('deploy')}\`. To return to the earlier one, put wrangler.toml back after that, and deploy once more.`);
-  if (flag === 'await-backup' && (isInUse || (state ? state.holdsData && !state.isClosed : stays && !turso)))
-    throw new Failure(
-      '--await-backup is for a database that is lost, and this one may be in use. Nothing was uploaded. Run the command without it.',
-    );
-  if (flag && !state?.move) return { ...anew(flag), ...(canRetire && { retire: { force: true } }) };
-  if (!running) {
-    const isBegun = now - Number(kept.firstBegunAt) < FIRST_DEPLOYMENT_MS;
-    // People also make the bucket beforehand, so it counts only beside the secrets of a deployment.
-    const hasBucket = Boolean(facts.shell.KEY_SECRETS ?? kept.keySecrets) && facts.hasBucket;
-    const remains = facts.queues.length > 0 ? 'its queues are' : hasBucket && 'its bucket is';
-    const sign = kept.workerUrl ? 'this machine has deployed it before' : remains && !isBegun && `${remains} there`;
-    if (isAddressTaken(facts.health) && !isInUse && !sign)
-      throw new Failure(`Another Sealpost answers at PUBLIC_URL, and this one would lack its mails. Nothing was uploaded.
-Give ${environment.title} an address of its own. If you have renamed the Worker and its queues, put their names back.
-To replace that Sealpost, save its mails with \`backup --close\`, and run \`${environment.command('deploy')} --await-backup\`.`);
-    if (hasBucket === undefined && !isBegun && !isInUse && !sign)
-      throw new Failure(`Cloudflare did not say whether the bucket exists (${facts.bucketFault}), which would show that a Worker was deleted. Nothing was uploaded; run the command again.
-If it fails again, add --await-backup after a deletion, or --leave-mails for a first deployment.`);
-    if (isInUse || !sign) return { epoch: 0, awaited: undefined };
-    return { ...anew('await-backup'), loss: `Cloudflare has no Worker ${environment.config.name}, although ${sign}` };
-  }
-  if (state?.move) return { epoch: state.move.epoch, awaited: state.move.awaited ?? undefined };
-  if (stays && turso && !turso.createdAt)
-    return { ...anew('await-backup'), loss: `${environment.database} has lost its tables` };
-  if (stays) return { epoch, awaited: (state?.isClosed !== false && running.vars.AWAITED_BACKUP) || undefined };
-  if (canRetire && state.expects && !isInUse)
-    return { epoch: next, awaited: state.expects, retire: { backup: state.expects } };
-  // The database that was taken for lost has been found.
-  if (canRetire && state.expects && awaitsAnyBackup(state.expects))
-    return { epoch: next, awaited: undefined, retire: { backup: state.expects } };
-  if (state && !state.holdsData && !state.isClosed) return { ...anew('leave-mails'), ...(canRetire && { retire: {} }) };
-  throw new Failure(whyNot(facts, running, isAlias));
+function refuse(change: Change): never {
+  throw new Failure(explainRefusal(change));
 }
 
-/** Why the database cannot change now, and what to do. */
-function whyNot({ environment }: Facts, { name, database, state }: Running, isAlias: boolean): string {
+function explainRefusal({ environment, running: { name, database, state }, isSameOrCopy }: Change): string {
   const [deploy, where] = [environment.command('deploy'), `--env ${environment.title}`];
   const leave = `To go on without them, run \`${deploy} --leave-mails\`: waiting mails are then never sent, suppressions are lost, and repeated requests are second mails.`;
   const upgrade = `A Worker of a release before 0.5.0 must be upgraded before a move: put the present database back, and run \`${deploy}\` first.`;
@@ -119,7 +179,7 @@ function whyNot({ environment }: Facts, { name, database, state }: Running, isAl
     return `wrangler.toml gives the Worker another name, and its mails are in ${database}. Nothing was uploaded.
 Put the name back: the provider's events and the links in sent mails lead to it, too.
 ${leave}`;
-  if (isAlias)
+  if (isSameOrCopy)
     return `${environment.database} is ${database} under another address, or a copy of it. Nothing was uploaded.
 If it is the same database, run \`${deploy} --leave-mails\`; no mail is left behind then.
 A copy lacks the latest mails, and would send its waiting ones a second time. Name a new, empty database, and run \`${deploy}\` for the steps of a move.
@@ -144,7 +204,7 @@ ${leave}`;
 ${leave}`;
 }
 
-/** Fails where wrangler.toml has Cloudflare delete or give away the object, unless Turso is seen to have taken over. */
+/** Refuses a wrangler.toml that deletes or renames the Durable Object's class, unless the mails are safely at Turso. */
 export function checkObjectStays(
   { environment, running }: Facts,
   turso: Turso | undefined,

@@ -4,15 +4,9 @@ import { checkSubdomain } from './address.ts';
 import { type AppPlan, planApp } from './app/plan.ts';
 import type { Turso } from './database.ts';
 import { type Facts, isSealpost } from './facts.ts';
-import {
-  awaitsBackup,
-  checkObjectStays,
-  type DatabasePlan,
-  isAddressTaken,
-  planDatabase,
-  versionWithMails,
-} from './move.ts';
+import { awaitsBackup, checkObjectStays, type DatabasePlan, isAddressTaken, planDatabase } from './move.ts';
 import { addedPlacement } from './placement.ts';
+import { versionWithMails } from './rollback.ts';
 import { isCi, isWorkersBuilds, SecretPlan } from './secret-plan.ts';
 import { deployedFilePath } from './secrets.ts';
 import type { Settings } from './settings.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isFinal } from '../../npm/deploy/advice.ts';
-import { versionWithMails } from '../../npm/deploy/move.ts';
+import { versionWithMails } from '../../npm/deploy/rollback.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
 import { Failure } from '../../npm/lib/say.mjs';
 import { serve } from '../../npm/local/serve.ts';

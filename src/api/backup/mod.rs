@@ -1,14 +1,16 @@
 //! `/v1/backup/{step}`: the steps that `sealpost backup` and `sealpost restore` take (`npm/backup/`). They are no public API.
 
 mod moves;
+mod phase;
 mod restore;
 mod take;
 
 use serde::Deserialize;
 use serde_json::{Value as Json, json};
 
+use self::phase::Phase;
 use crate::config::{Config, Role};
-use crate::db::backup::moves::{Move, NO_BACKUP};
+use crate::db::backup::moves::Move;
 use crate::db::backup::{self, REPLACED, State, TABLES, Table, load};
 use crate::db::guard::SCHEMA_VERSION;
 use crate::db::migrations::scripts;
@@ -27,9 +29,6 @@ pub(super) const BODY_BYTES_MAX: usize = 10 * 1024 * 1024;
 
 /// The path of the files in the store. Their bytes pass the core by.
 const FILE_PATH: &str = "/v1/backup/file";
-
-/// How `AWAITED_BACKUP` begins where any backup will do. None has such an id, so none counts as complete.
-const ANY_BACKUP: &str = "any_";
 
 /// The arguments of all steps. Each reads those that it needs.
 #[derive(Default, Deserialize)]
@@ -83,34 +82,6 @@ impl<W: World> Step<'_, W> {
         }
     }
 
-    /// The backup that a move has yet to bring.
-    fn awaited(&self, state: &State) -> Option<&String> {
-        self.config
-            .awaited_backup
-            .as_ref()
-            .filter(|id| !state.restored.contains(id))
-    }
-
-    /// The only backup that can have all that has happened so far.
-    fn expected<'a>(&'a self, state: &'a State) -> Option<&'a String> {
-        self.awaited(state).or(self.closer(state).filter(|id| *id != NO_BACKUP))
-    }
-
-    /// What has closed the database, unless the deployment has had another database since.
-    fn closer<'a>(&self, state: &'a State) -> Option<&'a String> {
-        let has_returned = state.moves.iter().any(|left| left.epoch <= self.config.database_epoch);
-        state
-            .closed_by
-            .as_ref()
-            .filter(|_| !has_returned && self.left_behind(state).is_none())
-    }
-
-    /// The last move, if it came after this version.
-    fn moved<'a>(&self, state: &'a State) -> Option<&'a Move> {
-        let last = state.moves.iter().max_by_key(|left| left.epoch);
-        last.filter(|left| left.epoch > self.config.database_epoch)
-    }
-
     fn require_deployment(&self) -> Result<(), Failure> {
         if self.arguments.deployment == self.config.deployment {
             return Ok(());
@@ -133,25 +104,6 @@ impl<W: World> Step<'_, W> {
     async fn unmoved_state(&self) -> Result<State, Failure> {
         let state = self.state().await?;
         self.require_unmoved(&state).map(|()| state)
-    }
-
-    /// Whether the database neither has mails nor is to get any.
-    fn is_empty(&self, state: &State) -> bool {
-        !state.holds_data && state.loading.is_none() && self.awaited(state).is_none()
-    }
-
-    /// Whether the closed database lacks nothing, and no other can have sent its mails.
-    fn may_reopen(&self, state: &State) -> bool {
-        let newest = self.awaited(state).or(self.closer(state));
-        let is_whole = state.loading.is_none() && newest.is_some() && newest == state.closed_by.as_ref();
-        state.is_closed && self.moved(state).is_none() && (is_whole || self.is_empty(state))
-    }
-
-    /// The mark of a deployment that has left mails behind, unless the database has been open since. Whatever closed it before,
-    /// another database may have sent its mails meanwhile.
-    fn left_behind(&self, state: &State) -> Option<&String> {
-        let mark = self.config.left_behind.as_ref();
-        mark.filter(|mark| !state.restored.contains(mark))
     }
 }
 
@@ -258,15 +210,17 @@ pub fn secret_proof(secret: &Secret) -> String {
 async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let (state, config) = (step.state().await?, step.config);
     let tables = TABLES.iter().map(|table| [table.name, table.key]);
+    let phase = step.phase(&state);
     Ok(json!({
+        "phase": phase,
         "holdsData": state.holds_data,
         "holdsFiles": state.holds_files,
         "isClosed": state.is_closed || step.awaited(&state).is_some(),
         "expects": step.expected(&state),
-        "awaits": step.awaited(&state).filter(|id| !id.starts_with(ANY_BACKUP)),
+        "awaits": step.awaited_by_move(&state),
         "isInUse": state.holds_data && !state.is_closed,
         "isLoading": state.loading.is_some(),
-        "mayReopen": step.may_reopen(&state),
+        "mayReopen": phase == Phase::Closed,
         "move": step.moved(&state),
         "deployment": config.deployment,
         "createdAt": state.created_at.to_string(),

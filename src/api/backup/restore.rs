@@ -2,7 +2,7 @@
 
 use serde_json::{Value as Json, json};
 
-use super::{Step, invalid};
+use super::{Phase, Step, invalid};
 use crate::db::backup::moves::NO_BACKUP;
 use crate::db::backup::{REPLACED, State, load};
 use crate::mail::codes::RefusalCode;
@@ -87,17 +87,17 @@ pub(super) async fn finish<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
 /// Opens a closed database as it is.
 pub(super) async fn reopen<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let state = step.unmoved_state().await?;
-    if step.may_reopen(&state) {
-        let id = state.closed_by.clone().unwrap_or_else(|| NO_BACKUP.to_owned());
-        return open(step, &state, &id, "reopened").await;
+    match step.phase(&state) {
+        Phase::Closed => {
+            let id = state.closed_by.clone().unwrap_or_else(|| NO_BACKUP.to_owned());
+            open(step, &state, &id, "reopened").await
+        }
+        Phase::Empty | Phase::InUse => Ok(json!({ "isOpen": true })),
+        _ => Err(Failure::refused(
+            RefusalCode::RestoreIncomplete,
+            "The database lacks mails, or another may have sent them since it was closed. Run sealpost restore with the newest backup.",
+        )),
     }
-    if !state.is_closed && step.awaited(&state).is_none() {
-        return Ok(json!({ "isOpen": true }));
-    }
-    Err(Failure::refused(
-        RefusalCode::RestoreIncomplete,
-        "The database lacks mails, or another may have sent them since it was closed. Run sealpost restore with the newest backup.",
-    ))
 }
 
 async fn open<W: World>(step: &Step<'_, W>, state: &State, id: &String, result: &str) -> Result<Json, Failure> {

@@ -1,0 +1,72 @@
+// The Worker's report on its database (`POST /v1/backup/state`), from which `deploy`, `check`, `backup` and `restore`
+// decide what is safe. A closed database accepts no mail; it is closed during a restore, or a move to another database.
+
+/** The prefix of `AWAITED_BACKUP` when the database was lost, so that any backup may be restored. */
+export const ANY_BACKUP = 'any_';
+
+/** The phases of a move or restore, as src/api/backup/phase.rs decides them. Only the first two accept mail. */
+export type Phase =
+  | 'empty'
+  | 'in_use'
+  | 'closed' // Up to date, so it may be reopened as it is.
+  | 'restoring'
+  | 'awaits_move' // Needs the backup that closed the old database.
+  | 'needs_backup' // Lost or outdated, so any backup may be restored.
+  | 'conflict' // The Worker waits for a backup, but the database has mails of its own.
+  | 'moved' // A later version of the Worker uses another database.
+  | 'unknown'; // Never sent: the Worker did not respond, or is too old to report why it is closed.
+
+/** Hashes of `KEY_SECRETS` and `RECIPIENT_SECRET`, by which secrets are compared without revealing them. */
+export interface Proofs {
+  keySecrets: string[];
+  recipientSecret: string;
+}
+
+/** A Worker of an earlier release may lack the optional members. */
+export interface State extends Proofs {
+  /** Read it with `phaseOf`. */
+  phase?: Phase;
+  holdsData: boolean;
+  /** Whether mails have attachments in R2. */
+  holdsFiles: boolean;
+  /** Whether the Worker refuses mail, because the database is closed or a backup is awaited. */
+  isClosed: boolean;
+  /** Whether the database itself is open and holds data, even if the Worker waits for a backup. */
+  isInUse?: boolean;
+  /** Whether a restore has begun and not finished. */
+  isLoading?: boolean;
+  mayReopen?: boolean;
+  /** The database that has replaced this one, and its version's variables. Undefined before release 0.5.0. */
+  move?: { to: string; epoch: number; awaited: string | null } | null;
+  /** The id of the backup that must be restored to finish a move. */
+  awaits: string | null;
+  /** The id of the only backup whose restore loses nothing, or `any_…` after a loss. */
+  expects: string | null;
+  /** The `DEPLOYMENT_ID` of the version that responded. */
+  deployment?: string | null;
+  /** The time of the database's first migration, which only a copy shares. */
+  createdAt?: string;
+  /** When the last backup was saved, in Unix ms. */
+  lastBackupAt?: number | null;
+  /** Whether a restore keeps the present suppressions, and the Worker can list what else it would undo. */
+  keepsSuppressions?: true;
+  /** The hash of the Worker's `APP_WEBHOOK_SECRETS`. */
+  appWebhookSha256?: string | null;
+  hasFileStore: boolean;
+  /** Each table's name and comma-separated key columns. A table comes after the tables that it refers to. */
+  tables: [string, string][];
+  /** The SQL script that leads to each version of the schema. */
+  migrations: string[];
+}
+
+/** Workers up to release 0.5.0 send no `phase`, so for them it is derived from the other members. */
+export function phaseOf(state: Partial<State> = {}): Phase {
+  if (state.phase) return state.phase;
+  if (state.move) return 'moved';
+  if (state.isClosed === false) return state.holdsData ? 'in_use' : 'empty';
+  if (state.isInUse) return 'conflict';
+  if (state.isLoading) return 'restoring';
+  if (state.mayReopen) return 'closed';
+  if (state.awaits) return 'awaits_move';
+  return state.move === null ? 'needs_backup' : 'unknown';
+}
