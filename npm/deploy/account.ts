@@ -7,13 +7,15 @@ import { project, stackHome } from '../lib/paths.mjs';
 import { run } from '../lib/run.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import { projectConfig, readRawConfig, wranglerProgram } from '../lib/wrangler.mjs';
-import { addedFlags } from './address.ts';
-import { Api } from './api.ts';
+import { addedFlags, usesWorkersDev } from './address.ts';
+import { Api, RESERVATION } from './api.ts';
 import type { Bucket, Environment, Service } from './environment.ts';
 import { addedPlacement } from './placement.ts';
 
 /** How much of wrangler's output a failure shows, from its end. */
 const SHOWN_CHARS = 2_000;
+
+const EMPTY_WORKER = 'export default { fetch: () => new Response(null, { status: 404 }) };';
 
 const NO_LOGIN = /"loggedIn": ?false/;
 
@@ -185,6 +187,32 @@ export class Account {
     if (code !== 0)
       sayPart('wrangler', `failed: ${output.match(CLOUDFLARE_ERROR_LINE)?.join('; ') ?? output.slice(-SHOWN_CHARS)}`);
     return code === 0;
+  }
+
+  /** Uploads an empty Worker under the project's name, which marks a first deployment as unfinished. */
+  async uploadReservation(): Promise<void> {
+    const { name, config } = this.#environment;
+    const own = { name: config.name, vars: { [RESERVATION.name]: RESERVATION.text } };
+    const reservation = {
+      ...own,
+      env: name ? { [name]: own } : undefined,
+      main: 'empty.js',
+      compatibility_date: '2025-01-01',
+      account_id: config.account_id,
+      workers_dev: usesWorkersDev(this.#environment),
+      preview_urls: false,
+      // The user may have stored secrets under this name beforehand.
+      keep_vars: true,
+    };
+    const folder = mkdtempSync(join(stackHome, 'upload-'));
+    const configPath = join(folder, 'wrangler.json');
+    try {
+      writeFileSync(configPath, JSON.stringify(reservation));
+      writeFileSync(join(folder, reservation.main), EMPTY_WORKER);
+      this.#requireSuccess('The upload failed.', await this.#wrangler(['deploy'], {}, configPath));
+    } finally {
+      rmSync(folder, { recursive: true, force: true });
+    }
   }
 
   /** Uploads the Worker together with these secrets, so that it never runs without them. Returns the hosts at which it answers. */

@@ -8,14 +8,22 @@ export function lacksAddress(environment: Environment): boolean {
   return environment.variable('PUBLIC_URL')?.includes(PLACEHOLDER) ?? false;
 }
 
-export function ownDomainOf({ config: { routes = [], route } }: Environment): string | undefined {
-  return [...routes, route].flatMap((each) => (typeof each === 'object' && each.custom_domain ? each.pattern : []))[0];
+const routesOf = ({ config: { routes = [], route } }: Environment) => routes.concat(route ?? []);
+
+/** By wrangler's default, only a Worker without routes gets an address at workers.dev. */
+export const usesWorkersDev = (environment: Environment): boolean =>
+  environment.config.workers_dev ?? routesOf(environment).length === 0;
+
+export function ownDomainOf(environment: Environment): string | undefined {
+  return routesOf(environment).flatMap((each) =>
+    typeof each === 'object' && each.custom_domain ? each.pattern : [],
+  )[0];
 }
 
 /** Fails where an upload would take a domain away from another environment, whatever PUBLIC_URL says: wrangler only warns. */
 export function checkDomain(environment: Environment): void {
-  const patternsOf = ({ config: { routes = [], route } }: Environment): string[] =>
-    routes.concat(route ?? []).map((each) => (typeof each === 'string' ? each : each.pattern));
+  const patternsOf = (owner: Environment): string[] =>
+    routesOf(owner).map((each) => (typeof each === 'string' ? each : each.pattern));
   const domain = patternsOf(environment).find((pattern) => environment.others().flatMap(patternsOf).includes(pattern));
   if (domain && environment.name)
     throw new Failure(`${environment.title} would take the domain ${domain} from another environment: it inherits \`routes\`. Nothing was uploaded.
@@ -33,7 +41,8 @@ If it is deployed in another account, check your login and account_id. Otherwise
 
 /** The Worker's own domain, or else its address at workers.dev. */
 export function addressOf(environment: Environment, subdomain: string | undefined): string {
-  const { name, routes = [], route, workers_dev: isAtWorkersDev = routes.length === 0 && !route } = environment.config;
+  const { name } = environment.config;
+  const isAtWorkersDev = usesWorkersDev(environment);
   const host = ownDomainOf(environment) ?? (isAtWorkersDev && subdomain && `${name}.${subdomain}.workers.dev`);
   if (host) return `https://${host}`;
   const register =

@@ -25,6 +25,18 @@ export interface Binding {
   props?: { app?: unknown };
 }
 
+export const isSealpost = (bindings: Binding[]): boolean =>
+  bindings.some(({ name }) => name === 'DEAD_LETTER_QUEUE_NAME');
+
+/**
+ * The only variable of a reservation: the empty Worker that a first deployment uploads before it creates any queue.
+ * The real upload replaces it, so while it exists, the queues cannot be the leftovers of a deleted Worker.
+ */
+export const RESERVATION = { type: 'plain_text', name: 'DEPLOYMENT_ID', text: 'reserved' };
+
+export const isReservation = (bindings: Binding[] = []): boolean =>
+  !isSealpost(bindings) && bindings.some(({ name, text }) => name === RESERVATION.name && text === RESERVATION.text);
+
 /** The deployed version of an app's Worker. */
 export interface Deployed {
   bindings: Binding[];
@@ -103,6 +115,8 @@ export class Api {
   /** The variables and bindings of a Worker's version; nothing if there is no such Worker. */
   async bindings(worker: string, which: 'deployed' | 'newest' = 'deployed'): Promise<Binding[] | undefined> {
     const version = await this.#version(worker, which);
+    // A rollback to the reservation must not hide the later versions, which may have mails.
+    if (which === 'deployed' && isReservation(version?.bindings)) return this.bindings(worker, 'newest');
     return version === null
       ? undefined
       : (version?.bindings ?? this.failUnread(`which database the Worker ${worker} has`));

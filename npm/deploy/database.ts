@@ -41,6 +41,14 @@ interface Result {
   response?: { result?: { rows?: { value?: string }[][] } };
 }
 
+/** Runs statements over Turso's HTTP protocol. Each succeeds or fails on its own. */
+export function execute(environment: Environment, token: string | undefined, statements: string[]) {
+  const requests = [...statements.map((sql) => ({ type: 'execute', stmt: { sql } })), { type: 'close' }];
+  return requestJson<{ results: Result[] }>(`${readSettings(environment).databaseUrl}/v2/pipeline`, token, {
+    requests,
+  });
+}
+
 /** What the database has, or why it cannot be used. Nothing for the Durable Object. */
 export async function readTurso(
   environment: Environment,
@@ -49,12 +57,7 @@ export async function readTurso(
 ): Promise<Turso | string | undefined> {
   if (environment.object) return undefined;
   const queries = lacksSecret ? [...STATE_QUERIES, ...SECRET_QUERIES] : STATE_QUERIES;
-  const requests = [...queries.map((sql) => ({ type: 'execute', stmt: { sql } })), { type: 'close' }];
-  const { status, body, error } = await requestJson<{ results: Result[] }>(
-    `${readSettings(environment).databaseUrl}/v2/pipeline`,
-    token,
-    { requests },
-  );
+  const { status, body, error } = await execute(environment, token, queries);
   if (networkAdvice(error))
     return `Nothing was uploaded: the database cannot be reached (${error}). ${networkAdvice(error)}.`;
   const results = queries.map((_, at) => body.results?.[at]);

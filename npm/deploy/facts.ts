@@ -3,7 +3,7 @@ import type { State } from '../backup/state.ts';
 import { endpointsOf } from '../lib/webhook.mjs';
 import type { Account } from './account.ts';
 import { addressOf, lacksAddress, ownDomainOf } from './address.ts';
-import type { Api, Binding } from './api.ts';
+import { type Api, type Binding, isSealpost } from './api.ts';
 import { type AppFacts, readAppFacts } from './app/facts.ts';
 import type { Turso } from './database.ts';
 import { databaseName, type Environment, filesAt } from './environment.ts';
@@ -61,9 +61,6 @@ export interface Facts {
   /** Its database at Turso, or why that could not be read. */
   turso?: Turso | string | undefined;
 }
-
-export const isSealpost = (bindings: Binding[]): boolean =>
-  bindings.some(({ name }) => name === 'DEAD_LETTER_QUEUE_NAME');
 
 export async function readFacts(environment: Environment, account: Account, flag: Facts['flag']): Promise<Facts> {
   await account.checkLogin(process.stdin.isTTY && !isCi(process.env));

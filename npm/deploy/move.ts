@@ -7,11 +7,12 @@
 import { randomBytes } from 'node:crypto';
 import { ANY_BACKUP, type Phase, phaseOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';
+import { isReservation } from './api.ts';
 import type { Turso } from './database.ts';
 import { OBJECT_CLASS } from './environment.ts';
 import type { Facts, Running } from './facts.ts';
 
-/** How long the note `firstBegunAt` in `.sealpost/deployed.json` shows an interrupted first deployment. */
+/** Release 0.5.0 noted an unfinished first deployment as `firstBegunAt` on the machine. It counts for this long. */
 const FIRST_DEPLOYMENT_MS = 86_400_000;
 
 /** The prefix of `AWAITED_BACKUP` for a version that starts without the earlier mails, and so needs no restore. */
@@ -28,6 +29,8 @@ export interface DatabasePlan {
    * `force` skips that check.
    */
   retire?: { backup?: string; force?: true } | undefined;
+  /** Set if only the database's address seems to change. The deployment then begins by ruling out a copy. */
+  verifiesAddress?: true;
   /** The evidence that mails were lost, if `deploy` has discovered a loss by itself. */
   loss?: string;
 }
@@ -55,7 +58,7 @@ export const awaitsAnyBackup = (awaited: string | undefined): boolean => awaited
 /** How a change of database is planned, by the phase of the old database. */
 const ON_CHANGE: Record<Phase, (change: Change) => DatabasePlan> = {
   empty: (change) => ({ ...newEpoch(change, NO_BACKUP), retire: change.canRetire ? {} : undefined }),
-  in_use: refuse,
+  in_use: followAddress,
   closed: handOver,
   // An unfinished move or restore may be redirected: the new database then waits for the same backup.
   restoring: handOver,
@@ -113,6 +116,12 @@ function newEpoch({ nextEpoch }: Situation, prefix: string): DatabasePlan {
   return { epoch: nextEpoch, awaited: prefix + randomBytes(12).toString('hex') };
 }
 
+/** A database in use cannot be replaced, but it may get another address. */
+function followAddress(change: Change): DatabasePlan {
+  const { isSameOrCopy, running, environment, epoch } = change;
+  return isSameOrCopy && running.name === environment.config.name ? { epoch, verifiesAddress: true } : refuse(change);
+}
+
 /** Retires the old database, and has the new one wait for the backup that holds the mails. */
 function handOver(change: Change): DatabasePlan {
   const backup = change.running.state?.expects;
@@ -142,7 +151,9 @@ function planWithoutWorker(situation: Situation): DatabasePlan {
   const { environment, kept, shell, queues } = situation;
   // Mails at Turso outlive their Worker.
   if (situation.isTargetInUse) return { epoch: 0 };
-  const isResumed = situation.now - Number(kept.firstBegunAt) < FIRST_DEPLOYMENT_MS;
+  // A first deployment begins by uploading an empty Worker, the reservation, which the real one replaces.
+  const isResumed =
+    isReservation(situation.bindings) || situation.now - Number(kept.firstBegunAt) < FIRST_DEPLOYMENT_MS;
   // People also create the bucket beforehand, so it counts only if they bring the secrets of a deployment too.
   const hasBucket = Boolean(shell.KEY_SECRETS ?? kept.keySecrets) && situation.hasBucket;
   const leftovers = queues.length > 0 ? 'its queues are there' : hasBucket && 'its bucket is there';
@@ -157,7 +168,7 @@ Give ${environment.title} an address of its own. If you have renamed the Worker 
 To replace that Sealpost, save its mails with \`backup --close\`, and run \`${environment.command('deploy')} --await-backup\`.`);
   if (hasBucket === undefined && !isResumed)
     throw new Failure(`Cloudflare did not say whether the bucket exists (${situation.bucketFault}), which would show that a Worker was deleted. Nothing was uploaded; run the command again.
-If it fails again, add --await-backup after a deletion, or --leave-mails for a first deployment.`);
+If one was deleted, add --await-backup.`);
   return { epoch: 0 };
 }
 
@@ -166,6 +177,10 @@ export function isAddressTaken({ status, body, error }: Facts['health']): boolea
   if (body.troubles || body.code?.startsWith('setting')) return true;
   return [200, 404].includes(status) || ['ENOTFOUND', 'ERR_INVALID_URL'].includes(error ?? '') ? false : undefined;
 }
+
+export const copyAdvice = (deploy: string): string =>
+  `A copy lacks the latest mails, and would send its waiting ones a second time. Name a new, empty database, and run \`${deploy}\` for the steps of a move.
+If only the copy is left, save it with \`turso db export\`, and give that file to \`restore\`: see "A lost database" in docs/backups.md.`;
 
 function refuse(change: Change): never {
   throw new Failure(explainRefusal(change));
@@ -181,9 +196,9 @@ Put the name back: the provider's events and the links in sent mails lead to it,
 ${leave}`;
   if (isSameOrCopy)
     return `${environment.database} is ${database} under another address, or a copy of it. Nothing was uploaded.
-If it is the same database, run \`${deploy} --leave-mails\`; no mail is left behind then.
-A copy lacks the latest mails, and would send its waiting ones a second time. Name a new, empty database, and run \`${deploy}\` for the steps of a move.
-If only the copy is left, save it with \`turso db export\`, and give that file to \`restore\`: see "A lost database" in docs/backups.md.`;
+To tell which, the deployed Worker must have its database open, and respond to an admin's token in SEALPOST_OPERATOR_TOKEN.
+If it cannot reach its database any more, \`${deploy} --leave-mails\` gives up any mails that the new address lacks.
+${copyAdvice(deploy)}`;
   const what = state ? 'has mails' : 'may have mails';
   const change = `wrangler.toml changes the database from ${database} to ${environment.database}, and the first ${what}. Nothing was uploaded.
 If you did not mean to move, your wrangler.toml may be older than the deployment.`;

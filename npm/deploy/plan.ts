@@ -1,9 +1,10 @@
 // Compares what Cloudflare and the running Worker have with the project. The result is a plan or a refusal; nothing is changed here.
 import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
+import { isReservation, isSealpost } from './api.ts';
 import { type AppPlan, planApp } from './app/plan.ts';
 import type { Turso } from './database.ts';
-import { type Facts, isSealpost } from './facts.ts';
+import type { Facts } from './facts.ts';
 import { awaitsBackup, checkObjectStays, type DatabasePlan, isAddressTaken, planDatabase } from './move.ts';
 import { addedPlacement } from './placement.ts';
 import { versionWithMails } from './rollback.ts';
@@ -13,7 +14,18 @@ import type { Settings } from './settings.ts';
 import { tokenFindings } from './tokens/findings.ts';
 
 export type Step =
-  'address' | 'migrate' | 'secrets' | 'queues' | 'retire' | 'upload' | 'events' | 'app' | 'bind' | 'retry';
+  | 'verify'
+  | 'address'
+  | 'migrate'
+  | 'secrets'
+  | 'reserve'
+  | 'queues'
+  | 'retire'
+  | 'upload'
+  | 'events'
+  | 'app'
+  | 'bind'
+  | 'retry';
 
 export interface Plan extends AppPlan {
   /** The version whose mails the new one takes over. */
@@ -53,7 +65,8 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
     warnings.push(
       `this looks like CI, and only ${deployedFilePath(environment)} will have ${generated}. Cloudflare does not show them again, and apps and restores need them: save that file, or pass your own (docs/ci.md)`,
     );
-  if (!running && !terms.awaited && !turso?.hasMails && isAddressTaken(health) === undefined)
+  const isFirst = !running && !terms.awaited && !turso?.hasMails;
+  if (isFirst && isAddressTaken(health) === undefined)
     warnings.push(
       `PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`,
     );
@@ -68,7 +81,7 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
     warnings.push(`--${facts.flag} has no effect in this run, which only finishes an earlier move`);
   else if (facts.flag && running && running.database !== environment.database && !terms.retire)
     warnings.push(`${running.database} is not closed, so a rollback would send its waiting mails`);
-  return { ...app, running, steps: stepsOf(facts, secrets, terms, app), warnings, secrets, terms, hasFiles };
+  return { ...app, running, steps: stepsOf(facts, secrets, terms, app, isFirst), warnings, secrets, terms, hasFiles };
 }
 
 /** Fails unless the Worker that wrangler would replace is this environment's own, or there is none. */
@@ -80,7 +93,7 @@ Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci
   // Workers Builds and `wrangler secret put` make an empty Worker before the first upload.
   const isPrepared =
     (forced || secretNames.includes('KEY_SECRETS')) && bindings?.every(({ type }) => type === 'secret_text');
-  const isForeign = bindings && !isSealpost(bindings) && !isPrepared;
+  const isForeign = bindings && !isSealpost(bindings) && !isPrepared && !isReservation(bindings);
   const differs = (variable: string): boolean => running?.vars[variable] !== environment.variable(variable)?.trim();
   const isProved = running?.state || (kept.operatorToken && kept.workerUrl);
   if (!isForeign && (!running || isProved || !(differs('QUEUE_NAME') || (isAddressNew && !forced)))) return;
@@ -128,7 +141,7 @@ function earlierMails(
   { awaited, loss }: DatabasePlan,
 ): string | undefined {
   if (turso?.hasMails) return "The database has mails already. If it is another environment's, take a new one.";
-  if (loss) return `${loss}. If it has never had mails, run \`${environment.command('deploy')} --leave-mails\`.`;
+  if (loss) return `${loss}. To give up any mails that it had, run \`${environment.command('deploy')} --leave-mails\`.`;
   if (awaitsBackup(awaited)) return 'The Worker waits for a backup.';
   return running?.isObject && running.database === environment.database
     ? "The Worker's Durable Object may have mails already."
@@ -141,14 +154,45 @@ function namesFrom({ origins }: SecretPlan, origin: string): string {
     .join(', ');
 }
 
+const joined = (parts: unknown[]): string => parts.filter(Boolean).join('; ');
+
+/** The names of the bindings that must wait for their app, and the names of those apps' Workers. */
+const namesOfDeferred = (deferred: AppPlan['deferred']): string[] =>
+  (['binding', 'service'] as const).map((key) => deferred.map((each) => each[key]).join(', '));
+
+function describeUpload({ environment, running }: Facts, terms: DatabasePlan, deferred: AppPlan['deferred']): string {
+  const { config, bucket, database } = environment;
+  const names = [
+    ...new Set([...Object.keys(config.vars), ...Object.keys(config.keep_vars ? {} : (running?.vars ?? {}))]),
+  ];
+  const changed = names.filter(
+    (name) =>
+      !(name in variablesOf(terms, '')) && (running?.vars[name] ?? '') !== (environment.variable(name)?.trim() ?? ''),
+  );
+  const region = addedPlacement(environment)?.region;
+  const [unbound, missing] = namesOfDeferred(deferred);
+  return joined([
+    `upload the Worker ${config.name}, with its mails in ${database}`,
+    bucket?.bucket_name && `with the bucket ${bucket.bucket_name}, which is made if it is missing`,
+    region && `placed in ${region}, since wrangler.toml has no [${environment.table('placement')}]`,
+    unbound && `without the binding ${unbound}, since there is no Worker ${missing} yet: its events wait`,
+    running && changed.length > 0 && `this changes ${changed.join(', ')}`,
+    awaitsBackup(terms.awaited) &&
+      terms.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0) &&
+      'it is closed until that database has the backup',
+  ]);
+}
+
+/** Lists the steps in order. A step whose description is false or empty is not needed, and is left out. */
 function stepsOf(
-  { environment, isAddressNew, queues, running, secretNames }: Facts,
+  facts: Facts,
   secrets: SecretPlan,
   terms: DatabasePlan,
   { deferred, due }: AppPlan,
+  isFirst: boolean,
 ): Plan['steps'] {
-  const { config, bucket, database } = environment;
-  const joined = (parts: unknown[]): string => parts.filter(Boolean).join('; ');
+  const { environment, isAddressNew, queues, running, secretNames, bindings } = facts;
+  const { config, database } = environment;
   const origins = {
     shell: 'from this shell',
     file: `from ${deployedFilePath(environment)}`,
@@ -161,28 +205,7 @@ function stepsOf(
     .filter((name) => secrets.origins[name] && secrets.origins[name] !== 'generated')
     .join(', ');
   const lacking = config.queues.consumers.flatMap(({ queue }) => (queues.includes(queue) ? [] : queue)).join(', ');
-  const names = [
-    ...new Set([...Object.keys(config.vars), ...Object.keys(config.keep_vars ? {} : (running?.vars ?? {}))]),
-  ];
-  const changed = names.filter(
-    (name) =>
-      !(name in variablesOf(terms, '')) && (running?.vars[name] ?? '') !== (environment.variable(name)?.trim() ?? ''),
-  );
-  const region = addedPlacement(environment)?.region;
-  const [unbound, missing] = [
-    deferred.map(({ binding }) => binding).join(', '),
-    deferred.map(({ service }) => service).join(', '),
-  ];
-  const upload = joined([
-    `upload the Worker ${config.name}, with its mails in ${database}`,
-    bucket?.bucket_name && `with the bucket ${bucket.bucket_name}, which is made if it is missing`,
-    region && `placed in ${region}, since wrangler.toml has no [${environment.table('placement')}]`,
-    unbound && `without the binding ${unbound}, since there is no Worker ${missing} yet: its events wait`,
-    running && changed.length > 0 && `this changes ${changed.join(', ')}`,
-    awaitsBackup(terms.awaited) &&
-      terms.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0) &&
-      'it is closed until that database has the backup',
-  ]);
+  const [unbound, missing] = namesOfDeferred(deferred);
   const migrate = !environment.object && `bring the schema of ${database} up to date`;
   // With new tables, the running version would take mail into the emptied database.
   const migratesLast = running?.database === database && awaitsBackup(terms.awaited);
@@ -192,6 +215,10 @@ function stepsOf(
     say: 'leave it to you to deploy',
   };
   const steps: [Step, string | false | undefined][] = [
+    [
+      'verify',
+      terms.verifiesAddress && `verify that ${database} is ${running?.database} itself, and stop if it is a copy`,
+    ],
     ['address', isAddressNew && `write ${environment.variable('PUBLIC_URL')} into wrangler.toml as PUBLIC_URL`],
     ['migrate', !migratesLast && migrate],
     [
@@ -200,9 +227,10 @@ function stepsOf(
         ? `give the Worker ${joined([...given, replaced && `this replaces its ${replaced}`])}`
         : "keep the Worker's secrets",
     ],
+    ['reserve', isFirst && !isReservation(bindings) && `reserve the name ${config.name} with an empty Worker`],
     ['queues', lacking && `create the queues ${lacking}`],
     ['retire', terms.retire && `close ${running?.database} to this and all earlier versions`],
-    ['upload', upload],
+    ['upload', describeUpload(facts, terms, deferred)],
     ['migrate', migratesLast && migrate],
     ['events', "connect the providers' events, unless they are connected"],
     ['app', due && `${verbs[due.how]} the app ${due.worker}, which ${due.why}`],

@@ -100,7 +100,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     if (fault && flag !== 'leave-mails')
       throw new Failure(`The ${fault}. ${harm}. Nothing was uploaded.
 Pass that Worker's values: this copy may be from before a rotation, or another environment's.
-If they are lost, or you have retired that secret since, \`${environment.command('deploy')} --leave-mails\` goes on with these. The database keeps its mails.`);
+If they are lost, or you have retired that secret since, \`${environment.command('deploy')} --leave-mails\` gives up the keys and suppressions that depend on them. No mail is deleted.`);
     const unproved = [(keys || !running) && 'KEY_SECRETS', (secret ? !recipient : !running) && 'RECIPIENT_SECRET']
       .filter(Boolean)
       .join(' and ');

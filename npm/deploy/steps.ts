@@ -5,12 +5,13 @@ import { BOT_CHALLENGE } from '../lib/network.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
 import { writeAddress } from './address.ts';
+import { RESERVATION } from './api.ts';
 import { dueApp, howToDeploy } from './app/plan.ts';
 import { deployApp } from './app/script.ts';
 import { uploadWithBucket } from './bucket.ts';
-import { migrateTurso } from './database.ts';
+import { execute, migrateTurso } from './database.ts';
 import type { Facts } from './facts.ts';
-import { awaitsBackup } from './move.ts';
+import { awaitsBackup, copyAdvice } from './move.ts';
 import { needsOf } from './needs.ts';
 import { type Plan, type Step, variablesOf } from './plan.ts';
 import { createQueues } from './queues.ts';
@@ -37,6 +38,22 @@ export interface Deploying extends Facts, Plan {
 }
 
 export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void> = {
+  // Proves that two addresses lead to one database. It registers a backup with a random id at the new address, and the
+  // running Worker serves a page of that backup only if it sees the id at the old one. After a crash, the relay removes
+  // the id as it does any abandoned backup.
+  async verify({ environment, running, secrets: { kept }, now }) {
+    const backup = `bkp_${randomUUID().replaceAll('-', '')}`;
+    const update = (clauses: string) => execute(environment, kept.DATABASE_TOKEN, [`UPDATE outbox_backup ${clauses}`]);
+    await update(`SET reading = '${backup}', read_at = ${now} WHERE reading IS NULL`);
+    const page = { backup, table: 'relay_health', deployment: running?.state?.deployment };
+    const { status, body, error } = await requestWithTokens(`${running?.url}/v1/backup/page`, adminTokens(kept), page);
+    await update(`SET reading = NULL WHERE reading = '${backup}'`);
+    if (status !== 200)
+      throw new Failure(`${environment.database} may be a copy: the Worker did not see a test write to it (${body.code ?? error ?? status}). Nothing was uploaded.
+If it is the same database, run the command again while no backup is running.
+${copyAdvice(environment.command('deploy'))}`);
+  },
+
   address: ({ environment }) => writeAddress(environment),
 
   // A running version that the new schema does not serve answers 503 until the upload.
@@ -46,12 +63,16 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
 
   // The next run goes on with the same secrets.
   async secrets(deploying) {
-    const { environment, settings, secrets, terms, running, now } = deploying;
+    const { environment, settings, secrets } = deploying;
     for (const { beforeUpload } of settings.publicUrl ? needsOf(settings) : []) await beforeUpload?.(deploying);
-    writeDeployedFile(environment, {
-      ...secrets.kept,
-      firstBegunAt: running || terms.awaited ? undefined : String(now),
-    });
+    writeDeployedFile(environment, secrets.kept);
+  },
+
+  // After a crash, the empty Worker shows any machine that the queues belong to an unfinished first deployment.
+  async reserve(deploying) {
+    await requireUnchanged(deploying);
+    await deploying.account.uploadReservation();
+    deploying.bindings = [...(deploying.bindings ?? []), RESERVATION];
   },
 
   queues: ({ account, environment, queues }) => createQueues(account, environment, queues),
@@ -77,10 +98,7 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
   // Cloudflare has all that the next plan needs.
   async upload(deploying) {
     const { environment, account, secrets, terms, running, id } = deploying;
-    if (!(await isUnchangedSincePlan(deploying)))
-      throw new Failure(
-        'Somebody has changed the Worker since the plan was made. Nothing was uploaded; run the command again.',
-      );
+    await requireUnchanged(deploying);
     const upload = { secrets: secrets.upload, vars: variablesOf(terms, id), deferred: deploying.deferred };
     const hosts = await uploadWithBucket(account, environment, upload, deploying.hasFiles).catch(async (error) => {
       const runStep = (step: string): Promise<unknown> =>
@@ -97,10 +115,7 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
       filesAt: environment.filesAt,
       database: environment.database,
     };
-    writeDeployedFile(
-      environment,
-      Object.assign(secrets.kept, noted, { firstBegunAt: undefined }, list && { appWebhookSha256: sha256(list) }),
-    );
+    writeDeployedFile(environment, Object.assign(secrets.kept, noted, list && { appWebhookSha256: sha256(list) }));
     sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
     await until(deploying, () => undefined);
     // A database that an earlier deployment has left is closed. The Worker opens it only if it is empty.
@@ -154,6 +169,13 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
     sayPart('events', status === 200 ? 'any that have waited for the app are on their way' : byHand);
   },
 };
+
+async function requireUnchanged(deploying: Deploying): Promise<void> {
+  if (!(await isUnchangedSincePlan(deploying)))
+    throw new Failure(
+      'Somebody has changed the Worker since the plan was made. Nothing was uploaded; run the command again.',
+    );
+}
 
 async function isUnchangedSincePlan({ account, environment, bindings }: Deploying): Promise<boolean> {
   const shown = (all: Facts['bindings']): string => String(all?.map(({ name, text }) => `${name}=${text}`).sort());

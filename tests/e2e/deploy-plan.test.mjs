@@ -2,10 +2,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isFinal } from '../../npm/deploy/advice.ts';
+import { Api, RESERVATION } from '../../npm/deploy/api.ts';
 import { versionWithMails } from '../../npm/deploy/rollback.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
 import { Failure } from '../../npm/lib/say.mjs';
 import { serve } from '../../npm/local/serve.ts';
+import { API_TOKEN, startAccount } from '../package/cloudflare-api.mjs';
 import { newMachine, planOf, World } from './deploy-world.mjs';
 
 const [SEEDS, EVENTS] = [Number(process.env.SEALPOST_PLAN_SEEDS ?? 400), 80];
@@ -197,11 +199,41 @@ function deployedWith(vars, next = vars) {
   return world.facts({ ...machine, vars: next });
 }
 
-test('a copy of the database is refused, and the same one under another address is not closed', () => {
+test('a database that may be a copy is verified first, refused if that is impossible, and never closed', () => {
   const facts = deployedWith(DATABASES[2], DATABASES[3]);
   facts.turso = { hasMails: true, isOpen: true, createdAt: facts.running.state.createdAt };
-  assert.throws(() => planOf(facts), /two\.turso\.io is one\.turso\.io under another address, or a copy of it/);
+  const { steps, terms } = planOf(facts);
+  assert.deepEqual([steps[0][0], terms], ['verify', { epoch: 0, verifiesAddress: true }]);
+  const kept = { ...facts.kept, database: facts.running.database, databaseCreatedAt: facts.turso.createdAt };
+  for (const state of [undefined, { ...facts.running.state, isClosed: true, expects: 'bkp_1' }])
+    assert.throws(
+      () => planOf({ ...facts, kept, running: { ...facts.running, state } }),
+      /two\.turso\.io is one\.turso\.io under another address, or a copy of it/,
+    );
   assert.equal(planOf({ ...facts, flag: 'leave-mails' }).terms.retire, undefined);
+});
+
+test('any machine resumes a first deployment, but none mistakes a deleted Worker for one', () => {
+  const inCi = () => newMachine({ ...BROUGHT, CI: 'true', KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' });
+  for (const crashesAt of ['reserve', 'queues', 'upload']) {
+    const world = new World();
+    world.deploy(inCi(), { crashesAt });
+    assert.deepEqual(world.deploy(inCi()).terms, { epoch: 0 });
+    world.deleteWorker();
+    assert.match(world.deploy(inCi(), { crashesAt: 'upload' }).terms.loss, /its queues are there/);
+    assert.match(world.deploy(inCi()).terms.loss, /its queues are there/);
+  }
+});
+
+test('a rollback to the empty Worker of a first deployment does not hide the later versions', async (context) => {
+  const { bindings } = deployedWith({});
+  const versionWith = (bound) => ({ metadata: { bindings: bound }, secrets: {} });
+  const sealpost = { ...versionWith(bindings), rolledBackTo: versionWith([RESERVATION]) };
+  const account = await startAccount({ workers: { sealpost } });
+  context.after(account.stop);
+  process.env.CLOUDFLARE_API_BASE_URL = account.url;
+  context.after(() => delete process.env.CLOUDFLARE_API_BASE_URL);
+  assert.deepEqual(await new Api({ token: API_TOKEN }, 'id').bindings('sealpost'), bindings);
 });
 
 test('a Worker of an earlier release is upgraded before it moves', () => {

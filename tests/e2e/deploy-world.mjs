@@ -1,5 +1,6 @@
 // What the plan of `deploy` acts on, in memory: an account with the versions of one Worker, its databases, and machines. The rules by
 // which a Worker opens and closes a database are those of src/api/backup/; tests/package/team.test.mjs runs the real ones.
+import { RESERVATION } from '../../npm/deploy/api.ts';
 import { Environment } from '../../npm/deploy/environment.ts';
 import { runningOf } from '../../npm/deploy/facts.ts';
 import { awaitsBackup } from '../../npm/deploy/move.ts';
@@ -32,6 +33,8 @@ export class World {
   deployed;
   /** What `wrangler versions upload` has made since the last of them. It never answers. */
   branch;
+  /** The bindings of the empty Worker with which a first deployment begins, until the real one replaces it. */
+  reservation;
   databases = {};
 
   databaseOf({ running }) {
@@ -94,6 +97,7 @@ export class World {
     this.deployed = { bindings, secrets, running: runningOf('sealpost', bindings) };
     this.versions.push(this.deployed);
     this.branch = undefined;
+    this.reservation = undefined;
   }
 
   uploadBranch(vars) {
@@ -159,7 +163,7 @@ export class World {
       now: this.now,
       queues,
       hasBucket: false,
-      bindings: deployed?.bindings,
+      bindings: deployed?.bindings ?? this.reservation,
       secretNames,
       running,
       newest,
@@ -178,6 +182,7 @@ export class World {
       if (step === crashesAt) break;
       if (step === 'migrate') this.database(environment.database);
       if (step === 'secrets') machine.kept = { ...secrets.kept };
+      if (step === 'reserve') this.reservation = [RESERVATION];
       if (step === 'queues') this.queues = ['outbox'];
       if (step === 'retire')
         Object.assign(this.databaseOf(this.deployed), {

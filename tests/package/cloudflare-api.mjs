@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
+import { isReservation } from '../../npm/deploy/api.ts';
 import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
 
 const FREE_RETENTION_S = 86_400;
@@ -256,10 +257,12 @@ async function aboutWorker(account, method, { kind, name, rest }, body) {
 
 /** Keeps the modules, their bindings and the secrets. */
 async function upload(account, name, form) {
-  await account.beforeUpload?.(name);
-  if (account.failsUploads) throw new Refusal(400, 10013, 'An unknown error has occurred');
   const part = form.get('metadata');
   const metadata = JSON.parse(typeof part === 'string' ? part : await part.text());
+  if (!isReservation(metadata.bindings)) {
+    await account.beforeUpload?.(name);
+    if (account.failsUploads) throw new Refusal(400, 10013, 'An unknown error has occurred');
+  }
   for (const { bucket_name: bucket } of metadata.bindings.filter(({ type }) => type === 'r2_bucket')) {
     if (!account.hasR2 || !account.buckets.includes(bucket))
       throw new Refusal(400, 10085, `R2 bucket '${bucket}' not found.`);

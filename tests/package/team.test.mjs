@@ -73,11 +73,14 @@ suite('a team', { concurrency: 2 }, () => {
       `CI=true ${AWS} npx sealpost deploy --dry-run`,
       0,
       /^warning +this looks like CI/m,
-      /^2\. create the queues/m,
+      /^2\. reserve the name.*\n3\. create the queues/m,
       /Nothing was changed/,
     );
     assert.deepEqual([account.writes, existsSync(join(project.home, '.sealpost', 'deployed.json'))], [[], false]);
 
+    account.failsUploads = true;
+    await says(build('sealpost', `${brought} npx sealpost deploy`), 1, /^queue .* was made/m, /The upload failed/);
+    account.failsUploads = false;
     project.edit(/^/, 'workers_dve = true\n');
     await says(build('sealpost', `${brought} npx sealpost deploy`), 0, /^wrangler +warns: .*workers_dve/ms);
     assert.equal(account.workers.sealpost.secrets.KEY_SECRETS, key);
@@ -119,6 +122,36 @@ suite('a team', { concurrency: 2 }, () => {
     await says(inClone(`${deploy(key, secret)} --dry-run`), 0, /^warning .*cannot confirm the value of KEY_SECRETS\./m);
     await says(inClone(`${deploy(key, secret)} --leave-mails`), 0);
     assert.deepEqual([(await post('Ada')).duplicate, sent], [true, ['Ada']]);
+  });
+
+  test('follows its database to another address, but not to a copy', async (context) => {
+    const { project, account, says, sent, add, post, sends } = await teamProject(context);
+    const { url } = await project.database();
+    add(`DATABASE_URL = "${url}"`);
+    await says(`${AWS} DATABASE_TOKEN=token npx sealpost deploy`, 0);
+    await sends('ada');
+    const deployed = account.workers.sealpost;
+
+    // A copy is recognised by the time of its first migration.
+    const copy = await project.database();
+    await says(`npx sealpost migrate --url ${copy.url}`, 0);
+    const sql = `UPDATE schema_migrations SET applied_at = ${project.kept().databaseCreatedAt}`;
+    await request(`${copy.url}/v2/pipeline`, {
+      method: 'POST',
+      body: { requests: [{ type: 'execute', stmt: { sql } }] },
+    });
+    project.set({ DATABASE_URL: copy.url });
+    await says('npx sealpost deploy', 1, /may be a copy.*backup_replaced/);
+    assert.equal(account.workers.sealpost, deployed);
+
+    const proxy = await serve('127.0.0.1:0', async (call, response) => {
+      const forwarded = await fetch(url + call.url, { method: call.method, body: await bodyOf(call) });
+      response.writeHead(forwarded.status).end(await forwarded.text());
+    });
+    context.after(proxy.close);
+    project.set({ DATABASE_URL: proxy.url });
+    await says('npx sealpost deploy', 0, /^1\. verify that/m);
+    assert.deepEqual([(await post('ada')).duplicate, sent], [true, ['ada']]);
   });
 
   test('keeps the secrets that an older file lacks, and moves once despite a late version and a rollback', async (context) => {

@@ -41,7 +41,7 @@ pub(super) fn tools() -> [Command; 12] {
             .about("Deploys the project to Cloudflare step by step; run it again at any point")
             .arg(environment())
             .arg(wait("30").help("How long the new Worker may take to respond at PUBLIC_URL"))
-            .arg(flag("leave-mails").help("Change the database although the mails of the present one stay behind"))
+            .arg(flag("leave-mails").help("Give up earlier mails, with their keys and suppressions"))
             .arg(
                 flag("await-backup")
                     .conflicts_with("leave-mails")
