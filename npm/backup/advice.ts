@@ -1,4 +1,6 @@
-// What to do about a closed database. It follows from the database's state, because the wrong step sends mails twice or drops them.
+// Messages that `backup`, `restore` and `check` share. Most are about a closed database, which accepts no mail during a
+// restore or a move to another database. The advice depends on the phase, because the wrong step loses or repeats
+// mails.
 import { type Phase, phaseOf, type State } from './state.ts';
 
 export interface Commands {
@@ -6,7 +8,7 @@ export interface Commands {
   deploy(flag?: string): string;
 }
 
-/** Commands for the Worker that these options name. Without its option, each would reach the local stack or production. */
+/** Formats commands with the user's `--env` or `--url`. Without it, they would reach the local stack or production. */
 export function commandsFor({ env, url }: Record<string, string>): Commands {
   return {
     command: (words) => `\`npx sealpost ${words} ${env ? `--env ${env}` : `--url ${url}`}\``,
@@ -33,7 +35,7 @@ After a rollback or a failed upload, run ${deploy()} again, with that database i
   return advice[phaseOf(state)];
 }
 
-/** A Worker of 0.4.0 cannot tell whether its closed database was left by a move. */
+/** A Worker of 0.4.0 does not record whether its mails have moved elsewhere, so it must be upgraded first. */
 export const upgradeFirst = ({ deploy }: Commands): string =>
   `Nothing was changed: the Worker is of an earlier release. Run ${deploy()} first, with the database in wrangler.toml that had the mails last.`;
 

@@ -1,4 +1,6 @@
-// `sealpost backup`: copies every table, and then the rows that have changed meanwhile, until one answer has brought the last of them.
+// `sealpost backup`: copies a running deployment's database into a SQLite file. It reads every table through the
+// Worker, and then the rows that have changed meanwhile until none is left, which gives a consistent snapshot. With
+// `--close`, the database stops accepting mail near the end, so that the file lacks nothing.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, Refusal, say, sayPart, WrongArguments } from '../lib/say.mjs';
 import { closedAdvice, upgradeFirst } from './advice.ts';
@@ -9,9 +11,9 @@ import { reportSecrets } from './secrets.ts';
 import { ANY_BACKUP, type State } from './state.ts';
 import { type Cell, counted, type Rows, Worker } from './worker.ts';
 
-/** Time between two looks at a closed database whose last mails are still being sent. */
+/** Time between two polls of a closed database whose last mails are still being sent. */
 const POLL_MS = 250;
-/** Reads in a row after which more changes are left than ever before, until the backup gives up. */
+/** The backup gives up after this many consecutive reads that bring the backlog of changes to no new low. */
 const STALLED_READS_MAX = 200;
 
 interface Changes {
@@ -34,6 +36,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
   const state = await worker.step<State>('state');
   if (state.move === undefined && close === 'true') throw new Refusal(upgradeFirst(worker.commands));
   const advice = state.isClosed ? closedAdvice(state, worker.commands) : undefined;
+  // A database that waits for a restore lacks mails, so its backup would too.
   const waits = state.awaits || state.isLoading || state.expects?.startsWith(ANY_BACKUP);
   if (waits || (state.move && close === 'true')) throw new Refusal(`No backup was taken. ${advice}`);
   worker.backup = newId();
@@ -62,7 +65,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
   if (copy.lackingFiles > 0)
     sayPart('warning', `${counted(copy.lackingFiles, 'file')} of its mails could not be found in R2`);
   if (secrets) reportSecrets(state, secrets);
-  // A nightly job must not keep it as the newest backup.
+  // The mails have moved to another database. Failing keeps a nightly job from storing this as the newest backup.
   if (state.move) throw new Refusal(`${path} is of a former database. ${advice}`);
   if (advice && (close !== 'true' || state.mayReopen === false)) sayPart('warning', advice);
   else if (close === 'true')
@@ -86,12 +89,14 @@ class Copy {
   }
 
   async run(closes: boolean): Promise<void> {
-    const [worker, file, { migrations, keySecrets, recipientSecret }] = [this.#worker, this.#file, this.#state];
+    const worker = this.#worker;
+    const file = this.#file;
+    const { migrations, keySecrets, recipientSecret } = this.#state;
     file.begin(migrations);
     await worker.step('begin');
     sayPart('backup', `reading ${worker.url}`);
     await this.#tables();
-    // Most of the work is done while mails still flow.
+    // Files and changes are copied before closing too, so that the database is closed as briefly as possible.
     await this.#files();
     let last = await this.#changes(({ remaining }) => remaining === 0);
     if (closes) {
@@ -114,6 +119,7 @@ class Copy {
     for (const [place, [table, key]] of tables.entries()) {
       for (let after: Cell[] = [], count = 0; ; ) {
         const page: Rows = await this.#worker.step('page', () => ({ table, after }));
+        // The first row holds the column names.
         if (page.length === 1) break;
         this.#file.write(table, page);
         after = key.split(',').map((column) => page.at(-1)?.[page[0].indexOf(column)] ?? null);
@@ -123,7 +129,7 @@ class Copy {
     }
   }
 
-  /** Applies changes until an answer is the last. */
+  /** Fetches and applies changed rows until `isLast` accepts a response. */
   async #changes(isLast: (changes: Changes) => boolean): Promise<Changes> {
     for (let fewest = Infinity, stalled = 0; stalled < STALLED_READS_MAX; ) {
       const changes = await this.#worker.step<Changes>('changes', () => ({ after: this.#lastChange }));

@@ -1,17 +1,21 @@
-// A backup's file: a SQLite database with Sealpost's schema and rows, and two tables of its own.
+// Reads and writes a backup file: a SQLite database with Sealpost's schema and rows, and the extra tables `backup_info`
+// for its metadata and `backup_files` for the attachments from R2.
 import Database from 'libsql';
 import type { Proofs } from './state.ts';
 import type { Cell, Rows } from './worker.ts';
 
-/** What a backup says of itself, in its table `backup_info`. */
+/** The metadata in the table `backup_info`. */
 export interface Info extends Proofs {
   id: string;
   takenAt: string;
-  /** Whether it closed its database, and has all that happened there. */
+  /** Whether it was taken with `--close`, and so has everything that happened in its database. */
   isFinal: boolean;
 }
 
-/** The `serves_from` of src/db/backup/mod.rs. A Worker that is given the file itself would send its waiting mails again. */
+/**
+ * Marks the file as a closed database, as in src/db/backup/mod.rs. Otherwise a Worker that used the file directly would
+ * send its waiting mails again.
+ */
 const CLOSED = 1_000_000;
 
 export class BackupFile {
@@ -43,7 +47,7 @@ export class BackupFile {
     this.#engine.exec(script);
   }
 
-  /** Makes the schema. Its triggers would take the copied rows for new ones, so they wait until `finish`. */
+  /** Creates the schema. Its triggers would treat the copied rows as new ones, so they are dropped until `finish`. */
   begin(migrations: string[]): void {
     this.run('PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF');
     for (const script of migrations) this.run(script);
@@ -80,7 +84,7 @@ export class BackupFile {
     return Buffer.from(content);
   }
 
-  /** `sequences` is a JSON object with the last number that each table has given out. */
+  /** Commits the file. `sequences` is a JSON object with each table's AUTOINCREMENT counter. */
   finish(info: Info, sequences: string): void {
     this.run(`DELETE FROM backup_files WHERE key NOT IN (SELECT object FROM attachments WHERE object IS NOT NULL);
       DELETE FROM sqlite_sequence; UPDATE schema_migrations SET serves_from = ${CLOSED} WHERE version = 1`);
@@ -93,7 +97,7 @@ export class BackupFile {
     this.run(`${this.#triggers.join(';')}; COMMIT`);
   }
 
-  /** Nothing for a database that was copied in another way. */
+  /** Undefined for a file that `sealpost backup` did not write, such as an export from Turso. */
   info(): Info | undefined {
     return this.has('backup_info') ? JSON.parse(String(this.column('SELECT info FROM backup_info')[0])) : undefined;
   }
@@ -101,7 +105,7 @@ export class BackupFile {
   /** The names of a table's columns, and its rows one by one. */
   read(table: string): [string[], Iterable<Cell[]>] {
     const columns = this.column(`SELECT name FROM pragma_table_info('${table}')`).map(String);
-    // As JSON, because the library ends a text at a NUL.
+    // Rows are read as JSON, because the library truncates a text at a NUL.
     const rows = this.#engine
       .prepare(`SELECT json_array(${columns}) FROM ${table}`)
       .raw()

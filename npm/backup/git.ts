@@ -1,4 +1,4 @@
-// Keeps a backup out of Git, whatever its name and whichever repository it lies in.
+// Keeps a backup file, which holds personal data, from being committed to the Git repository that it is written into.
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -13,7 +13,7 @@ export function ignore(path: string, pattern = escaped(basename(path))): void {
   const folder = realpathSync(dirname(path));
   const git = (...words: string[]) => spawnSync('git', words, { cwd: folder, encoding: 'utf8' });
   const revParse = (...words: string[]): string => git('rev-parse', ...words).stdout.replace(/\n$/, '');
-  /** Nothing without Git, or without a repository that it reads. */
+  /** `check-ignore` exits with 0 for yes and 1 for no. Undefined without Git or a readable repository. */
   const isIgnored = (): boolean | undefined =>
     [true, false][git('check-ignore', '--quiet', '--no-index', `./${basename(path)}`).status ?? -1];
 
@@ -21,11 +21,11 @@ export function ignore(path: string, pattern = escaped(basename(path))): void {
     `Git would commit ${path}, and a backup holds personal data. Choose another name.`,
   );
   if (git('--literal-pathspecs', 'ls-files', '--', basename(path)).stdout) throw refusal;
-  // This list belongs to the clone, as the file does, and leaves nothing to commit.
+  // `info/exclude` is tried first, because it is local to the clone and leaves nothing to commit.
   if (isIgnored() === false)
     add(resolve(folder, revParse('--git-path', 'info/exclude')), `/${escaped(revParse('--show-prefix'))}${pattern}`);
   if (isIgnored() ?? !isInProject(folder)) return;
-  // This one outranks every exception, and holds for a repository that is made later.
+  // A .gitignore in the same folder overrides all other rules, and also applies to a repository created later.
   add(join(folder, '.gitignore'), `/${pattern}`);
   if (isIgnored() === false) throw refusal;
 }

@@ -1,3 +1,3 @@
-// The verbs `backup` and `restore`.
+// The commands `sealpost backup` and `sealpost restore`.
 export { backup } from './backup.ts';
 export { restore } from './restore.ts';

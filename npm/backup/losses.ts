@@ -1,4 +1,5 @@
-// What a restore would cost, counted without changing anything.
+// Describes what restoring a backup would lose, by comparing the file with the present database. `sealpost restore`
+// prints this for a dry run, and before it replaces existing mails.
 import type { BackupFile } from './file.ts';
 import type { State } from './state.ts';
 import { type Cell, counted, type Rows, type Worker } from './worker.ts';
@@ -6,14 +7,14 @@ import { type Cell, counted, type Rows, type Worker } from './worker.ts';
 export async function losses(worker: Worker, state: State, file: BackupFile): Promise<string> {
   if (lacksNothing(state, file))
     return 'The backup lacks nothing: 0 accepted mails would be dropped, and 0 would become unknown.';
-  // The mails of src/db/queries/backup/doubt_mails.sql.
+  // Mails that may have been sent since the backup become `unknown`, as in src/db/queries/backup/doubt_mails.sql.
   const [unknown] = file.column(`SELECT count(*) FROM outbox
     WHERE status = 'dead_letter' OR (relay_at IS NOT NULL AND (coalesce(not_before, 0) <= ${Date.now()} OR via_emails))`);
   const doubted = `${counted(Number(unknown), 'mail')} of the backup would become unknown, and sending would be paused.`;
   return [await dropped(worker, state, file), doubted, ...(await undoneOperations(worker, state, file))].join('\n');
 }
 
-/** Names what people have asked of the present database, and the backup does not know. */
+/** Lists the cancellations, erasures and purges since the backup, which the restore would undo. */
 export async function undoneOperations(worker: Worker, state: State, file: BackupFile): Promise<string[]> {
   if (state.isLoading || !state.holdsData || lacksNothing(state, file)) return [];
   const { command, deploy } = worker.commands;
@@ -43,7 +44,7 @@ function lacksNothing({ expects }: State, file: BackupFile): boolean {
   return info?.isFinal === true && info.id === expects;
 }
 
-/** The canceled mails that the backup could still send, each with whether a purge did that. */
+/** Returns `[id, isPurged]` for each mail that is unfinished in the backup and has been canceled since. */
 async function canceled(worker: Worker, file: BackupFile): Promise<Cell[][]> {
   const open = file.column(
     'SELECT id FROM outbox WHERE settled_at IS NULL AND resolved_at IS NULL AND called_off_at IS NULL',
@@ -68,7 +69,9 @@ async function erased(worker: Worker, file: BackupFile): Promise<Cell[]> {
   return [...hashes];
 }
 
-/** A backup that has one mail of the database has all before it, so the count ends there. */
+/**
+ * Counts the mails that the backup lacks, newest first. It stops at a known mail, since the backup has all older ones.
+ */
 async function dropped(worker: Worker, { mayReopen, isLoading, holdsData }: State, file: BackupFile): Promise<string> {
   if (mayReopen === undefined || isLoading || !holdsData)
     return 'Mails that were accepted after the backup would be missing; this Worker cannot count them.';

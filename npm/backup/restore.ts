@@ -1,4 +1,5 @@
-// `sealpost restore`: checks the file, empties the closed database, loads every table and file, and has the Worker open it.
+// `sealpost restore`: validates a backup file, and replaces the deployment's database with it through the Worker. The
+// database is closed meanwhile, which means that it accepts no mail, so an interrupted restore can simply be run again.
 import { statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -35,6 +36,7 @@ export async function restore(options: Record<string, string>): Promise<void> {
   const worker = new Worker(options);
   const { url, commands } = worker;
   const state = await worker.step<State>('state');
+  // A Worker of 0.4.0 sends no `move`, so its closed database may be one whose mails have moved elsewhere.
   if (state.move === undefined && state.isClosed && state.holdsData && !state.awaits)
     throw new Refusal(upgradeFirst(commands));
   const unchanged = `Nothing was changed.${state.isClosed ? ` ${closedAdvice(state, commands)}` : ''}`;
@@ -64,7 +66,7 @@ export async function restore(options: Record<string, string>): Promise<void> {
     return say(mustClose ? `${close} ${unchanged}` : unchanged);
   }
 
-  // The lists may have grown since the dry run, and cannot be read later.
+  // These lists are printed again: they may have grown since the dry run, and the restore deletes their source.
   for (const line of await undoneOperations(worker, state, file)) say(line);
   worker.backup = info?.id ?? newId();
   await worker.step('begin-restore');
@@ -85,7 +87,7 @@ export async function restore(options: Record<string, string>): Promise<void> {
   );
 }
 
-/** Opens the file, with the Worker's schema. */
+/** Opens and validates the file. If its schema is older than the Worker's, returns a migrated temporary copy. */
 function opened(path: string, { migrations }: State): BackupFile {
   const refusal = (why: string): Failure => new Failure(`${path} ${why}.`);
   if (!statSync(path, { throwIfNoEntry: false })?.isFile()) throw refusal('is no file');
@@ -119,7 +121,8 @@ function checkFits(
   options: Record<string, string>,
   { command, deploy }: Commands,
 ): void {
-  const [path, info] = [options.file, file.info()];
+  const path = options.file;
+  const info = file.info();
   if (state.awaits && state.awaits !== info?.id)
     throw new Failure(`${path} is not the backup that closed the former database, so it lacks mails.
 If that backup is lost, put wrangler.toml back, run ${deploy()} and ${command('restore --reopen')}, and begin the move again.
@@ -149,6 +152,7 @@ async function load(worker: Worker, { tables }: State, file: BackupFile): Promis
   for (const [table] of tables) {
     const [columns, rows] = file.read(table);
     for (const waiting of requestsOf(rows, worker)) {
+      // `rowsMax` shrinks when a request fails, so one batch may take several requests.
       for (let size = 0; waiting.length > 0; done += waiting.splice(0, size).length) {
         await worker.step('insert', () => {
           size = worker.rowsMax;

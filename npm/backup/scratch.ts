@@ -1,4 +1,5 @@
-// A database file without a name. The system frees it when the process ends, however that happens.
+// A temporary SQLite file for `backup` and `restore`. It is unlinked as soon as it is open, so the system frees it
+// however the process ends, and no personal data is left on disk.
 import { randomBytes } from 'node:crypto';
 import {
   closeSync,
@@ -18,7 +19,7 @@ import { Failure, WrongArguments } from '../lib/say.mjs';
 import { BackupFile } from './file.ts';
 
 const CHUNK_BYTES = 4 * 2 ** 20;
-/** How long nobody must have written to the part of another backup before it counts as left over. */
+/** Another backup's `.part` file counts as abandoned after this long without a write. */
 const LEFT_OVER_MS = 600_000;
 /** Where SQLite's header has the two bytes that are 1 for a file without a write-ahead log. */
 const LOG_MODE_AT = 18;
@@ -30,14 +31,14 @@ export class Scratch {
   readonly #descriptor: number;
   readonly #path: string;
 
-  /** It takes room beside `path`, and begins as a copy of `source`. */
+  /** Creates the file in the folder of `path`, as a copy of `source` if that is given. */
   constructor(path: string, source?: string) {
     removeLeftOvers(path);
     const opened = partOf(path);
     [this.#path, this.part] = [path, partOf(path)];
     this.#descriptor = writing(path, () => openSync(opened, 'wx+', 0o600));
     this.file = new BackupFile(opened);
-    // On Windows, an open database keeps its name.
+    // Windows cannot unlink an open database, so there it is removed at exit.
     if (!remove(opened))
       process.once('exit', () => {
         this.file.close();
@@ -103,10 +104,11 @@ function remove(path: string): boolean {
   }
 }
 
-/** Removes the parts of runs that were killed while their file had a name. */
+/** Removes the `.part` files that killed runs have left behind. */
 function removeLeftOvers(path: string): void {
   for (const name of writing(path, () => readdirSync(dirname(path)))) {
-    const [part, of] = [join(dirname(path), name), /^(.*)\.bkp_[0-9a-f]{24}\.part$/s.exec(name)?.[1]];
+    const part = join(dirname(path), name);
+    const of = /^(.*)\.bkp_[0-9a-f]{24}\.part$/s.exec(name)?.[1];
     if (
       of === basename(path) ||
       (of && Date.now() - (statSync(part, { throwIfNoEntry: false })?.mtimeMs ?? 0) > LEFT_OVER_MS)

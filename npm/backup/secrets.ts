@@ -1,11 +1,12 @@
-// Compares the secrets of a backup, of the Worker and of this machine by their proofs.
+// A backup is usable only with the KEY_SECRETS and RECIPIENT_SECRET that its keys and addresses were hashed with. This
+// file compares those secrets between the backup, the Worker and this machine, by their hashes (`Proofs`).
 import { findEnvironment } from '../deploy/environment.ts';
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Proofs, State } from './state.ts';
 
 const NAMES = ['KEY_SECRETS', 'RECIPIENT_SECRET'] as const;
 
-/** Where this machine has one of these secrets. The command has listed its places in `secrets`. */
+/** Returns where this machine has the wanted value. `secrets` is a JSON list of its places, each with its hashes. */
 function placeOf(name: (typeof NAMES)[number], wanted: Proofs, secrets = '[]'): string | undefined {
   const has = (held: Proofs): boolean =>
     name === 'KEY_SECRETS'
@@ -14,6 +15,7 @@ function placeOf(name: (typeof NAMES)[number], wanted: Proofs, secrets = '[]'): 
   return (JSON.parse(secrets) as (Proofs & { place: string })[]).find(has)?.place;
 }
 
+/** Reports after a backup whether this machine has the secrets that a restore will need. */
 export function reportSecrets(state: State, secrets: string): void {
   const places = NAMES.map((name) => placeOf(name, state, secrets));
   const lacking = NAMES.filter((_, at) => !places[at]).join(' and ');
@@ -29,6 +31,7 @@ export function reportSecrets(state: State, secrets: string): void {
     );
 }
 
+/** Refuses to restore a backup into a Worker that has other secrets. */
 export function checkSecrets(backup: Proofs, state: State, { env, secrets }: Record<string, string>): void {
   const fits = [
     backup.keySecrets.some((proof) => state.keySecrets.includes(proof)),

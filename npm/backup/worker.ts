@@ -1,22 +1,24 @@
-// The steps of src/api/backup/ and of an import of suppressions, asked over HTTP. Each may be repeated.
+// The HTTP client with which `backup`, `restore` and the import of suppressions call the Worker. Each of their steps is
+// safe to repeat, so failed requests are retried, with fewer rows if they keep failing.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { parseBody } from '../deploy/worker.ts';
 import { exchange } from '../lib/http.mjs';
 import { Failure, Refusal, sayPart } from '../lib/say.mjs';
 import { type Commands, commandsFor } from './advice.ts';
 
 /** How long one step may take. */
 const TIMEOUT_MS = 120_000;
-/** Tries of one step, and the pause before the second, which doubles. */
+/** The attempts at one step, and the delay before the second, which doubles each time. */
 const ATTEMPTS_MAX = 8;
 const PAUSE_MS = 250;
 /** Rows of one step. A repeated failure halves them, because the free plan ends a request that takes too much CPU time. */
 const ROWS = { most: 1_000, least: 10 };
-/** The most answers before they double again. Each halving doubles that wait, so that a lasting limit is seldom hit. */
+/** The rows double again after some successes. Each repeated failure doubles the number needed, up to this limit. */
 const SUCCESSES_TO_GROW_MAX = 8;
-/** How often a line tells how far the work has come. */
+/** How often progress is printed. */
 const PROGRESS_MS = 2_000;
 
-/** What trying again does not change. */
+/** Returns the message for an error that a retry cannot fix, and otherwise undefined. */
 function permanentFailure(code: string, detail: string, { deploy }: Commands): string | undefined {
   const deployFirst = `Run ${deploy()} first, with the present database in wrangler.toml: after a rollback, the one of the newest version.`;
   if (code === 'no_such_door') return `The Worker is of an earlier release, which cannot do this. ${deployFirst}`;
@@ -37,7 +39,7 @@ interface RawResponse {
 }
 
 export class Worker {
-  /** The backup that the steps are about. */
+  /** The id of the backup that is being taken or restored. */
   backup = '';
   rowsMax = ROWS.most;
   readonly url: string;
@@ -56,17 +58,17 @@ export class Worker {
     this.#token = options.token ?? '';
   }
 
-  /** `given` is asked anew for each try, so that it can follow `rowsMax`. */
+  /** Runs a step of src/api/backup/. `given` builds its arguments for each attempt, since `rowsMax` may change. */
   async step<Result>(name: string, given: () => object = () => ({})): Promise<Result> {
     return this.post(`backup/${name}`, () => ({ backup: this.backup, limit: this.rowsMax, ...given() }));
   }
 
-  /** The same for any path below /v1. The `cause` of a failure is the Worker's code. */
+  /** Posts to any path below /v1. The `cause` of a failure is the Worker's error code. */
   async post<Result>(path: string, body: () => object): Promise<Result> {
     return JSON.parse((await this.#request('POST', path, () => JSON.stringify(body()), [200])).text);
   }
 
-  /** Reads a file of the store, asks for it, or writes it. Nothing if it is not there. */
+  /** Reads, tests for or writes an attachment in R2. Returns undefined if it does not exist. */
   async file(method: 'GET' | 'HEAD' | 'PUT', key: string, bytes?: Buffer): Promise<Buffer | undefined> {
     const response = await this.#request(
       method,
@@ -77,7 +79,7 @@ export class Worker {
     return response.status === 200 ? response.bytes : undefined;
   }
 
-  /** Says how far the work has come, now and then. */
+  /** Prints a line of progress, unless one was printed recently. */
   progress(part: string, text: string): void {
     if (Date.now() - this.#reportedAt < PROGRESS_MS) return;
     this.#reportedAt = Date.now();
@@ -113,10 +115,10 @@ export class Worker {
         this.#grow();
         return response as RawResponse;
       }
-      const { code = String(response.status), detail = '' } = problemOf(response.text);
+      const { code = String(response.status), detail = '' } = parseBody(response.text);
       const isTransient = response.status === 0 || response.status === 429 || response.status >= 500;
       const reason = permanentFailure(code, detail, this.commands);
-      // Before its first answer, the address is more likely wrong than the Worker busy.
+      // Before the first response, a network error more likely means a wrong address than a busy Worker.
       if (reason || !isTransient || attempts === ATTEMPTS_MAX || (response.status === 0 && !this.#hasResponded))
         throw new (isTransient || response.status < 400 ? Failure : Refusal)(
           reason ?? `The Worker at ${this.url} ${isTransient ? 'fails' : 'refuses'} (${code}). ${detail}`.trimEnd(),
@@ -128,14 +130,6 @@ export class Worker {
       this.progress('worker', `fails (${code}); trying again`);
       await sleep(PAUSE_MS * 2 ** (attempts - 1));
     }
-  }
-}
-
-function problemOf(text: string): { code?: string; detail?: string } {
-  try {
-    return Object(JSON.parse(text));
-  } catch {
-    return {};
   }
 }
 

@@ -1,4 +1,5 @@
-// The Cloudflare account, through wrangler.
+// Runs wrangler for `deploy`, `check` and `token`: to log in, set secrets, create queues and buckets, and upload the
+// Worker. Known errors in wrangler's output are replaced by a message with the remedy.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -19,7 +20,7 @@ const EMPTY_WORKER = 'export default { fetch: () => new Response(null, { status:
 
 const NO_LOGIN = /"loggedIn": ?false/;
 
-/** What wrangler prints where a first deployment stops, and what that means. The first that fits counts. */
+/** Patterns of wrangler's common errors, each with the message to show. The first match is used. */
 const CAUSES: [RegExp, string][] = [
   [NO_LOGIN, 'Nobody is logged in at Cloudflare: run `npx wrangler login`.'],
   [
@@ -48,7 +49,7 @@ const CAUSES: [RegExp, string][] = [
   ],
 ];
 
-/** What the API answers to the creation of a bucket, by its codes. */
+/** The error codes of creating a bucket that a deployment can handle. */
 const BUCKET_OUTCOMES = { 10004: 'there', 10042: 'noR2', 10000: 'noPermission' } as const;
 
 /** The API's codes for an upload whose bucket is not there, whose account has no R2, or whose token may not bind it. */
@@ -60,27 +61,30 @@ const WARNING = /\[WARNING\] (.*(?:\n(?: .*)?$)*)/gm;
 /** The lines in which wrangler passes on a code or a status of Cloudflare. */
 const CLOUDFLARE_ERROR_LINE = /\S.*(\[code: \d+\]| -> \d{3}\b.*)/g;
 
-/** An upload failed, and may pass without its bucket. */
+/** An upload failed in a way that suggests its R2 bucket is the cause, so it may succeed without that binding. */
 export class BucketNotBound extends Failure {}
 
-/** What goes with the Worker beside wrangler.toml. */
+/** The values that an upload adds to the configuration in wrangler.toml. */
 export interface Upload {
   secrets?: Record<string, string>;
   vars?: Record<string, string>;
-  /** Each is uploaded as a variable of its name. The Worker takes that for a handler that fails, and so keeps its events. */
+  /**
+   * Bindings to apps that are not deployed yet, which Cloudflare would refuse. Each is uploaded as a plain variable
+   * instead. The Worker treats that as a failing event handler, and so keeps the events for a retry.
+   */
   deferred?: Service[];
 }
 
 interface Result {
   code: number;
   stdout: string;
-  /** Both streams. */
+  /** Standard output and standard error together. */
   output: string;
 }
 
 export class Account {
   readonly #environment: Environment;
-  /** Other verbs keep their standard output free of progress, and are not cured by a deployment. */
+  /** False for commands other than `deploy`, which print no progress and no advice to deploy again. */
   readonly #isDeploying: boolean;
   #api: Api | undefined;
 
@@ -89,7 +93,7 @@ export class Account {
     this.#isDeploying = isDeploying;
   }
 
-  /** Fails unless Cloudflare takes the login. If there is none, `mayAsk` lets a person log in first. */
+  /** Fails unless Cloudflare accepts the login. With `mayAsk`, a user who is not logged in can log in first. */
   async checkLogin(mayAsk: boolean): Promise<void> {
     const result = await this.#wrangler(['whoami', '--json']);
     if (mayAsk && NO_LOGIN.test(result.output)) {
@@ -105,14 +109,14 @@ export class Account {
   async api(): Promise<Api> {
     if (this.#api) return this.#api;
     const { CLOUDFLARE_API_TOKEN: token, CLOUDFLARE_ACCOUNT_ID: accountId } = process.env;
-    // wrangler would copy what it prints into its log file.
+    // Logging is turned off, because wrangler would copy the token into its log file.
     const printed = token
       ? undefined
       : await this.#wrangler(['auth', 'token', '--json'], { WRANGLER_WRITE_LOGS: 'false' });
     const login = printed?.code === 0 ? JSON.parse(printed.stdout.slice(printed.stdout.indexOf('{'))) : { token };
     this.#api = new Api(login, this.#environment.config.account_id ?? accountId);
     if (await this.#api.account()) return this.#api;
-    // Of several accounts, wrangler may remember one. Only its requests show which.
+    // If the login reaches several accounts, wrangler may remember a choice. Only its debug log shows which.
     const { output } = await this.#wrangler(['secret', 'list'], {
       WRANGLER_LOG: 'debug',
       WRANGLER_WRITE_LOGS: 'false',
@@ -125,7 +129,7 @@ export class Account {
   async secretNames(): Promise<string[]> {
     const result = await this.#wrangler(['secret', 'list']);
     if (result.code !== 0 && /Worker ".*" .*not found/.test(result.output)) return [];
-    // Going on could replace secrets that are there, and mails that went out would go out again.
+    // Assuming that there are no secrets could replace KEY_SECRETS, and repeated requests would then be sent again.
     const { stdout } = this.#requireSuccess('Cloudflare does not say which secrets the Worker has.', result);
     return (JSON.parse(stdout.slice(stdout.indexOf('['))) as { name: string }[]).map(({ name }) => name);
   }
@@ -141,7 +145,7 @@ export class Account {
     this.#requireSuccess(`The secret ${name} could not be deleted.`, await this.#wrangler(['secret', 'delete', name]));
   }
 
-  /** Makes a queue that keeps messages for so many seconds. With `mayBeTooLong`, false says that the plan does not allow that. */
+  /** With `mayBeTooLong`, returns false instead of failing if the account's plan refuses the retention. */
   async createQueue(
     queue: string,
     retentionS: number,
@@ -163,7 +167,7 @@ export class Account {
     return true;
   }
 
-  /** Makes a bucket, unless it is there. One call, since `r2 bucket info` needs the permission for analytics, too. */
+  /** Creates a bucket unless it exists. Checking first with `r2 bucket info` would need a further permission. */
   async createBucket(
     name: string,
     jurisdiction: string | undefined,
@@ -181,7 +185,7 @@ export class Account {
     return 'made';
   }
 
-  /** Whether wrangler carries out a command that a person could run instead. If not, its reason is printed. */
+  /** Runs an optional command. If it fails, prints the reason and returns false. */
   async succeeds(args: string[]): Promise<boolean> {
     const { code, output } = await this.#wrangler(args);
     if (code !== 0)
@@ -215,18 +219,19 @@ export class Account {
     }
   }
 
-  /** Uploads the Worker together with these secrets, so that it never runs without them. Returns the hosts at which it answers. */
+  /** Uploads the Worker together with its secrets, so that it never runs without them. Returns its host names. */
   async upload({ secrets = {}, vars = {}, deferred = [] }: Upload, without?: Bucket): Promise<string[]> {
     const folder = mkdtempSync(join(stackHome, 'upload-'));
-    const [secretsPath, outputPath] = [join(folder, 'secrets.json'), join(folder, 'output.jsonl')];
-    // Beside wrangler.toml, because its paths count from there. That file keeps the binding for a later deployment.
+    const secretsPath = join(folder, 'secrets.json');
+    const outputPath = join(folder, 'output.jsonl');
+    // A changed configuration goes into a temporary file beside wrangler.toml, so that relative paths still work.
     const otherConfig = join(project, `.wrangler-${basename(folder)}.json`);
     try {
       const changed = this.#changedConfig(without, deferred);
       if (changed) writeFileSync(otherConfig, JSON.stringify(changed));
       writeFileSync(secretsPath, JSON.stringify(secrets), { mode: 0o600 });
       const args = Object.keys(secrets).length > 0 ? ['--secrets-file', secretsPath] : [];
-      // With `keep_vars`, a variable that is left out keeps its value. The Worker takes an empty one for unset.
+      // With `keep_vars`, an omitted variable keeps its value. The Worker treats an empty one as unset.
       const unset = this.#environment.config.keep_vars
         ? ['DATABASE_URL', 'DATABASE_JURISDICTION'].filter((name) => !this.#environment.variable(name))
         : [];
@@ -245,7 +250,7 @@ export class Account {
       );
       const entries = readFileSync(outputPath, 'utf8').trim().split('\n');
       const targets = entries.flatMap((line) => (JSON.parse(line) as { targets?: string[] }).targets ?? []);
-      // Among them are schedules and queues, which begin with a word and a space or colon.
+      // The targets also include schedules and queues, which the pattern for host names leaves out.
       return targets.flatMap((target) => /^(?:https:\/\/)?([\w-]+(?:\.[\w-]+)+)/.exec(target)?.[1] ?? []);
     } finally {
       rmSync(folder, { recursive: true, force: true });
@@ -253,9 +258,10 @@ export class Account {
     }
   }
 
-  /** The configuration without a bucket, deferred bindings and preview URLs, and with a placement and flags; nothing where wrangler.toml will do. */
+  /** Returns the configuration adjusted for this upload, or undefined if wrangler.toml can be used as it is. */
   #changedConfig(without: Bucket | undefined, deferred: Service[]): object | undefined {
-    const [placement, flags] = [addedPlacement(this.#environment), addedFlags(this.#environment)];
+    const placement = addedPlacement(this.#environment);
+    const flags = addedFlags(this.#environment);
     const { name, config } = this.#environment;
     if (!without && deferred.length === 0 && !placement && !flags && config.preview_urls !== undefined)
       return undefined;
@@ -265,7 +271,7 @@ export class Account {
     if (deferred.length > 0) own.services = config.services?.filter((each) => !deferred.includes(each));
     if (placement) own.placement = placement;
     if (flags) own.compatibility_flags = flags;
-    // At its preview URL, an old version still takes the tokens that have been removed.
+    // Preview URLs are off by default, because an old version would still accept removed tokens there.
     own.preview_urls = config.preview_urls ?? false;
     return raw;
   }

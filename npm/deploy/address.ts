@@ -1,4 +1,5 @@
-// The Worker's address, for a project whose PUBLIC_URL still has its placeholder.
+// Works out and validates the Worker's public address for `deploy`. A new project has a placeholder in PUBLIC_URL,
+// which the first deployment replaces in wrangler.toml.
 import { Failure, sayPart } from '../lib/say.mjs';
 import { PLACEHOLDER } from '../lib/settings.mjs';
 import { Environment } from './environment.ts';
@@ -20,7 +21,7 @@ export function ownDomainOf(environment: Environment): string | undefined {
   )[0];
 }
 
-/** Fails where an upload would take a domain away from another environment, whatever PUBLIC_URL says: wrangler only warns. */
+/** Fails if the upload would take a domain away from another environment. wrangler itself only warns of that. */
 export function checkDomain(environment: Environment): void {
   const patternsOf = (owner: Environment): string[] =>
     routesOf(owner).map((each) => (typeof each === 'string' ? each : each.pattern));
@@ -30,7 +31,7 @@ export function checkDomain(environment: Environment): void {
 Under [env.${environment.name}] in wrangler.toml, give it a domain of its own, or set \`routes = []\`. If the domain is its own, move \`routes\` there from the other environment.`);
 }
 
-/** Fails where PUBLIC_URL is at the workers.dev subdomain of another account, which would get the links and the provider's events. */
+/** Fails if PUBLIC_URL is another workers.dev host, which would receive the clicks on links and provider events. */
 export function checkSubdomain(environment: Environment, subdomain: string | undefined): void {
   const host = URL.parse(environment.variable('PUBLIC_URL') ?? '')?.hostname ?? '';
   const right = `${environment.config.name}.${subdomain}.workers.dev`;
@@ -64,7 +65,10 @@ Nothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
   sayPart('address', `${url}; wrangler.toml now has it as PUBLIC_URL. Commit that change.`);
 }
 
-/** The compatibility flags that an upload adds, where events or alarms could not reach a Worker of the same workers.dev subdomain. */
+/**
+ * A Worker can fetch another one on its own workers.dev subdomain only with a compatibility flag. Returns the flags to
+ * upload if an app's webhook or ALARM_URL needs that, and otherwise undefined.
+ */
 export function addedFlags(environment: Environment): string[] | undefined {
   const { compatibility_flags: flags = [] } = environment.config;
   const zoneOf = (url = ''): string | undefined => /[^.]+\.workers\.dev$/.exec(URL.parse(url)?.hostname ?? '')?.[0];

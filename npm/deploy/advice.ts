@@ -1,4 +1,5 @@
-// What to do about a mail of `sealpost check` that does not get on. The Worker explains; this adds the commands for one environment.
+// The advice that `sealpost check` prints when its test mail is stuck or has failed. The Worker explains the cause, and
+// this file adds the commands that fix it in the checked environment.
 import { join, relative } from 'node:path';
 import { root } from '../lib/paths.mjs';
 import { withVariables } from '../lib/shell.mjs';
@@ -12,18 +13,18 @@ export interface Deployment {
   environment: Environment;
   url: string;
   operatorToken: string;
-  /** Who sends the mail, and as whom. */
+  /** The provider of the test mail's family. */
   provider: string;
   from: string;
-  /** Who sends it while that provider is down. */
+  /** The provider that takes over while the first is down. */
   fallback: string | undefined;
-  /** Whether several providers have events, so that a trouble with them may be another's. */
+  /** Whether several providers send events, so that a reported problem with events may be another provider's. */
   hasOtherEvents: boolean;
-  /** What `/health` said. */
+  /** The problems that `/health` reported. */
   troubles: string[];
 }
 
-/** What is read of `GET /v1/intents/{id}`. */
+/** The members of `GET /v1/intents/{id}` that the check uses. */
 export interface Mail {
   id: string;
   status: string;
@@ -51,7 +52,7 @@ interface Pause {
 
 const IN_PROGRESS = ['pending', 'enqueued', 'processing', 'retry'];
 
-/** What the provider may say of a mail that can still arrive. */
+/** The delivery states of a mail that can still arrive. */
 const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
 
 /** Whether waiting longer would change nothing. */
@@ -68,7 +69,7 @@ export async function isFinal(deployment: Deployment, mail: Mail): Promise<boole
     : !hasOtherEvents && troubles.some((trouble) => trouble.startsWith('receipt_'));
 }
 
-/** After a pause is lifted, a mail still waits while another one is the probe. */
+/** Whether the mail's pause is still in force. After a lift, a mail waits only briefly while another goes first. */
 async function staysPaused({ url, operatorToken }: Deployment, { id }: Mail): Promise<boolean> {
   const { pausedFor } = (await requestJson<Cause>(`${url}/v1/explain/${id}`, operatorToken)).body;
   const { items = [] } = (await requestJson<{ items: Pause[] }>(`${url}/v1/pauses`, operatorToken)).body;
@@ -112,7 +113,7 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
   return `The mail is ${mail.delivery ?? mail.status} (${mail.lastError ?? mail.cause}; ${states} explains the codes). ${text}${other}`;
 }
 
-/** What to do about an endpoint that has not accepted an event, by the timeline's sentence. */
+/** Advice for an app that has not accepted an event. `refusal` is the entry in the mail's timeline. */
 export function endpointAdvice(environment: Environment, refusal: string): string {
   if (refusal.includes('handler_') || environment.endpoints.length === 0)
     return handlerAdvice(environment, refusal.includes('handler_missing'));
@@ -135,7 +136,7 @@ function handlerAdvice(environment: Environment, isMissing: boolean): string {
 After that, \`npx sealpost retry-events --env ${title}\` sends the waiting events at once.`;
 }
 
-/** The pause of one provider alone, as only a deployment with a fallback has. */
+/** Returns the main provider's pause, if any. Only a deployment with a fallback pauses a single provider. */
 export async function pauseOf({ url, operatorToken, provider, fallback }: Deployment): Promise<Pause | undefined> {
   if (!fallback) return undefined;
   const { items = [] } = (await requestJson<{ items: Pause[] }>(`${url}/v1/pauses`, operatorToken)).body;
@@ -149,7 +150,8 @@ export async function pauseAdvice(
 ): Promise<string> {
   const { items = [] } = (await requestJson<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
   const cause = items.find(({ pausedFor }) => pausedFor === scope);
-  const [paused, reason] = [/^provider:(.*)/.exec(scope)?.[1] ?? provider, known ?? cause?.pauseReason ?? ''];
+  const paused = /^provider:(.*)/.exec(scope)?.[1] ?? provider;
+  const reason = known ?? cause?.pauseReason ?? '';
   const { secrets = {}, secretsFail } = NEEDS[paused] ?? {};
   const brought = Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));
   const commands = [

@@ -1,11 +1,11 @@
-// What wrangler has no command for, asked of Cloudflare's API with wrangler's login.
+// Calls Cloudflare's REST API with wrangler's login, for the facts that `deploy` needs and no wrangler command prints.
 import { exchange } from '../lib/http.mjs';
 import { Failure } from '../lib/say.mjs';
 
-/** How long one answer may take. */
+/** How long one response may take. */
 const TIMEOUT_MS = 15_000;
 
-/** What `wrangler auth token --json` prints. */
+/** The output of `wrangler auth token --json`. */
 export interface Login {
   token?: string;
   key?: string;
@@ -40,7 +40,7 @@ export const isReservation = (bindings: Binding[] = []): boolean =>
 /** The deployed version of an app's Worker. */
 export interface Deployed {
   bindings: Binding[];
-  /** Its named exports; nothing if Cloudflare does not describe its code. */
+  /** Its named exports; undefined if Cloudflare does not describe its code. */
   entrypoints: string[] | undefined;
 }
 
@@ -64,7 +64,7 @@ interface Envelope<Result> {
 interface RequestOptions {
   patch?: object;
   jurisdiction?: string | undefined;
-  /** The codes with which the API says that there is no such thing. */
+  /** The error codes that mean that the resource does not exist. */
   none?: number[];
 }
 
@@ -75,10 +75,10 @@ const NO_WORKER = [10_007, 10_222];
 const ADDRESSES_PER_PAGE = 50;
 const ADDRESS_PAGES_MAX = 20;
 
-/** Those for a bucket that does not exist, an account without R2, and a token that may not use it. */
+/** The API's codes for a bucket that does not exist, an account without R2, and a token that may not use R2. */
 const NO_BUCKET = [10_006, 10_042, 10_000];
 
-/** What to do after a response with this status, where 0 stands for none. */
+/** Advice for a failed request. The status 0 means that there was no response. */
 function remedyFor(status: number): string {
   if (status === 0) return 'Check the network, and run the command again.';
   if (status === 429 || status >= 500) return 'Run the command again in a few minutes.';
@@ -86,7 +86,10 @@ function remedyFor(status: number): string {
   return 'Your token must be allowed to edit Workers and Queues of this account. Then run the command again.';
 }
 
-/** Where Cloudflare does not tell, the methods that call `untold` fail. The others return nothing, and `fault` says why. */
+/**
+ * When a request fails, the methods for essential facts throw through `failUnread`. The others return undefined, and
+ * `fault` has the reason.
+ */
 export class Api {
   readonly #headers: Record<string, string>;
   #accountId: string | undefined;
@@ -112,7 +115,7 @@ export class Api {
     return (await this.#accountRequest<{ subdomain?: string }>('workers/subdomain'))?.subdomain;
   }
 
-  /** The variables and bindings of a Worker's version; nothing if there is no such Worker. */
+  /** The variables and bindings of a Worker's version; undefined if there is no such Worker. */
   async bindings(worker: string, which: 'deployed' | 'newest' = 'deployed'): Promise<Binding[] | undefined> {
     const version = await this.#version(worker, which);
     // A rollback to the reservation must not hide the later versions, which may have mails.
@@ -144,10 +147,8 @@ export class Api {
 
   /** Whether the deployed version is known to be the newest, whose secrets an upload keeps. After a rollback it is not. */
   async runsNewest(worker: string): Promise<boolean> {
-    const [id, listed] = [
-      await this.#deployedVersion(worker),
-      await this.#accountRequest<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`),
-    ];
+    const id = await this.#deployedVersion(worker);
+    const listed = await this.#accountRequest<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`);
     return !id || id === listed?.items?.[0]?.id;
   }
 
@@ -159,7 +160,7 @@ export class Api {
     return listed.deployments?.[0]?.versions.sort((one, other) => other.percentage - one.percentage)[0]?.version_id;
   }
 
-  /** Those of these queues that exist. */
+  /** Returns the named queues that exist. */
   async queues(names: string[]): Promise<Queue[]> {
     const listed = await this.#accountRequest<Queue[]>(
       `queues?${names.map((name) => new URLSearchParams({ name })).join('&')}`,
@@ -185,7 +186,7 @@ export class Api {
     return ofMails?.find(({ source }) => (source.domain?.toLowerCase() ?? domain) === domain)?.id;
   }
 
-  /** Has a subscription write into another queue. Cloudflare may refuse a new one even after the former is deleted. */
+  /** Points a subscription at another queue. Cloudflare may refuse a new subscription even after a deletion. */
   async redirect(subscription: string, queue: string): Promise<void> {
     const destination = { type: 'queues.queue', queue_id: (await this.queues([queue]))[0]?.queue_id };
     await this.#accountRequest(`event_subscriptions/subscriptions/${subscription}`, { patch: { destination } });
@@ -245,7 +246,7 @@ export class Api {
     return id ? this.#request(`accounts/${id}/${path}`, more) : undefined;
   }
 
-  /** Null for what does not exist. */
+  /** Returns null if the resource does not exist, and undefined if the request failed. */
   async #request<Result>(
     path: string,
     { patch, jurisdiction, none = NO_WORKER }: RequestOptions = {},
@@ -255,14 +256,12 @@ export class Api {
     let status = 0;
     this.#failed = undefined;
     try {
-      const [method, headers] = [
-        patch ? 'PATCH' : 'GET',
-        {
-          ...this.#headers,
-          'content-type': 'application/json',
-          ...(jurisdiction && { 'cf-r2-jurisdiction': jurisdiction }),
-        },
-      ];
+      const method = patch ? 'PATCH' : 'GET';
+      const headers = {
+        ...this.#headers,
+        'content-type': 'application/json',
+        ...(jurisdiction && { 'cf-r2-jurisdiction': jurisdiction }),
+      };
       const response = await exchange(`${base}/${path}`, {
         method,
         headers,

@@ -1,9 +1,10 @@
-// The R2 bucket of an environment, and the upload with it or without.
+// Uploads the Worker together with its R2 bucket for large attachments. R2 is optional, so an account or token that
+// cannot use it gets a Worker without the bucket.
 import { Failure, sayPart } from '../lib/say.mjs';
 import { type Account, BucketNotBound, type Upload } from './account.ts';
 import type { Environment } from './environment.ts';
 
-/** Why a deployment gets no bucket, and the cure. */
+/** The reasons why a deployment gets no bucket, each with its remedy. */
 const LACKS = {
   noR2: {
     why: 'your Cloudflare account has no R2',
@@ -15,7 +16,7 @@ const LACKS = {
   },
 };
 
-/** Makes the bucket and uploads the Worker; without the bucket where it cannot be had, and no mail has files in it. Returns the Worker's hosts. */
+/** Returns the Worker's host names. `hasFiles` means that stored mails need the bucket, which makes it mandatory. */
 export async function uploadWithBucket(
   account: Account,
   environment: Environment,

@@ -12,11 +12,11 @@ export function addressIn(mailbox: string): string {
   return (/<([^<>]*)>\s*$/.exec(mailbox)?.[1] ?? mailbox).trim().toLowerCase();
 }
 
-/** Nothing where the only known address says that it takes no mail: a bounce harms a new account's reputation. */
+/** Returns undefined if only a no-reply address is known, because a bounce harms a new account's reputation. */
 export async function defaultRecipient({ config }: Environment, { team, from }: Settings): Promise<string | undefined> {
   const takesMail = team !== UNKNOWN_SENDER && !NO_REPLY.test(addressIn(team));
   const known = takesMail ? team : (parseSettings(config.vars).allowed?.redirectTo ?? undefined);
-  // Any sender may lack a mailbox, so a person is asked if there is one.
+  // The sender's own address may have no mailbox either, so the user is asked when there is a terminal.
   if ((known && known !== from) || isCi(process.env)) return known;
   const typed = await ask(`Who gets the mail? Give an address that you can read${known ? ` [${known}]` : ''}: `);
   return typed?.trim() || known;

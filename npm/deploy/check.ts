@@ -11,20 +11,20 @@ import { type Environment, findEnvironment } from './environment.ts';
 import { explainMissingEvent, type MissingEvent } from './missing-event.ts';
 import { NEEDS, needsOf } from './needs.ts';
 import { whoGetsMail } from './recipients.ts';
-import { deployedFilePath, readDeployedFile } from './secrets.ts';
+import { adminTokens, deployedFilePath, readDeployedFile } from './secrets.ts';
 import { readSettings, UNKNOWN_SENDER } from './settings.ts';
 import { faultOf, type Health, obstacleOf, requestJson, requestWithTokens } from './worker.ts';
 
-/** Time between two looks at the mail. */
+/** Time between two requests for the mail's status. */
 const POLL_MS = 500;
 
-/** How often a step that takes long says so. */
+/** How often a slow step prints its progress. */
 const HEARTBEAT_MS = 15_000;
 
-/** How long a mail through Cloudflare Email Service is followed before Cloudflare is asked whether an event will come. */
+/** How long to wait for an event of Cloudflare Email Service before looking up whether one can come at all. */
 const EVENT_DUE_MS = 10_000;
 
-/** Troubles that stop no mail of the check, and where each comes from. */
+/** Problems in `/health` that only deserve a warning, each with the setting that causes it. */
 const RULES_WITHOUT_TOKEN = {
   operator_rule_without_token: 'OPERATOR_RULES',
   app_without_token: 'a setting for one app',
@@ -39,7 +39,7 @@ interface Family {
   window_hours: unknown;
 }
 
-/** The steps after the recording: when a mail has passed each, and what is said then. */
+/** The stages of a recorded mail, each with the test for having passed it and the line to print then. */
 const STEPS: { name: string; isPassed(mail: Mail): boolean; done(mail: Mail): string }[] = [
   { name: 'queued', isPassed: (mail) => mail.status !== 'pending', done: () => 'the queue took it' },
   { name: 'consumed', isPassed: (mail) => mail.claimCount > 0, done: () => 'the Worker got it from the queue' },
@@ -63,11 +63,11 @@ export async function check({
 }: Record<string, string>): Promise<void> {
   const environment = findEnvironment(name);
   const kept = readDeployedFile(environment);
-  // The kept ones may have been removed from another machine.
+  // Both sources are tried, because a colleague may have revoked the token in this machine's file.
   const appTokens = [kept.producerToken, process.env.SEALPOST_PRODUCER_TOKEN].flatMap((token) => token || []);
-  // The mail's app decides which handler gets its events.
+  // The token decides which app's handler gets the mail's events, so the one that the user passed goes first.
   if (environment.handlers.length > 0) appTokens.reverse();
-  const operatorTokens = [kept.operatorToken, process.env.SEALPOST_OPERATOR_TOKEN].flatMap((token) => token || []);
+  const operatorTokens = adminTokens(kept);
   const lacks = (kind: 'producer' | 'operator'): Failure =>
     new Failure(
       `${deployedFilePath(environment)} lacks a token. Run \`${environment.command('deploy')}\` first; if it is deployed, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN. ${howToMake(environment, kind)}`,
@@ -145,7 +145,7 @@ function chooseFamily(wanted: string | undefined): string {
   throw new Failure(`The check needs a live family without a template, bulk, quiet hours or a window. ${remedy}`);
 }
 
-/** Fails unless the Worker can take a mail; returns its other troubles, and the token that it knows. */
+/** Fails unless the Worker can accept mail. Returns its minor problems, and the operator token that it accepts. */
 async function checkWorker(
   environment: Environment,
   url: string,
@@ -160,7 +160,8 @@ async function checkWorker(
     throw stop(environment, 'database', closedAdvice(await state(), commands));
   const fault = faultOf(url, health);
   if (fault && obstacleOf(health)) throw stop(environment, 'worker', `${fault}.`);
-  if (fault) throw stop(environment, 'worker', `${fault}. Mend that, and run \`${environment.command('deploy')}\`.`);
+  if (fault) throw stop(environment, 'worker', `${fault}. Fix that, and run \`${environment.command('deploy')}\`.`);
+  // Only a valid operator token gets `schemaVersion`.
   if (health.body.schemaVersion === undefined && others.length > 0) return checkWorker(environment, url, others);
   for (const [trouble, setting] of Object.entries(RULES_WITHOUT_TOKEN))
     if (health.body.troubles?.includes(trouble))
@@ -170,7 +171,7 @@ async function checkWorker(
       );
   if (health.body.schemaVersion === undefined)
     throw stop(environment, 'worker', tokenRefused(environment, url, 'operator'));
-  sayPart('worker', `${url} answers, and takes its settings`);
+  sayPart('worker', `${url} responds, and accepts its settings`);
   sayPart('database', `the Worker reaches it; schema ${health.body.schemaVersion}`);
   const { lastBackupAt } = await state();
   if (lastBackupAt !== undefined) sayPart('backup', backupAge(lastBackupAt, commands));

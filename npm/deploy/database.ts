@@ -1,4 +1,5 @@
-// A deployment's database at Turso: what it holds, whose it is, and its schema.
+// Reads and migrates a database at Turso directly from this machine, so that `deploy` can see whether it has mails
+// before any Worker uses it.
 import { networkAdvice } from '../lib/network.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
@@ -8,7 +9,10 @@ import { readDeployedFile } from './secrets.ts';
 import { readSettings, sharedDatabase } from './settings.ts';
 import { requestJson } from './worker.ts';
 
-/** One by one, because an earlier schema lacks some of their tables and columns. */
+/**
+ * The queries for `hasMails`, `hasFiles`, `isOpen` and `createdAt`. They are separate, because an empty database or an
+ * earlier schema lacks some of their tables and columns.
+ */
 const STATE_QUERIES = [
   'SELECT 1 FROM intent_keys LIMIT 1',
   'SELECT 1 FROM attachments WHERE object IS NOT NULL LIMIT 1',
@@ -16,7 +20,7 @@ const STATE_QUERIES = [
   'SELECT applied_at FROM schema_migrations WHERE version = 1',
 ];
 
-/** What tells of the secrets. These may read a whole table, so they are asked only for a Worker that lacks one. */
+/** The queries for `keyIds` and `recipient`. They may scan a table, so they run only if the Worker lacks a secret. */
 const SECRET_QUERIES = [
   'SELECT group_concat(DISTINCT secret_id) FROM intent_keys WHERE outbox_id = (SELECT id FROM outbox WHERE resend = 0 ORDER BY seq DESC LIMIT 1)',
   `SELECT json_object('hash', recipient_hash, 'address', lower(body ->> '$.to.email'))
@@ -27,12 +31,13 @@ export interface Turso {
   hasMails: boolean;
   /** Whether mails have files in R2. */
   hasFiles: boolean;
+  /** False while it is closed for a move or restore, or has no tables. */
   isOpen: boolean;
-  /** The moment of its first migration, if it has had one. That names it under any address, and a copy has it too. */
+  /** The time of its first migration, which identifies it under any address. A copy has the same value. */
   createdAt: string | undefined;
   /** The ids of the `KEY_SECRETS` that its newest mail was recorded with. */
   keyIds: string[] | undefined;
-  /** An address, and what `RECIPIENT_SECRET` has made of it. */
+  /** A stored address and its hash, against which a `RECIPIENT_SECRET` can be tested. */
   recipient: { address: string; hash: string } | undefined;
 }
 
@@ -49,7 +54,7 @@ export function execute(environment: Environment, token: string | undefined, sta
   });
 }
 
-/** What the database has, or why it cannot be used. Nothing for the Durable Object. */
+/** Returns the facts, or a message if the database cannot be used. Undefined if the project uses the Durable Object. */
 export async function readTurso(
   environment: Environment,
   token: string,
@@ -77,7 +82,8 @@ export async function readTurso(
   const other =
     createdAt && environment.others().find((each) => readDeployedFile(each).databaseCreatedAt === createdAt);
   if (other) return `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.`;
-  const [keyIds, recipient] = [ids?.split(','), sample && JSON.parse(sample)];
+  const keyIds = ids?.split(',');
+  const recipient = sample && JSON.parse(sample);
   return {
     hasMails: Boolean(hasMails),
     hasFiles: Boolean(hasFiles),

@@ -21,7 +21,7 @@ import { obstacleOf } from './worker.ts';
 
 export async function deploy(options: Record<string, string>): Promise<void> {
   await planAndAct(options).catch((error) => {
-    // Until the upload, only this flag keeps the next run from starting empty and open.
+    // The advice to run the command again must keep this flag, or that run would accept mail into an empty database.
     if (
       options['await-backup'] === 'true' &&
       error instanceof Failure &&
@@ -43,12 +43,12 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   checkNoneIsPlain(environment);
   checkPlaceholders(environment);
   checkDomain(environment);
-  // Mistakes in the project are named without a login.
+  // This early check reports mistakes in the project without needing a login.
   if (!lacksAddress(environment)) checkWiring(environment, readSettings(environment));
   const account = new Account(environment);
   const flag = (['leave-mails', 'await-backup'] as const).find((each) => flags[each] === 'true');
   const facts = await readFacts(environment, account, flag);
-  // This comes before the plan, which may refuse a change because the Worker has not answered.
+  // This comes before the plan, which may refuse a change because the Worker has not responded.
   const obstacle = obstacleOf(facts.health);
   if (obstacle) sayPart('warning', `the Worker's address ${obstacle}`);
   const plan = await planWithPrompts(facts);
@@ -71,7 +71,7 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   };
   for (const [step] of plan.steps) await STEPS[step](deploying);
   const troubles = await untilItWorks(deploying);
-  sayPart('worker', `the new version at ${deploying.url} answers, and reaches its database`);
+  sayPart('worker', `the new version at ${deploying.url} responds, and reaches its database`);
   printNextSteps(deploying, troubles);
 }
 
@@ -92,11 +92,13 @@ async function planWithPrompts(facts: Facts): Promise<Plan> {
   }
 }
 
+/** Prints where the tokens are and what is left to do. `troubles` are the problems that `/health` reported. */
 function printNextSteps(
   { environment, secrets, terms, running, shell, url, manualSteps, due }: Deploying,
   troubles: string[],
 ): void {
-  const [{ kept }, where] = [secrets, `--env ${environment.title}`];
+  const { kept } = secrets;
+  const where = `--env ${environment.title}`;
   const hasTokens = kept.producerToken && kept.operatorToken && secrets.origins.PRODUCER_TOKENS !== 'shell';
   for (const trouble of troubles.filter((each) => each.endsWith('_without_token')))
     sayPart(
@@ -122,7 +124,7 @@ function printNextSteps(
     const which = awaitsAnyBackup(terms.awaited) ? 'your newest backup' : 'the backup that closed the former database';
     const restore = `It takes no mail until ${which} is restored. With the name of that file, run:\n  npx sealpost restore --file mail.db ${where}`;
     const leave = `To start empty, run \`${environment.command('deploy')} --leave-mails\`: earlier suppressions are lost then, and repeated requests are second mails.`;
-    // A script must not take it for a deployment that works.
+    // After a loss the command fails, so that CI does not report success for a Worker that refuses mail.
     if (awaitsAnyBackup(terms.awaited) && (terms.loss || terms.awaited === running?.vars.AWAITED_BACKUP))
       throw new Failure(`The Worker was uploaded, but lacks its earlier mails. ${restore}\n${leave}`);
     say(`\n${restore}`);

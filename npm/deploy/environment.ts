@@ -1,4 +1,4 @@
-// One environment of wrangler.toml.
+// Reads one environment of wrangler.toml, such as production or staging, and formats commands for it.
 import { join, relative } from 'node:path';
 import { findProject } from '../lib/folders.mjs';
 import { Failure } from '../lib/say.mjs';
@@ -28,7 +28,7 @@ export interface Service {
 /** Whether a binding of this name leads to an app's `onEvent`. */
 export const isHandler = (binding: string): boolean => /^APP_EVENTS(_|$)/.test(binding);
 
-/** What Sealpost reads of wrangler's configuration. */
+/** The parts of wrangler's configuration that Sealpost reads. */
 export interface Config {
   name: string;
   vars: Record<string, unknown>;
@@ -55,7 +55,7 @@ export interface Config {
   exports?: Record<string, { state?: string }>;
 }
 
-/** Where an app takes events. The common one has the name '', and no `url` where only its service binding is set. */
+/** An app's webhook for events. The shared one has the name '', and no `url` if only its service binding is set. */
 export interface Endpoint {
   name: string;
   url?: string;
@@ -71,12 +71,12 @@ export class Environment {
     this.config = readConfig(name);
   }
 
-  /** What people call it. */
+  /** Its name in messages and for `--env`. */
   get title(): string {
     return this.name || 'production';
   }
 
-  /** The top level is not, where the file has an `[env.production]`. */
+  /** Production is `[env.production]` if the file has one, and otherwise the top level. */
   get isProduction(): boolean {
     return this.name === findEnvironment('production').name;
   }
@@ -97,7 +97,7 @@ export class Environment {
     return this.config.r2_buckets.find(({ binding }) => binding === 'FILES');
   }
 
-  /** Where its personal data has to stay. With Turso, only the bucket says so. */
+  /** Where its personal data has to stay. With Turso, only the bucket has that setting. */
   get jurisdiction(): string | undefined {
     const named = this.variable('DATABASE_JURISDICTION')?.trim() || this.bucket?.jurisdiction;
     return named === 'default' ? undefined : named;
@@ -115,7 +115,7 @@ export class Environment {
     return this.config.services?.filter(({ binding }) => isHandler(binding)) ?? [];
   }
 
-  /** Whether an app sends or hears over a binding, without a secret. */
+  /** Whether an app sends mail or receives events over a service binding. */
   get usesBindings(): boolean {
     return this.handlers.length > 0 || Boolean(this.variable('BINDING_APPS')?.trim());
   }
@@ -148,7 +148,10 @@ export class Environment {
   }
 }
 
-/** Names a database: the object of a Worker, or an address without what may differ for one: scheme, case, a last slash, and Turso's region. */
+/**
+ * A name by which databases can be compared. For an address, it leaves out what may vary for one database: the scheme,
+ * the case, a trailing slash and Turso's region.
+ */
 export function databaseName(vars: Config['vars'], worker: string): string {
   const [address, place] = [vars.DATABASE_URL, vars.DATABASE_JURISDICTION].map((value) =>
     `${value ?? ''}`.trim().toLowerCase(),
@@ -159,7 +162,7 @@ export function databaseName(vars: Config['vars'], worker: string): string {
   );
 }
 
-/** Where a Worker's files are: their keys begin with `ENVIRONMENT`. */
+/** The location of a Worker's large attachments, as `[jurisdiction:]bucket/ENVIRONMENT/`. */
 export function filesAt(
   { bucket_name: name, jurisdiction }: Omit<Bucket, 'binding'>,
   worker: string,

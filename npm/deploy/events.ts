@@ -1,4 +1,5 @@
-// What a person must do so that the Worker, and then the app, hear what became of each mail.
+// The instructions that `deploy` and `check` print for connecting delivery events by hand: from the provider to the
+// Worker, and from the Worker to the app.
 import { withVariables } from '../lib/shell.mjs';
 import type { Endpoint, Environment } from './environment.ts';
 import { deployedFilePath } from './secrets.ts';
@@ -22,7 +23,7 @@ export function domainOf(from: string): string {
     .toLowerCase();
 }
 
-/** Whether production needs Cloudflare's events of this domain, and this is another environment. */
+/** A domain can have only one event subscription, so other environments leave it to production if that uses it. */
 export function leavesEventsToProduction(environment: Environment, domain: string): boolean {
   const needsThem = (other: Environment): boolean =>
     Boolean(other.variable('EVENTS_QUEUE_NAME')) && domainOf(other.variable('MAIL_FROM') ?? '') === domain;
@@ -50,6 +51,7 @@ Have its events brought to the Worker${zoneId ? '' : ". The zone's id stands in 
   ${environment.wrangler(`queues subscription create ${queue} --source email.sending --domain ${domain} --zone-id ${zoneId ?? 'ZONE_ID'} --events ${EVENTS.join(',')}`)}`;
 }
 
+/** `isKept` is true if this machine's file has the endpoint's current signing secret. */
 export function appSteps(environment: Environment, { name, url }: Endpoint, isKept: boolean): string {
   const part = name ? `after "${name}:"` : 'without a name';
   const place = isKept

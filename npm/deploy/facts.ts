@@ -1,4 +1,5 @@
-// Reads all that the plan of a deployment depends on, and changes nothing. What cannot be read is never taken for "nothing there".
+// The first stage of `deploy`: reads all that its plan depends on from Cloudflare, the running Worker and this machine,
+// and changes nothing. A fact that cannot be read stops the command or stays undefined; it never counts as absent.
 import type { State } from '../backup/state.ts';
 import { endpointsOf } from '../lib/webhook.mjs';
 import type { Account } from './account.ts';
@@ -22,56 +23,54 @@ export interface Running {
   filesAt: string | undefined;
   /** The names of the apps' endpoints. */
   endpoints: string[];
-  /** Whether an earlier version with another database runs in its place. */
+  /** Set if this version has the mails, but a rollback has put one with an earlier database in its place. */
   isRolledBack?: true;
   isNewest?: boolean;
   migrationTag?: string | undefined;
-  /** Where this very version has answered an admin, and what. Without them, nothing is known of its mails and tokens. */
+  /** These three are set only if this exact version has responded to an admin's token. `listing` has its tokens. */
   url?: string;
   state?: State;
   listing?: Listing | undefined;
 }
 
 export interface Facts {
-  /** With the address that takes the place of a placeholder. */
+  /** Its PUBLIC_URL is already filled in if wrangler.toml has a placeholder there; `isAddressNew` is then true. */
   environment: Environment;
   isAddressNew: boolean;
   flag: 'leave-mails' | 'await-backup' | undefined;
-  /** The command's environment variables, and what a person has typed. */
+  /** The command's environment variables, and the secrets that the user has typed at a prompt. */
   shell: Record<string, string | undefined>;
-  /** This machine's file, which may be old or empty. */
+  /** This machine's `.sealpost/deployed.json`, which may be outdated or empty. */
   kept: DeployedFile;
   now: number;
   subdomain: string | undefined;
-  /** Those of its queues that exist. */
+  /** The project's queues that exist already. */
   queues: string[];
-  /** Whether a bucket that no other environment names exists; nothing if Cloudflare did not say, and `bucketFault` then has the reason. */
+  /** Whether the environment's own bucket exists. Undefined if that could not be read; `bucketFault` has the reason. */
   hasBucket: boolean | undefined;
   bucketFault: string | undefined;
-  /** What `/health` has answered at the address of `running`, or else at the project's. */
+  /** The response of `/health` at the address of `running`, or else at the project's. */
   health: JsonResponse<Health>;
-  /** Those of the Worker with its name; nothing if there is no such Worker. */
+  /** The bindings of the Worker with the project's name; undefined if there is no such Worker. */
   bindings: Binding[] | undefined;
   secretNames: string[];
-  /** Nothing if no Sealpost has its name, reads its queue, or has the name that this machine last deployed. */
+  /** The Sealpost that reads the project's queues, has its name, or was last deployed from this machine, if any. */
   running: Running | undefined;
   /** That Worker's last upload. It is not the deployed version after a rollback or `wrangler versions upload`. */
   newest: Running | undefined;
   app: AppFacts;
-  /** Its database at Turso, or why that could not be read. */
+  /** The project's database at Turso, or a message if it could not be read. */
   turso?: Turso | string | undefined;
 }
 
 export async function readFacts(environment: Environment, account: Account, flag: Facts['flag']): Promise<Facts> {
   await account.checkLogin(process.stdin.isTTY && !isCi(process.env));
-  // wrangler also has the advice for a login that reaches several accounts.
+  // This goes first, because wrangler's error explains a login that reaches several accounts.
   const secretNames = await account.secretNames();
-  const [api, kept, { config }, isAddressNew] = [
-    await account.api(),
-    readDeployedFile(environment),
-    environment,
-    lacksAddress(environment),
-  ];
+  const api = await account.api();
+  const kept = readDeployedFile(environment);
+  const { config } = environment;
+  const isAddressNew = lacksAddress(environment);
   const subdomain = await api.subdomain();
   if (isAddressNew && api.fault && !ownDomainOf(environment)) api.failUnread("the account's workers.dev subdomain");
   if (isAddressNew) config.vars.PUBLIC_URL = addressOf(environment, subdomain);
@@ -96,7 +95,8 @@ export async function readFacts(environment: Environment, account: Account, flag
   const { bucket_name: bucket, jurisdiction } = environment.bucket ?? {};
   const isOwn = bucket && environment.others().every((other) => other.bucket?.bucket_name !== bucket);
   const ofBucket = { hasBucket: isOwn ? await api.hasBucket(bucket, jurisdiction) : false, bucketFault: api.fault };
-  const [app, now] = [await readAppFacts(environment, api), Date.now()];
+  const app = await readAppFacts(environment, api);
+  const now = Date.now();
   return {
     environment,
     isAddressNew,
@@ -131,19 +131,21 @@ export function runningOf(name: string, bindings: Binding[]): Running {
   };
 }
 
+/** Adds the state of the database and the list of tokens, if the Worker accepts an admin token of this machine. */
 async function withAdminState(
   running: Running,
   environment: Environment,
   api: Api,
   kept: DeployedFile,
 ): Promise<Running> {
-  const [tokens, migrationTag] = [adminTokens(kept), await api.migrationTag(running.name)];
+  const tokens = adminTokens(kept);
+  const migrationTag = await api.migrationTag(running.name);
   const urls = [running.vars.PUBLIC_URL ?? kept.workerUrl, environment.variable('PUBLIC_URL')].flatMap(
     (url) => url?.trim().replace(/\/+$/, '') || [],
   );
   for (const url of tokens.length > 0 ? new Set(urls) : []) {
     const { status, body } = await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {});
-    // The version before, or another Worker, would tell of another database.
+    // A response from the previous version, or from another Worker, could describe another database.
     if (status !== 200 || body.isClosed === undefined || (body.deployment ?? undefined) !== running.vars.DEPLOYMENT_ID)
       continue;
     const listed = (await requestWithTokens<Listing>(`${url}/v1/tokens`, tokens)).body;

@@ -7,7 +7,7 @@ import { cloudflareSteps, domainOf, leavesEventsToProduction } from './events.ts
 import { loadEnvFiles } from './settings.ts';
 
 export interface MissingEvent {
-  /** Whether the events are connected, and the recipient is one about whom none may come. */
+  /** True if the setup is correct, and Cloudflare may simply send no event for this recipient. */
   isExpected: boolean;
   advice: string;
 }
@@ -17,7 +17,8 @@ const VERIFIED =
 
 /** `check` needs no login at Cloudflare. Without one, the advice names both possible causes. */
 export async function explainMissingEvent({ environment, from }: Deployment, recipient: string): Promise<MissingEvent> {
-  const [queue, domain] = [environment.variable('EVENTS_QUEUE_NAME')?.trim(), domainOf(from)];
+  const queue = environment.variable('EVENTS_QUEUE_NAME')?.trim();
+  const domain = domainOf(from);
   const unconnected = { isExpected: false, advice: cloudflareSteps(environment, from) };
   if (!queue || leavesEventsToProduction(environment, domain)) return unconnected;
   try {

@@ -163,7 +163,7 @@ function planWithoutWorker(situation: Situation): DatabasePlan {
     return { ...newEpoch(situation, ANY_BACKUP), loss };
   }
   if (isAddressTaken(situation.health))
-    throw new Failure(`Another Sealpost answers at PUBLIC_URL, and this one would lack its mails. Nothing was uploaded.
+    throw new Failure(`Another Sealpost responds at PUBLIC_URL, and this one would lack its mails. Nothing was uploaded.
 Give ${environment.title} an address of its own. If you have renamed the Worker and its queues, put their names back.
 To replace that Sealpost, save its mails with \`backup --close\`, and run \`${environment.command('deploy')} --await-backup\`.`);
   if (hasBucket === undefined && !isResumed)
@@ -187,7 +187,8 @@ function refuse(change: Change): never {
 }
 
 function explainRefusal({ environment, running: { name, database, state }, isSameOrCopy }: Change): string {
-  const [deploy, where] = [environment.command('deploy'), `--env ${environment.title}`];
+  const deploy = environment.command('deploy');
+  const where = `--env ${environment.title}`;
   const leave = `To go on without them, run \`${deploy} --leave-mails\`: waiting mails are then never sent, suppressions are lost, and repeated requests are second mails.`;
   const upgrade = `A Worker of a release before 0.5.0 must be upgraded before a move: put the present database back, and run \`${deploy}\` first.`;
   if (name !== environment.config.name)
@@ -204,7 +205,7 @@ ${copyAdvice(deploy)}`;
 If you did not mean to move, your wrangler.toml may be older than the deployment.`;
   if (!state)
     return `${change}
-The deployed version did not answer an admin: set SEALPOST_OPERATOR_TOKEN, or wait a minute if it is new. ${upgrade}
+The deployed version did not respond to an admin: set SEALPOST_OPERATOR_TOKEN, or wait a minute if it is new. ${upgrade}
 If its database is lost, run \`${deploy} --await-backup\`, and restore your newest backup.
 ${leave}`;
   if (state.move === undefined) return `${change}\n${upgrade}`;

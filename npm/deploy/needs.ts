@@ -1,4 +1,5 @@
-// What `deploy` and `check` know of each provider.
+// A table of the mail providers for `deploy` and `check`: the secrets that each needs, and how its delivery events are
+// connected to the Worker.
 import type { Environment } from './environment.ts';
 import { cloudflareSteps, resendSteps } from './events.ts';
 import { connectCloudflare, connectResend, moveResend } from './providers.ts';
@@ -7,21 +8,21 @@ import { sesSteps } from './ses.ts';
 import type { Deploying } from './steps.ts';
 
 export interface Needs {
-  /** The secrets that a person must bring: where each is found, and how it looks. */
+  /** The secrets that the user must supply, each with where to find it and an example of its form. */
   secrets?: Record<string, { source: string; form: string }>;
-  /** Secrets that may come with those, and are worthless with others. */
+  /** Optional secrets that are valid only together with the values of `secrets` that they came with. */
   optionalSecrets?: string[];
-  /** Those that are refused under `[vars]`. */
+  /** The secrets that are refused as plain variables under `[vars]`. */
   neverPlain?: string[];
-  /** The provider reports mails to it as delivered, and nobody gets them. */
+  /** An address for which the provider simulates a delivery. */
   testAddress?: string;
-  /** The reasons of a pause that other `secrets` may cure. */
+  /** Matches the reasons for a pause in sending that suggest wrong credentials. */
   secretsFail?: RegExp;
   warning?(secrets: SecretPlan, environment: Environment): string | undefined;
-  /** How a person connects its events. A provider that has none lacks this. */
+  /** Instructions for connecting its events by hand. Absent if the provider has no events. */
   eventSteps?(environment: Environment, url: string, from: string): string;
   beforeUpload?(deploying: Deploying): Promise<void>;
-  /** Connects what can be connected. Returns what is left for a person, if anything. */
+  /** Connects its events as far as possible. Returns instructions for the rest, if any. */
   afterUpload?(deploying: Deploying): Promise<string | undefined>;
 }
 

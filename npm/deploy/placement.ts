@@ -4,7 +4,7 @@ import type { Environment } from './environment.ts';
 /** The host of a Turso database on AWS, such as `mail-acme.aws-eu-west-1.turso.io`. */
 const TURSO_ON_AWS = /\.aws-([a-z]+(?:-[a-z]+)+-\d+)\.turso\.io$/;
 
-/** The placement that an upload adds. None where wrangler.toml has one, be it inherited or `mode = "off"`, or the address names no region. */
+/** The placement to add to an upload. Undefined if wrangler.toml has its own, or DATABASE_URL names no region. */
 export function addedPlacement(environment: Environment): { region: string } | undefined {
   if (environment.config.placement) return undefined;
   const host = URL.parse(environment.variable('DATABASE_URL') ?? '')?.hostname.toLowerCase();

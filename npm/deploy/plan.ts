@@ -1,4 +1,5 @@
-// Compares what Cloudflare and the running Worker have with the project. The result is a plan or a refusal; nothing is changed here.
+// The second stage of `deploy`: turns the facts about Cloudflare, the running Worker and the project into a list of
+// steps, or throws a refusal. It changes nothing, so `--dry-run` ends after it. steps.ts carries the steps out.
 import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
 import { isReservation, isSealpost } from './api.ts';
@@ -30,10 +31,11 @@ export type Step =
 export interface Plan extends AppPlan {
   /** The version whose mails the new one takes over. */
   running: Facts['running'];
-  /** In their order, each with what it does. */
+  /** The steps in order, each with the description that is printed. */
   steps: [Step, string][];
   warnings: string[];
   secrets: SecretPlan;
+  /** The terms on which the new version gets its database, such as waiting for a restore. */
   terms: DatabasePlan;
   /** Whether mails have files in R2, so that the Worker cannot go without its bucket. */
   hasFiles: boolean;
@@ -86,7 +88,8 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
 
 /** Fails unless the Worker that wrangler would replace is this environment's own, or there is none. */
 function checkWorkerIsOurs({ environment, shell, bindings, secretNames, running, kept, isAddressNew }: Facts): void {
-  const [{ name }, forced] = [environment.config, shell.WRANGLER_CI_OVERRIDE_NAME];
+  const { name } = environment.config;
+  const forced = shell.WRANGLER_CI_OVERRIDE_NAME;
   if (forced && forced !== name)
     throw new Failure(`This build belongs to the Worker ${forced} (WRANGLER_CI_OVERRIDE_NAME), and wrangler would replace that with ${name}. Nothing was uploaded.
 Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci.md says how.`);
@@ -95,6 +98,7 @@ Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci
     (forced || secretNames.includes('KEY_SECRETS')) && bindings?.every(({ type }) => type === 'secret_text');
   const isForeign = bindings && !isSealpost(bindings) && !isPrepared && !isReservation(bindings);
   const differs = (variable: string): boolean => running?.vars[variable] !== environment.variable(variable)?.trim();
+  // Without proof of ownership, another queue name or a project without an address yet suggests a clash of names.
   const isProved = running?.state || (kept.operatorToken && kept.workerUrl);
   if (!isForeign && (!running || isProved || !(differs('QUEUE_NAME') || (isAddressNew && !forced)))) return;
   const other = isForeign ? name : running?.name;
@@ -107,7 +111,7 @@ If this is another project, give the Worker (\`name\`), its queues and its bucke
 ${same}`);
 }
 
-/** Fails where stored mails would be parted from their files. Returns whether they may have some. */
+/** Fails if stored mails would lose access to their attachments in R2. Returns whether they may have any. */
 function checkFilesStay(
   { environment, running, kept, flag }: Facts,
   turso: Turso | undefined,
@@ -115,14 +119,16 @@ function checkFilesStay(
 ): boolean {
   const stays = running?.database === environment.database;
   const ofRunning = running?.state?.holdsFiles ?? Boolean(running?.filesAt);
+  // The running version's files count if its Durable Object stays, or if its mails are not being given up.
   if (!turso?.hasFiles && !(ofRunning && (stays ? !turso : !flag))) return false;
-  const [again, present] = [`run \`${environment.command('deploy')}\` again`, running?.filesAt ?? kept.filesAt];
+  const again = `run \`${environment.command('deploy')}\` again`;
+  const present = running?.filesAt ?? kept.filesAt;
   const table = `[[${environment.table('r2_buckets')}]] with binding = "FILES"`;
   if (!environment.bucket)
     throw new Failure(
       `Mails in the database have files in R2, and wrangler.toml has no ${table}. Nothing was uploaded. Put it back, and ${again}.`,
     );
-  // A restore brings the files along.
+  // The location may change if the user has copied the files, or if a restore will bring them along.
   if (
     !present ||
     present === environment.filesAt ||
@@ -134,7 +140,7 @@ function checkFilesStay(
 Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and add "filesCopied": "${present} to ${environment.filesAt}" to ${deployedFilePath(environment)}. Then ${again}.`);
 }
 
-/** Why the deployment has, or will get, mails that were recorded with earlier secrets. */
+/** If there are or will be mails that depend on earlier secrets, returns a sentence that explains why. */
 function earlierMails(
   { environment, running }: Facts,
   turso: Turso | undefined,
@@ -207,7 +213,7 @@ function stepsOf(
   const lacking = config.queues.consumers.flatMap(({ queue }) => (queues.includes(queue) ? [] : queue)).join(', ');
   const [unbound, missing] = namesOfDeferred(deferred);
   const migrate = !environment.object && `bring the schema of ${database} up to date`;
-  // With new tables, the running version would take mail into the emptied database.
+  // If the database was wiped, creating its tables before the upload would let the running version accept mail.
   const migratesLast = running?.database === database && awaitsBackup(terms.awaited);
   const verbs = {
     run: 'run `npm run deploy` for',
@@ -244,7 +250,7 @@ function stepsOf(
   return steps.filter((step): step is [Step, string] => Boolean(step[1]));
 }
 
-/** The variables that an upload adds. The Worker takes an empty one for unset. */
+/** The variables that an upload adds. The Worker treats an empty one as unset. */
 export function variablesOf({ epoch, awaited = '' }: DatabasePlan, id: string): Record<string, string> {
   return { DEPLOYMENT_ID: id, DATABASE_EPOCH: String(epoch), AWAITED_BACKUP: awaited };
 }

@@ -1,4 +1,5 @@
-// Connects the providers' events to the Worker, as far as the login and the keys allow.
+// Connects the delivery events of Resend and Cloudflare Email Service to the Worker during `deploy`. Where the login or
+// API key does not allow that, the user gets instructions instead.
 import { createInterface } from 'node:readline/promises';
 import { sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
@@ -42,17 +43,18 @@ const webhooksOf = (environment: Environment): string =>
 
 const resendEndpoint = (workerUrl: string): string => `${workerUrl}/v1/receipts/resend`;
 
-/** Gives the Worker the secret of a webhook to it, which is made unless Resend has one. A key that may only send can do neither. */
+/** Finds or creates Resend's webhook, and adds its signing secret to the upload. This needs a key with full access. */
 export async function connectResend({ environment, secrets, running, url: workerUrl }: Deploying): Promise<void> {
-  // A webhook that a person has added leads to the address of that time.
+  // A webhook that was added by hand points at the running version. Recording that lets `moveResend` notice a change.
   const former = running?.vars.PUBLIC_URL?.replace(/\/+$/, '');
   if (former && secrets.has('WEBHOOK_SECRETS')) secrets.kept.webhookEndpoint ??= resendEndpoint(former);
   if (secrets.has('WEBHOOK_SECRETS')) return;
-  const [url, endpoint] = [webhooksOf(environment), resendEndpoint(workerUrl)];
+  const url = webhooksOf(environment);
+  const endpoint = resendEndpoint(workerUrl);
   for (const key of [secrets.kept.RESEND_API_KEY, secrets.kept.RESEND_ACCOUNT_KEY]) {
     const listed = key ? await requestJson<{ data: Webhook[] }>(`${url}?limit=100`, key) : undefined;
     if (listed?.status !== 200) continue;
-    // A deployment that was stopped may have made it.
+    // An interrupted deployment may have created the webhook already.
     const known = listed.body.data?.find((webhook) => webhook.endpoint === endpoint && webhook.status !== 'disabled');
     const { body } = await (known
       ? requestJson<Webhook>(`${url}/${known.id}`, key)
@@ -65,7 +67,7 @@ export async function connectResend({ environment, secrets, running, url: worker
         .status !== 200
     )
       return;
-    // One that was there may be another deployment's, under a mistaken PUBLIC_URL. Without its id it is never moved.
+    // An existing webhook may be another deployment's, if PUBLIC_URL is wrong. Omitting its id keeps us from moving it.
     Object.assign(secrets.kept, {
       WEBHOOK_SECRETS: body.signing_secret,
       webhookId: known ? undefined : body.id,
@@ -77,13 +79,11 @@ export async function connectResend({ environment, secrets, running, url: worker
   }
 }
 
-/** Has Resend's webhook follow the Worker to a new address. Returns what is left for a person, if anything. */
+/** Points Resend's webhook at the Worker's new address. Returns instructions if the user has to act. */
 export async function moveResend({ environment, secrets, url: workerUrl }: Deploying): Promise<string | undefined> {
   if (!secrets.has('WEBHOOK_SECRETS')) return resendSteps(environment, workerUrl);
-  const [{ webhookId: id, webhookEndpoint: former, RESEND_API_KEY, RESEND_ACCOUNT_KEY }, endpoint] = [
-    secrets.kept,
-    resendEndpoint(workerUrl),
-  ];
+  const { webhookId: id, webhookEndpoint: former, RESEND_API_KEY, RESEND_ACCOUNT_KEY } = secrets.kept;
+  const endpoint = resendEndpoint(workerUrl);
   if (!former || former === endpoint) return undefined;
   let isMoved = false;
   for (const key of [RESEND_API_KEY, RESEND_ACCOUNT_KEY]) {
@@ -98,7 +98,7 @@ export async function moveResend({ environment, secrets, url: workerUrl }: Deplo
   return undefined;
 }
 
-/** Lets a domain send if a person agrees, and warns of its previews. Returns whether it sends, if Cloudflare tells. */
+/** Offers to enable sending from a domain. Returns whether it is enabled, or undefined if that cannot be read. */
 async function onboard(account: Account, zoneId: string | undefined, domain: string): Promise<boolean | undefined> {
   const api = await account.api();
   let state = zoneId ? await api.sendingDomain(zoneId, domain) : undefined;
@@ -114,20 +114,22 @@ async function onboard(account: Account, zoneId: string | undefined, domain: str
   return sends;
 }
 
-/** Subscribes to the events of Cloudflare Email Service. Returns what is left for a person, if anything. */
+/** Subscribes to the events of Cloudflare Email Service. Returns instructions if the user has to act. */
 export async function connectCloudflare({
   environment,
   account,
   settings: { from },
 }: Deploying): Promise<string | undefined> {
-  const [queue, domain, api] = [environment.variable('EVENTS_QUEUE_NAME')?.trim(), domainOf(from), await account.api()];
+  const queue = environment.variable('EVENTS_QUEUE_NAME')?.trim();
+  const domain = domainOf(from);
+  const api = await account.api();
   const zoneId = await api.zoneOf(domain);
   const sends = await onboard(account, zoneId, domain);
   if (!queue || leavesEventsToProduction(environment, domain)) return cloudflareSteps(environment, from, zoneId);
   const { jurisdiction } = environment;
   const outside = `the queue ${queue} holds addresses and subjects, and is not in the jurisdiction ${jurisdiction}. Only a new queue can be: name one in EVENTS_QUEUE_NAME and its consumer, deploy, and move the domain's event subscription to it`;
   if (jurisdiction && (await api.queues([queue]))[0]?.jurisdiction !== jurisdiction) sayPart('warning', outside);
-  // A domain can have only one subscription.
+  // A domain can have only one subscription, so production takes it over from any other environment.
   for (const other of environment.isProduction ? environment.others() : []) {
     const theirs = other.variable('EVENTS_QUEUE_NAME')?.trim();
     const id = theirs && (await api.emailSubscription(theirs, domain));
@@ -156,7 +158,7 @@ export async function connectCloudflare({
   return sends === false ? sendingStep(environment, domain) : undefined;
 }
 
-/** Without a terminal, nobody has agreed. */
+/** Asks a yes-or-no question. Returns false without a terminal. */
 export async function agrees(question: string): Promise<boolean> {
   if (!process.stdin.isTTY) return false;
   const lines = createInterface({ input: process.stdin, output: process.stdout });

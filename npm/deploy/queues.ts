@@ -1,4 +1,5 @@
-// The queues of an environment, and what their creation tells about the account's plan.
+// Creates an environment's queues during `deploy`. This is also how Cloudflare's free plan is detected: it refuses the
+// paid plan's message retention. The limits in wrangler.toml are then lowered to fit.
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
 import { Environment } from './environment.ts';
@@ -7,10 +8,13 @@ import { addTo, replaceIn } from './toml.ts';
 /** The longest that a queue keeps a message on each plan, in seconds. */
 const RETENTION_S = { paid: 1_209_600, free: 86_400 };
 
-/** The free plan's limits: a batch near a consumer's 10 ms of CPU time (5 mails take 14 to 23), an invocation's requests, and an object's size. */
+/**
+ * The free plan's limits for a batch, an invocation's requests and a Durable Object's size. The batch is small because
+ * a consumer gets 10 ms of CPU time, and 5 mails already take 14 to 23.
+ */
 const FREE_MAX = { max_batch_size: 5, SUBREQUEST_BUDGET: 50, DATABASE_LIMIT_MB: 1_000 };
 
-/** Makes the queues that are missing. On the free plan, it lowers in wrangler.toml what that plan cannot run. */
+/** Creates the queues that are missing. */
 export async function createQueues(account: Account, environment: Environment, existing: string[]): Promise<void> {
   let isFree = false;
   for (const { queue } of environment.config.queues.consumers) {
@@ -20,7 +24,7 @@ export async function createQueues(account: Account, environment: Environment, e
     const showsFree: boolean =
       !isFree && !(await account.createQueue(queue, RETENTION_S.paid, place, { mayBeTooLong: true }));
     isFree ||= showsFree;
-    // First, because a later run that finds the queues cannot tell the plan.
+    // The limits are lowered first, because after a crash the next run would find the queue and not detect the plan.
     if (showsFree && !place) fitFreePlan(environment);
     if (isFree) await account.createQueue(queue, RETENTION_S.free, place);
     // Only now is it certain that Cloudflare refused the retention, and not the jurisdiction.
@@ -29,7 +33,7 @@ export async function createQueues(account: Account, environment: Environment, e
   }
 }
 
-/** The plan shows only when a queue is made, so a project that an earlier release fitted to it has no `DATABASE_LIMIT_MB`. */
+/** Warns of a project that an earlier release fitted to the free plan without setting `DATABASE_LIMIT_MB`. */
 export function freePlanWarnings({ object, config }: Environment): string[] {
   const isFitted = config.queues.consumers.some(({ max_batch_size: size }) => size === FREE_MAX.max_batch_size);
   const remedy = `set DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB} on that plan, and to 10000 on a paid one`;

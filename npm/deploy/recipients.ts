@@ -1,8 +1,8 @@
-// Whom an environment with `ALLOWED_RECIPIENTS` mails, in words.
+// Describes for `deploy` and `check` who can get mail from a restricted environment, such as staging.
 import { parseSettings } from '../lib/parser.mjs';
 import type { Environment } from './environment.ts';
 
-/** Nothing where wrangler.toml sets neither that nor `REDIRECT_TO`. */
+/** Returns undefined if wrangler.toml sets neither `ALLOWED_RECIPIENTS` nor `REDIRECT_TO`. */
 export function whoGetsMail(environment: Environment): string | undefined {
   const list = parseSettings(environment.config.vars).allowed;
   if (!list) return undefined;

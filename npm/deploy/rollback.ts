@@ -24,7 +24,7 @@ export function versionWithMails({ environment, running, newest, health: { body 
     return { ...newest, migrationTag: running.migrationTag, isRolledBack: true };
   // The newest version is a branch, and the deployed one reports where the mails went.
   if (state?.move) return running;
-  throw new Failure(`The deployed version has ${running.database}, which is closed or did not answer, and the newest version has ${newest.database}. Nothing was uploaded.
+  throw new Failure(`The deployed version has ${running.database}, which is closed or did not respond, and the newest version has ${newest.database}. Nothing was uploaded.
 The wrong one would lack mails, or send some a second time. \`${environment.wrangler('deployments list')}\` shows which versions have run.
 If the mails were moved and the Worker was rolled back, return to the last version that had them, and name its database in wrangler.toml:
   ${environment.wrangler('versions deploy')}

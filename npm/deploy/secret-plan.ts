@@ -1,4 +1,9 @@
-// Plans which secrets go with an upload. One that the Worker has is replaced only if this command was given it.
+// Decides which secrets `deploy` uploads with the Worker.
+//
+// A value comes from an environment variable (`shell`), or else from this machine's `.sealpost/deployed.json` (`kept`).
+// Sealpost's own secrets are generated if neither has them. Cloudflare lists a Worker's secrets by name but never shows
+// their values, and the file may be outdated. So, as a rule, the file only fills in secrets that the Worker lacks, and
+// replacing one takes an environment variable.
 import { createHmac, randomBytes } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
@@ -10,14 +15,14 @@ import { type DeployedFile, deployedFilePath } from './secrets.ts';
 import type { Settings } from './settings.ts';
 import { sha256 } from './tokens/token.ts';
 
-/** Bytes of every secret that is generated, and the fewest characters of a token that is brought. */
+/** The size of a generated secret, and the minimum length of a token that the user supplies. */
 const SECRET_BYTES = 32;
 
 const APP_WEBHOOK = 'APP_WEBHOOK_SECRETS';
 
 const random = (encoding: BufferEncoding): string => randomBytes(SECRET_BYTES).toString(encoding);
 
-/** As `recipient_hash` in src/mail/proof/keys/, which stored hashes keep from ever changing. */
+/** Computes the same hash as `recipient_hash` in src/mail/proof/keys/. It is stored, so it can never change. */
 function recipientHash(secret: string, address: string): string {
   const mac = createHmac('sha256', Buffer.from(secret, 'base64'));
   for (const text of ['sealpost/recipient/1', address])
@@ -25,7 +30,7 @@ function recipientHash(secret: string, address: string): string {
   return mac.digest('hex');
 }
 
-/** Workers Builds keeps no file of a build. */
+/** Whether this is Cloudflare's own CI. It keeps no file after a build, so generated secrets would be lost. */
 export const isWorkersBuilds = (shell: Facts['shell']): boolean =>
   Boolean(shell.WORKERS_CI ?? shell.WRANGLER_CI_OVERRIDE_NAME);
 
@@ -35,25 +40,32 @@ export const isCi = (shell: Facts['shell']): boolean =>
     (name) => !/^(0|false|)$/i.test(shell[name] ?? ''),
   );
 
-/** A person has to bring a secret. On a terminal they are asked for it. */
+/** The user must supply `secret`, and `source` explains where to find it. On a terminal, `deploy` prompts for it. */
 export class MissingSecret extends Failure {
-  secret = '';
-  source = '';
+  readonly secret: string;
+  readonly source: string;
+
+  constructor(secret: string, source: string, command: string) {
+    super(`${secret} is missing: ${source}. Then run:\n  ${command}`);
+    this.secret = secret;
+    this.source = source;
+  }
 }
 
 export class SecretPlan {
   readonly upload: Record<string, string> = {};
-  /** Where each of those comes from. */
+  /** Where each value in `upload` comes from. */
   readonly origins: Record<string, 'shell' | 'file' | 'generated'> = {};
-  /** This machine's file as it is written before the upload. */
+  /** The new content of `.sealpost/deployed.json`, which is written before the upload. */
   readonly kept: DeployedFile;
   readonly warnings: string[] = [];
-  /** Whether that file has the endpoints' secrets that the Worker signs with. */
+  /** Whether that file has the current `APP_WEBHOOK_SECRETS`. */
   hasSigningSecrets = false;
   readonly #facts: Facts;
 
   constructor(facts: Facts, settings: Settings) {
-    [this.#facts, this.kept] = [facts, { ...facts.kept }];
+    this.#facts = facts;
+    this.kept = { ...facts.kept };
     this.#addCredentials(settings);
     this.#addSigningSecrets();
     for (const kind of ['producer', 'operator']) this.#addFirstToken(kind);
@@ -64,13 +76,17 @@ export class SecretPlan {
     return this.#facts.secretNames.includes(name) || name in this.upload;
   }
 
-  /** Adds the two that recorded mails depend on, unless the Worker has them. `hasMails` says why new ones will not do. */
-  addHashSecrets(hasMails: string | undefined): void {
+  /**
+   * Adds `KEY_SECRETS` and `RECIPIENT_SECRET` unless the Worker has them. Stored idempotency keys and suppressions are
+   * hashed with these two, so new values are refused if there are earlier mails. `earlierMails` is then the sentence
+   * that explains where those are.
+   */
+  addHashSecrets(earlierMails: string | undefined): void {
     const { environment, shell, kept } = this.#facts;
     const both = Object.entries({ KEY_SECRETS: 'keySecrets', RECIPIENT_SECRET: 'recipientSecret' });
     for (const [name, key] of both.filter(([each]) => !this.has(each))) {
-      if (hasMails && !shell[name] && !kept[key])
-        throw new Failure(`${hasMails}
+      if (earlierMails && !shell[name] && !kept[key])
+        throw new Failure(`${earlierMails}
 Its mails were recorded with ${name}, which is neither at Cloudflare nor on this machine. With a new one, a repeated request would be a second mail. Nothing was uploaded.
 Whoever deployed it first has keySecrets and recipientSecret in ${deployedFilePath(environment)}. With those, run:
   ${withVariables({ KEY_SECRETS: '…', RECIPIENT_SECRET: '…' }, environment.command('deploy'))}`);
@@ -81,12 +97,13 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     }
   }
 
-  /** Compares those two with the newest mail at Turso. No restore follows that would. */
+  /**
+   * Tests the two hash secrets against the newest mail at Turso, as when a deleted Worker is deployed again. A mismatch
+   * is refused, and a value that cannot be tested gets a warning.
+   */
   checkHashSecrets({ keyIds = [], recipient }: Turso): void {
-    const [{ environment, running, flag }, { KEY_SECRETS: keys, RECIPIENT_SECRET: secret }] = [
-      this.#facts,
-      this.upload,
-    ];
+    const { environment, running, flag } = this.#facts;
+    const { KEY_SECRETS: keys, RECIPIENT_SECRET: secret } = this.upload;
     const lacking = keyIds.filter((id) => keys?.split(',').every((entry) => !entry.trim().startsWith(`${id}:`)));
     const isOther = secret && recipient && recipientHash(secret, recipient.address) !== recipient.hash;
     const faults = [
@@ -101,6 +118,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
       throw new Failure(`The ${fault}. ${harm}. Nothing was uploaded.
 Pass that Worker's values: this copy may be from before a rotation, or another environment's.
 If they are lost, or you have retired that secret since, \`${environment.command('deploy')} --leave-mails\` gives up the keys and suppressions that depend on them. No mail is deleted.`);
+    // Of KEY_SECRETS, only the ids were compared. Secrets stored at Cloudflare beforehand cannot be read at all.
     const unproved = [(keys || !running) && 'KEY_SECRETS', (secret ? !recipient : !running) && 'RECIPIENT_SECRET']
       .filter(Boolean)
       .join(' and ');
@@ -110,16 +128,19 @@ If they are lost, or you have retired that secret since, \`${environment.command
       );
   }
 
+  /** Adds a secret to the upload, and to the file under `key`. `given` is its value in the environment, if any. */
   #set(name: string, value: string, key = name, given = this.#facts.shell[name]): void {
     this.origins[name] = value === given ? 'shell' : value === this.kept[key] ? 'file' : 'generated';
     this.upload[name] = value;
     this.kept[key] = value;
   }
 
+  /** Adds the credentials for Turso and the mail providers. */
   #addCredentials(settings: Settings): void {
     const { environment, shell, running } = this.#facts;
+    // A secret with a `source` is required. `forms` has the example values for the message if it is missing.
     const addSecret = (name: string, source?: string, forms = { [name]: '…' }): void => {
-      // A name cannot be a variable and a secret at once, and a key's id may be either.
+      // A name cannot be both a variable and a secret, and AWS_ACCESS_KEY_ID may be either.
       if (environment.variable(name)) return;
       // An optional secret that a running Worker lacks may have been deleted on purpose.
       const value =
@@ -127,24 +148,18 @@ If they are lost, or you have retired that secret since, \`${environment.command
       if (value) this.#set(name, value);
       // The database is read and migrated from here, so its token is needed even where the Worker has one.
       if (source && !(name === 'DATABASE_TOKEN' ? this.kept[name] : this.has(name)))
-        throw Object.assign(
-          new MissingSecret(
-            `${name} is missing: ${source}. Then run:\n  ${withVariables(forms, environment.command('deploy'))}`,
-          ),
-          {
-            secret: name,
-            source,
-          },
-        );
+        throw new MissingSecret(name, source, withVariables(forms, environment.command('deploy')));
     };
     if (!environment.object) {
       addSecret('DATABASE_TOKEN', `\`turso db tokens create ${environment.config.name}\` prints it`);
+      // The Worker's token belongs to the old database, so here the file's value does replace it.
       if (running?.database !== environment.database) this.#set('DATABASE_TOKEN', this.kept.DATABASE_TOKEN ?? '');
     }
     for (const { secrets = {}, optionalSecrets = [], warning } of needsOf(settings)) {
       const forms = Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));
       for (const [name, { source }] of Object.entries(secrets)) addSecret(name, source, forms);
       for (const name of optionalSecrets) {
+        // A saved session token does not fit newly supplied credentials.
         if (Object.keys(secrets).some((each) => shell[each])) delete this.kept[name];
         addSecret(name);
       }
@@ -157,7 +172,7 @@ If they are lost, or you have retired that secret since, \`${environment.command
         : undefined,
     );
     addSecret('WEBHOOK_SECRETS');
-    // An app that sends through Sealpost has a variable of the same name.
+    // An app that uses Resend's SDK with Sealpost has its own token in RESEND_API_KEY, which is easily passed here.
     const key = this.upload.RESEND_API_KEY;
     if (key && (key.startsWith('producer_') || key === shell.SEALPOST_PRODUCER_TOKEN))
       throw new Failure(
@@ -165,23 +180,25 @@ If they are lost, or you have retired that secret since, \`${environment.command
       );
   }
 
-  /** Cloudflare shows no secret, so a list grows only from a copy that was passed, or that the Worker confirms by its hash. */
+  /**
+   * Adds `APP_WEBHOOK_SECRETS`, the list of secrets with which the Worker signs events for each app's webhook. A new
+   * webhook needs a new entry, but the list can only be replaced as a whole. So it is extended only from a copy that
+   * the user has passed, or whose hash equals the one that the running Worker reports.
+   */
   #addSigningSecrets(): void {
     const { environment, shell, kept, running } = this.#facts;
-    const [given, hash, { endpoints }] = [
-      shell[APP_WEBHOOK],
-      running?.isNewest ? running.state?.appWebhookSha256 : undefined,
-      environment,
-    ];
+    const { endpoints } = environment;
+    const given = shell[APP_WEBHOOK];
     if (!given && endpoints.length === 0) return;
+    // An upload inherits the newest version's secrets, so the hash of an older version proves nothing.
+    const hash = running?.isNewest ? running.state?.appWebhookSha256 : undefined;
     const known = given ?? kept[APP_WEBHOOK];
-    const isCurrent =
-      !this.has(APP_WEBHOOK) ||
-      Boolean(known && hash && (hash === sha256(known) || (!given && hash === kept.appWebhookSha256)));
-    const [list, served] = [
-      withSecrets(endpoints, known),
-      endpoints.filter(({ name }) => running?.endpoints.includes(name)),
-    ];
+    // The file's list may have changed since its last upload, whose hash the file also has.
+    const isConfirmed = known && hash && (hash === sha256(known) || (!given && hash === kept.appWebhookSha256));
+    const isCurrent = !this.has(APP_WEBHOOK) || Boolean(isConfirmed);
+    // `withSecrets` generates an entry for each endpoint that has none.
+    const list = withSecrets(endpoints, known);
+    const served = endpoints.filter(({ name }) => running?.endpoints.includes(name));
     if (given && !isCurrent && withSecrets(served, given) !== given)
       throw new Failure(
         `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
@@ -198,11 +215,13 @@ If they are lost, or you have retired that secret since, \`${environment.command
       );
   }
 
+  /** Gives a Worker that has none its first token for an app (`producer`) or an operator. Only a hash is uploaded. */
   #addFirstToken(kind: string): void {
     const { environment, shell, kept, secretNames } = this.#facts;
-    const [stem, key] = [`${kind.toUpperCase()}_TOKEN`, `${kind}Token`];
+    const stem = `${kind.toUpperCase()}_TOKEN`;
+    const key = `${kind}Token`;
     if (secretNames.some((name) => name.startsWith(stem)) || environment.variable(`${stem}S`)) return;
-    // A person's shell may have the token of another deployment.
+    // Only CI may supply the token, because a developer's shell may hold that of another deployment.
     const given = isCi(shell) ? shell[`SEALPOST_${stem}`] : undefined;
     if (
       given &&

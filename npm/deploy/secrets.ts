@@ -1,4 +1,5 @@
-// The secrets that this machine has: in its file of a deployment, or from the person at its terminal.
+// Reads and writes `.sealpost/deployed.json`, in which this machine keeps the secrets of a deployment, and prompts for
+// secrets that are missing.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { createInterface } from 'node:readline/promises';
@@ -7,10 +8,10 @@ import { stackHome } from '../lib/paths.mjs';
 import { Failure, say } from '../lib/say.mjs';
 import type { Environment } from './environment.ts';
 
-/** What this machine keeps of a deployment: its secrets, and notes such as `workerUrl`. Another machine may have changed any of it. */
+/** The secrets, and notes such as `workerUrl`. A deployment from another machine may have outdated any of them. */
 export type DeployedFile = Record<string, string | undefined>;
 
-/** The file of an environment, as a path from here. */
+/** The path of an environment's file, relative to the working directory. */
 export function deployedFilePath({ name }: Environment): string {
   return relative(process.cwd(), join(stackHome, `deployed${name && `-${name}`}.json`));
 }
@@ -31,7 +32,7 @@ export function writeDeployedFile(environment: Environment, kept: DeployedFile):
   writeFileSync(deployedFilePath(environment), `${JSON.stringify(kept, null, 2)}\n`, { mode: 0o600 });
 }
 
-/** The tokens on this machine that may be an admin's. The kept one may have been removed from another machine. */
+/** The tokens to try for an admin's request. Both are tried, because a colleague may have revoked the saved one. */
 export function adminTokens(kept: DeployedFile): string[] {
   return [kept.operatorToken, process.env.SEALPOST_OPERATOR_TOKEN].flatMap((token) => token || []);
 }

@@ -1,4 +1,5 @@
-// What a person must do at AWS: the key's policy, and the way of SES's events through SNS.
+// The instructions that `deploy` and `check` print for Amazon SES: the IAM policy for the Worker's key, and the
+// commands that route SES's events to the Worker through SNS.
 import type { Environment } from './environment.ts';
 import { domainOf } from './events.ts';
 

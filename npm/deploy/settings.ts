@@ -1,4 +1,5 @@
-// What must be right in wrangler.toml before anything is uploaded.
+// Validates wrangler.toml before `deploy` uploads anything: its variables, with the Worker's own parser, and its
+// queues, bindings and separation from other environments.
 import { checkSettings, parseSettings } from '../lib/parser.mjs';
 import { compileProject } from '../lib/project.mjs';
 import { Failure } from '../lib/say.mjs';
@@ -21,11 +22,11 @@ export interface Settings {
   fallback: string | null;
   /** Whether `PRODUCER_RULES` has a rule `resend=`. */
   needsAccountKey: boolean;
-  /** What is set and has no effect. */
+  /** Warnings about the settings, such as one that has no effect. */
   warnings: string[];
 }
 
-/** What is shown for a `MAIL_FROM` that is no variable: it may be a secret. */
+/** Stands in for a `MAIL_FROM` that cannot be read because it is stored as a secret. */
 export const UNKNOWN_SENDER = 'mail@your-domain.invalid';
 
 /** Fails while a person still has to fill in a variable, and says where each value is found. */
@@ -58,8 +59,8 @@ export function checkNoneIsPlain(environment: Environment): void {
 }
 
 /**
- * Reads the variables and these `secrets` with the Worker's own code; fails where the Worker would answer 503. `deployed` names the
- * secrets at Cloudflare, once they are known.
+ * Parses the variables and `secrets` with the Worker's own code, and fails if the Worker would reject them. `deployed`
+ * lists the names of the secrets at Cloudflare, once they are known.
  */
 export function readSettings(
   environment: Environment,
@@ -72,6 +73,7 @@ export function readSettings(
     ...services.map(({ binding }) => binding),
     environment.object?.name ?? [],
   ].flat();
+  // Null marks a setting that exists as a secret, with an unknown value.
   const hidden = (deployed?.includes('MAIL_FROM') ?? true) && { MAIL_FROM: null };
   const given = { ...hidden, ...Object.fromEntries(bindings.map((name) => [name, name])), ...vars, ...secrets };
   const { settings, fault } = checkSettings(given, compileProject().families);
@@ -97,7 +99,7 @@ export function readSettings(
   };
 }
 
-/** Gives this process what wrangler takes from the env files, so that both reach the same account. Returns warnings about the rest. */
+/** Loads wrangler's variables from the .env files, so that both use one account. Returns warnings about the rest. */
 export function loadEnvFiles(environmentName: string): string[] {
   const { name } = findEnvironment(environmentName);
   for (const [variable, value] of Object.entries(readEnvFiles(envFiles(name), true)))
@@ -110,7 +112,7 @@ export function senderFault(from: string): string | undefined {
   return from.trim() ? (parseSettings({ MAIL_FROM: from }).faults[0]?.rule ?? undefined) : 'is not set';
 }
 
-/** What is wrong with the rules of one app, if anything. */
+/** Validates the rules of one app, as given to `token add --rules`. Returns the mistake, if any. */
 export function rulesFault(rules: string): string | undefined {
   const { apps, faults } = parseSettings({ PRODUCER_RULES: `app: ${rules}` });
   // In PRODUCER_RULES these would begin the rules of another app.
@@ -187,7 +189,7 @@ function sharedWith(environment: Environment, other: Environment): string[] {
   return faults;
 }
 
-/** Why two environments must not have one database, and the cure. */
+/** The message for two environments that name the same database. */
 export function sharedDatabase(environment: Environment, other: Environment): string {
   const second = environment.name ? environment : other;
   return `DATABASE_URL is the database of ${other.title}, too, and each Worker would send the other's mails. \`turso db create ${second.config.name}\` makes one for ${second.title}`;

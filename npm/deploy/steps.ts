@@ -1,4 +1,6 @@
-// The steps of a plan. Each says what a death after it leaves behind.
+// The last stage of `deploy`: carries out the steps that plan.ts has chosen. The command may crash after any step and
+// be run again, so the comment on a step describes the state that it leaves. `kept` is the content of this machine's
+// `.sealpost/deployed.json`.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BOT_CHALLENGE } from '../lib/network.mjs';
@@ -21,7 +23,7 @@ import type { Settings } from './settings.ts';
 import { sha256 } from './tokens/token.ts';
 import { faultOf, type Health, type JsonResponse, requestJson, requestWithTokens } from './worker.ts';
 
-/** Time between two questions to a Worker that does not answer yet. */
+/** Time between two requests to a Worker that does not respond yet. */
 const POLL_MS = 2_000;
 
 /** A deployment that is under way. */
@@ -33,7 +35,7 @@ export interface Deploying extends Facts, Plan {
   waitMs: number;
   /** Without `PUBLIC_URL`, it is empty until the upload. */
   url: string;
-  /** What a person has to do at the providers. */
+  /** Instructions for what the user still has to do at the providers. */
   manualSteps: string[];
 }
 
@@ -56,12 +58,12 @@ ${copyAdvice(environment.command('deploy'))}`);
 
   address: ({ environment }) => writeAddress(environment),
 
-  // A running version that the new schema does not serve answers 503 until the upload.
+  // If the new schema is incompatible with the running version, that version responds with 503 until the upload.
   async migrate({ environment, settings, secrets: { kept } }) {
     kept.databaseCreatedAt = await migrateTurso(environment, settings.databaseUrl ?? '', kept.DATABASE_TOKEN ?? '');
   },
 
-  // The next run goes on with the same secrets.
+  // The secrets are saved before the upload, so the next run uses the same ones.
   async secrets(deploying) {
     const { environment, settings, secrets } = deploying;
     for (const { beforeUpload } of settings.publicUrl ? needsOf(settings) : []) await beforeUpload?.(deploying);
@@ -77,7 +79,7 @@ ${copyAdvice(environment.command('deploy'))}`);
 
   queues: ({ account, environment, queues }) => createQueues(account, environment, queues),
 
-  // No database is open. The former one names its successor, so any machine can go on.
+  // Closes the old database of a move, so none is open. It records the new one, so any machine can finish the move.
   async retire({ environment, running, terms: { epoch, awaited = null, retire }, kept }) {
     const request = {
       deployment: running?.state?.deployment,
@@ -95,7 +97,7 @@ ${copyAdvice(environment.command('deploy'))}`);
       );
   },
 
-  // Cloudflare has all that the next plan needs.
+  // From here on, the new version's variables at Cloudflare hold all that the next run needs.
   async upload(deploying) {
     const { environment, account, secrets, terms, running, id } = deploying;
     await requireUnchanged(deploying);
@@ -103,6 +105,7 @@ ${copyAdvice(environment.command('deploy'))}`);
     const hosts = await uploadWithBucket(account, environment, upload, deploying.hasFiles).catch(async (error) => {
       const runStep = (step: string): Promise<unknown> =>
         requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.kept), { epoch: terms.epoch });
+      // If the old version is certainly still deployed, it gets its database back as it was.
       if (terms.retire && (await isUnchangedSincePlan(deploying).catch(() => false)))
         for (const step of running?.state?.isClosed ? ['unretire'] : ['unretire', 'reopen']) await runStep(step);
       throw error;
@@ -118,7 +121,7 @@ ${copyAdvice(environment.command('deploy'))}`);
     writeDeployedFile(environment, Object.assign(secrets.kept, noted, list && { appWebhookSha256: sha256(list) }));
     sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
     await until(deploying, () => undefined);
-    // A database that an earlier deployment has left is closed. The Worker opens it only if it is empty.
+    // When starting without mails, the database may still be closed from an earlier use. It reopens only if empty.
     if (terms.awaited && !awaitsBackup(terms.awaited) && terms.awaited !== running?.vars.AWAITED_BACKUP)
       await requestWithTokens(`${deploying.url}/v1/backup/reopen`, adminTokens(secrets.kept), { deployment: id });
   },
@@ -128,7 +131,7 @@ ${copyAdvice(environment.command('deploy'))}`);
       deploying.manualSteps.push(...[(await afterUpload?.(deploying)) ?? []].flat());
   },
 
-  // The app sends, and its events wait. The next run finds the app, and leaves it alone.
+  // Deploys the app, which can then send mail while its events wait. The next run finds it and leaves it alone.
   async app(deploying) {
     await untilItWorks(deploying);
     const { due, app, account } = deploying;
@@ -138,10 +141,11 @@ ${copyAdvice(environment.command('deploy'))}`);
     deploying.due = dueApp(deploying);
   },
 
-  // Waiting events arrive with their next try.
+  // Uploads the Worker again, with its bindings to the app. Waiting events arrive at their next attempt.
   async bind(deploying) {
     const { environment, account, terms, due, deferred } = deploying;
-    const [api, again] = [await account.api(), environment.command('deploy')];
+    const api = await account.api();
+    const again = environment.command('deploy');
     for (const { binding, service } of deferred) {
       if (await api.deployed(service)) continue;
       const remedy =
@@ -160,7 +164,7 @@ ${copyAdvice(environment.command('deploy'))}`);
     await until(deploying, () => undefined);
   },
 
-  // The Worker gives an event up after a day. Without this step, its alarm asks a person to do the same.
+  // Retries the events that the Worker gave up after a day. If this is skipped, an alarm asks an operator to do it.
   async retry({ environment, url, secrets }) {
     const { status } = await requestWithTokens(`${url}/v1/webhook/retry`, adminTokens(secrets.kept), {
       note: 'deploy has bound the app',
@@ -182,7 +186,7 @@ async function isUnchangedSincePlan({ account, environment, bindings }: Deployin
   return shown(await (await account.api()).bindings(environment.config.name)) === shown(bindings);
 }
 
-/** Waits until the uploaded version has no trouble that the plan does not expect. Returns its troubles. */
+/** Waits until `/health` reports no fatal problem beyond those that the plan expects. Returns all its problems. */
 export async function untilItWorks(deploying: Deploying): Promise<string[]> {
   const { url, terms, shell } = deploying;
   const expected = [
@@ -193,25 +197,24 @@ export async function untilItWorks(deploying: Deploying): Promise<string[]> {
   return troubles;
 }
 
-/** Asks until the uploaded version itself answers without a fault. For a while the version before may answer, or nothing. */
+/** Polls until the uploaded version responds and `faultIn` finds nothing. The previous one may respond for a while. */
 async function until(
   { environment, url, id, waitMs }: Deploying,
   faultIn: (health: JsonResponse<Health>) => string | undefined,
 ): Promise<Partial<Health>> {
-  const another = `another Sealpost answers at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
+  const another = `another Sealpost responds at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
   for (let deadline = Date.now() + waitMs, attempts = 0; ; attempts += 1) {
     const health = await requestJson<Health>(`${url}/health`);
-    const [isOurs, isNew] = [
-      health.body.deployment === id,
-      health.status === 0 && health.error !== BOT_CHALLENGE ? '. A new name can take some minutes to work' : '',
-    ];
+    const isOurs = health.body.deployment === id;
+    const isNew =
+      health.status === 0 && health.error !== BOT_CHALLENGE ? '. A new name can take some minutes to work' : '';
     const fault = isOurs
       ? faultIn(health)
       : health.body.troubles
         ? another
         : `${faultOf(url, health) ?? another}${isNew}`;
     if (!fault) return health.body;
-    // Of its own faults, only a database that does not answer passes by itself.
+    // Once the new version responds, only database errors can be temporary, so other faults end the wait.
     if (
       Date.now() >= deadline ||
       (isOurs && !/database_(ambiguous|statement_failed)|schema_mismatch/.test(String(health.body.troubles)))

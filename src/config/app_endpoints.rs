@@ -1,4 +1,8 @@
-//! `APP_WEBHOOK_URL` and the settings beside it: where the apps get which events. An entry of a list may begin with an app's name.
+//! Parses `APP_WEBHOOK_URL` and its related settings into the endpoints at which apps receive events about their mails.
+//!
+//! The settings are lists. An entry such as `shop:https://shop.example/hook` belongs to the app `shop`, and one without
+//! a name to the shared endpoint, which serves the apps that have none of their own. An endpoint is either a webhook or
+//! a handler, which is an app's method `onEvent` behind a service binding.
 
 use super::app_handlers;
 use super::apps::App;
@@ -21,15 +25,15 @@ const FORWARDED_TYPES: [&str; 7] = [
     "suppression.",
     "topic.",
 ];
-/// The service binding of the common endpoint. That of an app has the app's name after it.
+/// The service binding of the shared webhook. An app's own is named like `APP_WEBHOOK_SHOP`.
 const BINDING: &str = "APP_WEBHOOK";
-/// The address for that binding where none is set. Only its path reaches anybody.
+/// The URL used with that binding if none is set. The binding decides the destination, so only the path matters.
 const BINDING_URL: &str = "https://app.internal/";
 
 /// An endpoint for events. `Debug` shows neither its address, which may hold a token, nor its secrets.
 #[derive(Clone)]
 pub struct AppEndpoint {
-    /// The app whose events it gets; empty for the common endpoint.
+    /// The app whose events it gets; empty for the shared endpoint.
     pub name: String,
     /// Its address; empty for a handler.
     pub url: String,
@@ -37,11 +41,11 @@ pub struct AppEndpoint {
     pub binding: Option<String>,
     /// Whether that binding's method `onEvent` is called, which needs no signature.
     pub is_handler: bool,
-    /// Each of them signs. Without any, its events wait and raise the alarm, and mail still goes out.
+    /// Each event is signed with all these keys. Without any, a webhook's events wait and raise an alarm.
     pub keys: Option<SigningKeys>,
     /// The types of events that it wants, each whole or as `email.*`. If there are none, it wants all.
     types: Vec<String>,
-    /// Whether it gets the provider's events that are about no mail of Sealpost.
+    /// Whether it also gets the provider's events that are not about a mail from Sealpost.
     pub gets_forwarded: bool,
 }
 
@@ -63,7 +67,7 @@ impl core::fmt::Debug for AppEndpoint {
     }
 }
 
-/// An endpoint as the settings have it, right or wrong.
+/// A webhook as it is written in the settings, before validation.
 #[derive(serde::Serialize)]
 pub(super) struct Written {
     pub(super) name: String,
@@ -93,7 +97,7 @@ pub(super) fn signed(lookup: &dyn Lookup) -> Vec<String> {
     entries(&secrets).map(|(name, _)| name.to_owned()).collect()
 }
 
-/// An endpoint whose app has no token still gets the events of that app's earlier mails, and no others.
+/// Reads and validates all endpoints. One whose app has no token is allowed, since that app may have earlier mails.
 pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> Result<Vec<AppEndpoint>, SettingError> {
     let types = read::list(lookup, EVENTS).unwrap_or_default();
     let secrets = read::list(lookup, SECRETS);
@@ -102,7 +106,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     let handlers = app_handlers::read(lookup, &producers.bound, apps, &addressed)?;
     for one in addressed {
         let (name, url) = (one.name.as_str(), one.url.as_deref().unwrap_or(BINDING_URL));
-        // As it is written: for many apps a path with a slash at its end is another path.
+        // The URL is validated but kept as written, because a trailing slash matters to many apps.
         read::hook(&|_: &str| Some(url.to_owned()), URLS)?.ok_or(SettingError::Missing(URLS))?;
         if !(name.is_empty() || is_name(name)) || endpoints.iter().any(|other| other.name == name) {
             return Err(SettingError::invalid(
@@ -114,7 +118,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
         endpoints.push(AppEndpoint {
             name: name.to_owned(),
             url: url.to_owned(),
-            // An app that is called url, secrets, events or forward has none: those names are the settings.
+            // An app called url, secrets, events or forward can have no binding, since those names are settings.
             binding: Some(binding).filter(|binding| {
                 ![URLS, SECRETS, EVENTS, FORWARD].contains(&binding.as_str())
                     && lookup.get(binding).is_some_and(|value| !value.trim().is_empty())
@@ -127,6 +131,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     }
     for handler in &handlers {
         let own = types_of(&types, &handler.name);
+        // If an app's handler also serves the shared endpoint, it defaults to that endpoint's event types.
         let is_common = handlers
             .iter()
             .any(|one| one.name.is_empty() && one.binding == handler.binding);
@@ -145,7 +150,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
         });
     }
     let forwards = read::switch(lookup, FORWARD)? == Some(true);
-    // Without any endpoint, as in an app's tests, the other settings have nothing to say.
+    // Without any endpoint, as in an app's tests, the remaining settings are ignored.
     if endpoints.is_empty() {
         return Ok(endpoints);
     }
@@ -160,27 +165,27 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
         return Err(SettingError::invalid(EVENTS, rule));
     }
     if forwards {
-        // Such an event names no app. One that is kept apart hears only of its own mails.
+        // A forwarded event belongs to no app, so it must not reach an isolated app (`mails=own`).
         let is_apart = |name: &str| apps.iter().any(|app| app.name == name && app.has_own_mails);
         let is_alone = endpoints.len() == 1;
         let takes = |one: &&mut AppEndpoint| one.name.is_empty() || (is_alone && !is_apart(&one.name));
         let rule = "needs an address without an app's name in APP_WEBHOOK_URL";
         let endpoint = endpoints.iter_mut().find(takes);
         let endpoint = endpoint.ok_or(SettingError::invalid(FORWARD, rule))?;
-        // A name without a token may be a misspelling of one that is kept apart.
+        // A name without a token may be a misspelling of an isolated app's.
         endpoint.gets_forwarded = endpoint.name.is_empty() || producers.has_name(&endpoint.name);
     }
     Ok(endpoints)
 }
 
-/// What an app's own binding is called.
+/// The name of an app's own binding, such as `APP_EVENTS_MY_SHOP` for `my-shop`.
 pub(super) fn binding_of(stem: &str, app: &str) -> String {
     format!("{stem}_{app}").to_ascii_uppercase().replace('-', "_")
 }
 
 /// The types that the list has for an endpoint.
 fn types_of(list: &str, name: &str) -> Vec<String> {
-    // A name holds until the next, so that `shop:a, b` means what it seems to.
+    // A name applies until the next one, so `shop:a, b` gives both types to `shop`.
     let mut holder = "";
     let own = entries(list).filter(|(app, _)| {
         holder = if app.is_empty() { holder } else { app };

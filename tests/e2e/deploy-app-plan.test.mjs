@@ -1,4 +1,5 @@
-// The plan of `deploy` for an app with the bindings, in one process.
+// Tests how `deploy` orders the uploads of Sealpost and an app, `shop`, that have service bindings to each other.
+// Cloudflare refuses a binding to a Worker that does not exist, so a first deployment uploads Sealpost twice.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Api } from '../../npm/deploy/api.ts';
@@ -10,11 +11,14 @@ const SENDS = { binding: 'SEALPOST', service: 'sealpost', entrypoint: 'SealpostB
 const SCRIPTS = { build: 'react-router build', deploy: 'npm run build && wrangler deploy' };
 const LIVE = { bindings: [SENDS], entrypoints: ['MailEvents'] };
 
-/** The app's top level, for a Sealpost that is staging's. */
+/** The app's production environment, which a deployment of staging must leave alone. */
 const PRODUCTION = { env: '', name: 'live-shop', services: [{ ...SENDS, service: 'live-sealpost' }] };
 const STAGING = { env: 'staging', others: [PRODUCTION] };
 
-/** The plan for a first deployment with these differences. `deployed` is the `APP_EVENTS` of a Sealpost that runs. */
+/**
+ * Plans a first deployment, with these overrides. `shop` is the app as Cloudflare has it. With `deployed`, Sealpost is
+ * running already, with that as its binding `APP_EVENTS` and with the variables `former`.
+ */
 function plan({
   env = '',
   config,
@@ -60,6 +64,10 @@ const [WAITS, BOUND] = [
   { type: 'service', service: 'shop' },
 ];
 
+/**
+ * Summarises a plan. `bound` and `unbound` are uploads of Sealpost with and without its binding to the app. `run`,
+ * `ask` and `say` mean that the app's deploy script is run, offered, or left to the user. `retry` resends events.
+ */
 function order(given) {
   const { steps, deferred, due } = plan(given);
   const shown = { upload: deferred.length > 0 ? 'unbound' : 'bound', app: due?.how, bind: 'bound', retry: 'retry' };
@@ -134,7 +142,7 @@ test('bindings that do not agree are refused', () => {
     assert.throws(() => plan(given), refusal);
 });
 
-/** A token may hold `mails=own` too, so the refusal names both cures, each with its condition. */
+/** A token may hold `mails=own` too, so the refusal names both remedies, each with its condition. */
 const LOSES_HANDLER =
   /APP_EVENTS would no longer be the handler of shop.*rename that binding to APP_EVENTS_SHOP if shop has mails=own.*Otherwise keep it, and add a copy of it named APP_EVENTS_SHOP/s;
 

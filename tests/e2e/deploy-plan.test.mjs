@@ -1,4 +1,6 @@
-// The plan of `deploy`, in one process.
+// Tests the planner of `sealpost deploy` against an in-memory model of Cloudflare. A seeded simulation mixes
+// deployments, crashes, rollbacks, backups and changes of database; single cases follow it. A database is open while it
+// accepts and sends mail, so two open ones could send a mail twice.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isFinal } from '../../npm/deploy/advice.ts';
@@ -20,9 +22,10 @@ const DATABASES = [
 const ENDPOINTS = ['https://app.example/', 'app:https://app.example/own', 'shop:https://shop.example/'];
 const BROUGHT = { RESEND_API_KEY: 're_key', DATABASE_TOKEN: 'token' };
 
-/** Two laptops and CI do things in any order. `seen` counts what has happened. */
+/** Simulates two laptops and CI acting in random order. `seen` collects the outcomes, to prove that each is reached. */
 function play(seed, seen, trace) {
   let draws = 0;
+  // Picks a seeded random element, so `one([0, 0, 1])` is true one time in three.
   const one = (list) => list[Number.parseInt(sha256(`${seed} ${draws++}`).slice(0, 8), 16) % list.length];
   const [world, files] = [new World(), []];
   const machines = [
@@ -31,7 +34,7 @@ function play(seed, seen, trace) {
     newMachine({ CI: 'true', DATABASE_TOKEN: 'token' }),
   ];
   const note = (what) => trace.push(what) && seen.add(what);
-  /** The mails that were accepted since somebody has last agreed to go on without some. */
+  /** The mails that must survive: all since the last `--leave-mails` or restore of an outdated backup. */
   let accepted = [];
   const openOnes = () => [
     ...new Set(world.versions.filter((each) => !world.state(each).isClosed).map((each) => world.databaseOf(each))),
@@ -45,7 +48,7 @@ function play(seed, seen, trace) {
       crashesAt: one([0, 0, 0, 0, 0, 'queues', 'upload']),
     };
     const { running } = world.facts(machine, options);
-    // Where the running version cannot close its database, the plan warns of this flag.
+    // The flag is used only if the Worker responds. Otherwise the old database stays open, as the plan warns.
     if (running?.state && one([0, 0, 0, 0, 0, 0, 0, 1])) options.flag = 'leave-mails';
     const before = world.versions.at(-1)?.secrets;
     const [last, { branch }] = [world.versions.at(-1), world];
@@ -77,7 +80,7 @@ function play(seed, seen, trace) {
     }
   }
 
-  /** Whoever knows where the mails are gets on, even while the Worker does not answer. */
+  /** Follows the refusal's advice, which must unblock `deploy` even while the Worker does not respond. */
   function followAdvice(machine, last) {
     note(world.branch ? 'unsure after a branch' : 'unsure after a rollback');
     world.deployed = last;
@@ -123,11 +126,11 @@ function play(seed, seen, trace) {
       const { health } = world.facts(newMachine(), { isDown });
       const plan = () => planOf({ ...new World().facts({ ...newMachine(BROUGHT), vars: one(DATABASES) }), health });
       if (isDown) assert.match(String(plan().warnings), /did not tell whether another Sealpost/);
-      else assert.throws(plan, /Another Sealpost answers/);
+      else assert.throws(plan, /Another Sealpost responds/);
       note('address taken');
     },
     function changeSecret({ shell }) {
-      // Cloudflare refuses that after a rollback.
+      // Cloudflare refuses to change a secret unless the newest version is deployed.
       if (world.branch || world.deployed !== world.versions.at(-1)) return;
       shell.SEALPOST_OPERATOR_TOKEN = `token ${draws}`.padEnd(32, '0').replace(' ', '_');
       const changes = [
@@ -151,7 +154,7 @@ function play(seed, seen, trace) {
     trace.push(`\n${machine} ${event.name}`);
     event(machines[machine]);
     const open = openOnes();
-    // No version can close the Turso of a deleted Worker. Whoever goes on with another database has to destroy it.
+    // Nothing can close a deleted Worker's database at Turso, so the manual has the user destroy it.
     for (const [name, { isClosed }] of open.length > 0 ? Object.entries(world.databases) : []) {
       if (!isClosed && world.versions.every(({ running }) => running.database !== name)) delete world.databases[name];
     }
@@ -191,7 +194,7 @@ test('no secret changes unasked, no mail is left behind unasked, and never are t
   );
 });
 
-/** The facts of a deployment with one mail, whose project now has these variables. */
+/** The facts about a deployment with `vars` and one mail, after its wrangler.toml was changed to `next`. */
 function deployedWith(vars, next = vars) {
   const [world, machine] = [new World(), { ...newMachine(BROUGHT), vars }];
   world.deploy(machine);

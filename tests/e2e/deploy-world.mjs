@@ -1,5 +1,6 @@
-// What the plan of `deploy` acts on, in memory: an account with the versions of one Worker, its databases, and machines. The rules by
-// which a Worker opens and closes a database are those of src/api/backup/; tests/package/team.test.mjs runs the real ones.
+// An in-memory model for testing the planner of `sealpost deploy`: a Cloudflare account with the versions of one
+// Worker, its databases, and the machines that deploy it. A database is closed, and accepts no mail, while its mails
+// move to another. The rules for that imitate src/api/backup/; tests/package/team.test.mjs runs the real ones.
 import { RESERVATION } from '../../npm/deploy/api.ts';
 import { Environment } from '../../npm/deploy/environment.ts';
 import { runningOf } from '../../npm/deploy/facts.ts';
@@ -23,15 +24,16 @@ const bindingsOf = (vars) => [
   ...Object.entries(vars).map(([name, text]) => ({ type: 'plain_text', name, text })),
 ];
 
+/** `shell` has the machine's environment variables, `kept` its deployed.json, and the rest its wrangler.toml. */
 export const newMachine = (shell = {}) => ({ shell, kept: {}, vars: {}, config: {} });
 
 export class World {
   now = 0;
   queues = [];
-  /** Each with `bindings` and `secrets`. Any of them may still answer. */
+  /** Every version that was ever deployed. Any of them may still respond to a request. */
   versions = [];
   deployed;
-  /** What `wrangler versions upload` has made since the last of them. It never answers. */
+  /** A newer version from `wrangler versions upload`, which gets no requests. */
   branch;
   /** The bindings of the empty Worker with which a first deployment begins, until the real one replaces it. */
   reservation;
@@ -46,7 +48,7 @@ export class World {
     return this.databases[name];
   }
 
-  /** What a version says of its database. */
+  /** A version's response to `/v1/backup/state`. It has no `phase`, like that of release 0.5.0. */
   state(version) {
     const [database, { AWAITED_BACKUP: mark, DATABASE_EPOCH: epoch }] = [
       this.databaseOf(version),
@@ -118,7 +120,7 @@ export class World {
     for (const name of Object.keys(this.databases)) if (!name.endsWith('.turso.io')) delete this.databases[name];
   }
 
-  /** `late` is a version that answers in place of the deployed one; with `isDown` none does. */
+  /** The planner's input on a machine. `late` is a version that responds instead of the deployed one. */
   facts({ shell, kept, vars, config }, { flag, late = this.deployed, isDown } = {}) {
     const bound = {
       queues: { consumers: [{ queue: 'outbox' }] },
@@ -173,7 +175,7 @@ export class World {
     };
   }
 
-  /** Makes the plan, and carries it out until it dies at the step `diesAt`. Throws a refusal. */
+  /** Makes the plan and carries it out, up to the step `crashesAt`. Throws if the plan is refused. */
   deploy(machine, { crashesAt, ...options } = {}) {
     const facts = this.facts(machine, options);
     const [{ environment }, plan] = [facts, planOf(facts)];

@@ -1,4 +1,5 @@
-// Cloudflare's API, with wrangler's login. The removal must not depend on the client in npm/deploy/, which is on trial.
+// The live test's client for Cloudflare's API. It is separate from npm/deploy/api.ts, because cleaning up the real
+// account must not depend on the code under test.
 import { requestJson } from '../../npm/deploy/worker.ts';
 import { hide } from './report.ts';
 import type { Shell } from './shell.ts';
@@ -104,7 +105,7 @@ export class Account {
     return listed.filter(({ destination }) => destination.queue_id === id).map((each) => each.id);
   }
 
-  /** Nothing unless the domain is onboarded for Cloudflare Email Service. */
+  /** Undefined unless the domain is onboarded for Cloudflare Email Service. */
   async sendingDomain(domain: string): Promise<SendingDomain | undefined> {
     for (let name = domain; name.includes('.'); name = name.slice(name.indexOf('.') + 1)) {
       const [zone] = await this.request<{ id: string }[]>('GET', `/zones?name=${name}&account.id=${this.#id}`);

@@ -1,5 +1,5 @@
-// The app that the test deploys. It is public, so it needs a token, and a request can only choose among fixed mails to
-// one fixed address. Each has a fixed key, and so goes out at most once.
+// The app that the live test deploys to a real Cloudflare account. It is public, so it needs a token, and a request can
+// only choose among fixed mails to one fixed address. Each has a fixed key, and so goes out at most once.
 import { WorkerEntrypoint } from 'cloudflare:workers';
 import { createClient } from 'sealpost';
 
@@ -13,7 +13,7 @@ const MAILS: Record<string, object> = {
   urgent: { family: 'urgent' },
   file: { attachments: [{ filename: 'test.txt', content: new Uint8Array(FILE_BYTES).fill('x'.charCodeAt(0)) }] },
   scheduled: { delay: SOON_MS },
-  // This one only marks the database, and never goes out.
+  // This mail never goes out. The restore trial records it after a backup, and expects it to be gone.
   marker: { delay: YEAR_MS },
 };
 
@@ -52,7 +52,7 @@ async function send(env: Env, name: string, calls: number): Promise<object> {
   }
 }
 
-/** Sends what `health_check` in src/provider/mod.rs does. */
+/** Sends the same request as `health_check` in src/provider/mod.rs. */
 async function healthCheck(env: Env): Promise<object> {
   try {
     await env.EMAIL.send({ from: env.FROM, to: [], subject: 'Health check', text: 'Health check' });

@@ -1,4 +1,5 @@
-// One Sealpost with its app: their folders, their commands, and requests to both.
+// One deployment of the live test, which runs on a real Cloudflare account: creates a Sealpost project and a small app,
+// deploys both, and sends requests to them.
 import { randomBytes } from 'node:crypto';
 import { appendFileSync, copyFileSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -55,7 +56,7 @@ export class Deployment {
   readonly appUrl: string;
   /** The id of each mail of app.ts that has gone out. */
   readonly sent: Record<string, string> = {};
-  /** What `deploy` has written into deployed.json. */
+  /** The secrets and notes that `deploy` has written into deployed.json. */
   kept: Record<string, string | undefined> = {};
   hasR2 = false;
   mayUseWebhooks = false;
@@ -136,7 +137,7 @@ export class Deployment {
     this.hasApp = true;
   }
 
-  /** A new address answers only now and then at first. Every request to the app is safe to repeat. */
+  /** Retries, because a new address responds only intermittently at first. Every request is safe to repeat. */
   async askApp(path: string): Promise<AppResponse> {
     const response = await until(() => bodyOf<AppResponse>(`${this.appUrl}/${path}`, this.#appToken));
     if (response.failure) throw new Error(response.failure);

@@ -1,4 +1,5 @@
-// Runs main.ts against the mocks on 127.0.0.1. It adds to them the deletions, Resend's webhooks and the cron trigger.
+// Runs the live test (main.ts), which is meant for a real Cloudflare account, against mocks on 127.0.0.1, so that the
+// test itself is tested. This file adds what the usual mocks lack: deletions, Resend's webhooks and the cron trigger.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -73,7 +74,7 @@ export async function startMocks(context: TestContext, provider: string, resendU
   const api = await server(async (call) => removal(account, emptied, call) ?? forward(origin, call));
   hosts[`${name}-app.acme.workers.dev`] = await server(async (call) => forward(await edge.appUrl(), call));
   hosts[`${name}.acme.workers.dev`] = await server(async (call) => {
-    // The trigger runs whenever an operator looks, so that nobody waits for a minute.
+    // The cron trigger runs at each authorised GET, so that the test need not wait a minute.
     if (call.method === 'GET' && call.headers.authorization && account.workers[name]?.schedules) await edge.tick();
     return forward(edge.url, call);
   });
@@ -100,7 +101,9 @@ export async function startMocks(context: TestContext, provider: string, resendU
   return mocks;
 }
 
-/** Replies to the requests that only a removal makes. As reported of Cloudflare, what is in use is not deleted. */
+/**
+ * Responds to the requests of the clean-up. As Cloudflare is reported to do, it refuses to delete a resource in use.
+ */
 function removal(account: Account, emptied: Set<string>, { method, url = '' }: IncomingMessage): Reply | undefined {
   const [, kind, id = '', rest] = /\/(scripts|queues|buckets|subscriptions)\/(?:id-)?([\w-]+)(.*)/.exec(url) ?? [];
   // Each bucket is taken to hold one file.

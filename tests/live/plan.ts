@@ -1,4 +1,5 @@
-// What the test is going to do, and the question whether it may. Nothing here sends a request or writes a file.
+// Reads the arguments of `npm run test:live`, describes what it will create on the user's real Cloudflare account, and
+// asks for consent. Nothing here sends a request or writes a file.
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { say, WrongArguments } from '../../npm/lib/say.mjs';
@@ -14,7 +15,7 @@ const VARIABLES = {
   cloudflare: [],
 };
 
-/** What a person should know before the test uses a provider. */
+/** The notice about each provider that is shown before the user consents. */
 const NOTES: Record<string, string> = {
   resend: "Also creates a webhook at Resend, which meanwhile gets the events of all your team's mails.",
   smtp: 'Sends through the server in SMTP_URL.',

@@ -1,4 +1,5 @@
-// The lines of the report. People paste them into bug reports, so they hold no secret and no address.
+// Prints the live test's report: for each assumption about the real Cloudflare and providers, whether it held. People
+// paste it into bug reports, so secrets and addresses are redacted.
 import { unescape as percentDecode } from 'node:querystring';
 
 /** How much of a reason is shown, from its end, where a command says why it stopped. */
@@ -12,7 +13,7 @@ export type Verdict = [result: 'held' | 'did not hold' | 'not tried', why: strin
 /** A trial throws this when it cannot tell whether its assumption holds. */
 export class NotTried extends Error {}
 
-/** The assumptions that no trial settles, each with the reason. */
+/** The assumptions that the live test cannot check, each with the reason. */
 export const UNSETTLED = Object.entries({
   'A Worker of Workers Builds holds only secrets before its first build': 'it needs a connected repository',
   "An upload after a rollback keeps the newest version's secrets": 'the test makes no rollback',
@@ -58,7 +59,7 @@ export function print(text: string): void {
 
 export function report(assumption: string, [result, why]: Verdict): void {
   if (result === 'did not hold') failures += 1;
-  // The cut comes last, because a part of a secret would not be recognised.
+  // Truncation comes after redaction, because a part of a secret would not be recognised.
   print(`${result.padEnd(12)}  ${assumption}: ${redact(why).replace(/\s+/g, ' ').trim().slice(-REASON_CHARS_MAX)}`);
 }
 

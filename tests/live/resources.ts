@@ -1,5 +1,6 @@
-// What a deployment can create, and its removal. A resource is the test's own only if it has one of these exact names,
-// and did not exist before. That also finds what a failed command has made without saying so.
+// Lists the resources that the live test may create on a real account, and removes them afterwards. A resource is the
+// test's own only if it has one of these exact names and did not exist before. Looking them up by name also finds those
+// that a failed command has created without reporting it.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { requestJson } from '../../npm/deploy/worker.ts';
 import { type Account, ApiError } from './account.ts';

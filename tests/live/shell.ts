@@ -1,4 +1,4 @@
-// Installs the packed package, and runs its commands.
+// Installs the packed package for the live test and runs its commands, so that Ctrl-C still allows a full clean-up.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
@@ -50,8 +50,8 @@ export async function install(): Promise<Shell> {
 }
 
 async function runNode(words: string[], cwd: string): Promise<string> {
-  // Ctrl-C does not reach a detached command. An upload that was cut off could still arrive after the removal.
-  // Without an input, `deploy` cannot get the consent that it needs for DNS records.
+  // The command is detached so that Ctrl-C lets it finish: an aborted upload could still arrive after the clean-up. It
+  // has no standard input, so `deploy` can never get consent to change DNS records.
   const child = spawn(process.execPath, words, {
     cwd,
     env: process.env,

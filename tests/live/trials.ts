@@ -1,4 +1,5 @@
-// The assumptions that are tried with each provider, in their order.
+// The trials of the live test. Each checks on a real Cloudflare account an assumption that the mocks rest on. They run
+// in this order, once for each provider.
 import assert from 'node:assert/strict';
 import { type Deployment, until } from './deployment.ts';
 import { NotTried, print } from './report.ts';
@@ -20,11 +21,11 @@ interface Trial {
   only?: string;
   /** Whether the later trials depend on it. */
   isNeeded?: true;
-  /** Returns what shows that the assumption held, or throws why it did not. */
+  /** Returns the evidence that the assumption held, or throws the reason why it did not. */
   run(live: Deployment): Promise<string>;
 }
 
-/** What is read of `GET /v1/intents/{id}`. */
+/** The members of a mail's status response that the trials use. */
 interface Story {
   status: string;
   cause: string;
@@ -36,7 +37,7 @@ interface Story {
 
 export const TRIALS: Trial[] = [
   {
-    assumption: "Cloudflare's API answers a first `deploy` as the mock does",
+    assumption: "Cloudflare's API responds to a first `deploy` as the mock does",
     isNeeded: true,
     async run(live) {
       await live.init();
@@ -45,7 +46,7 @@ export const TRIALS: Trial[] = [
     },
   },
   {
-    assumption: "Resend's /webhooks answers as its specification says",
+    assumption: "Resend's /webhooks responds as its specification says",
     only: 'resend',
     async run(live) {
       if (!live.mayUseWebhooks) throw new NotTried('it needs a key with full access');

@@ -1,5 +1,5 @@
-// As much of Cloudflare's API as wrangler asks for in a deployment. The answers follow wrangler's source and public reports; none is
-// a recording.
+// A mock of the parts of Cloudflare's API that wrangler and Sealpost call during a deployment. Its responses follow
+// wrangler's source and public reports; none is a recording.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
@@ -25,7 +25,7 @@ const UNSET = Object.fromEntries(
 
 const HOSTS = join(import.meta.dirname, 'quick', 'hosts.cjs');
 
-/** The variables with which a command reaches only this account, and for each of `hosts` its address on this machine. */
+/** Environment variables that point a command at this mock, and redirect each of `hosts` to a local address. */
 export function accountEnv(account, home, hosts) {
   const led = { NODE_OPTIONS: `--require "${HOSTS}"`, SEALPOST_TEST_HOSTS: JSON.stringify(hosts) };
   return {
@@ -74,7 +74,7 @@ export async function startAccount(given = {}) {
       headers: { 'content-type': request.headers['content-type'] ?? '' },
     });
     if (request.method !== 'GET') account.writes.push(`${request.method} ${path}`);
-    // A wrangler of the pool must not keep a connection for its next command.
+    // The tests reuse wrangler processes, which must not keep a connection for their next command.
     response.setHeader('connection', 'close');
     const send = (status, envelope) =>
       response
@@ -179,7 +179,7 @@ async function respond(account, method, path, query, body) {
   }
   const [, kind, name, rest] = /^\/workers\/(scripts|services|workers)\/([^/]+)(.*)$/.exec(path) ?? [];
   if (!name) throw new Refusal(404, 7003, `No route for ${method} ${path}`);
-  // Asks for none of an app's static files.
+  // An empty list of buckets means that none of the app's static files need uploading.
   if (rest === '/assets-upload-session') return { buckets: [], jwt: 'e30.e30.' };
   const isUpload = `${method} ${rest}` === 'PUT ' || `${method} ${rest}` === 'POST /versions';
   return isUpload
@@ -255,10 +255,11 @@ async function aboutWorker(account, method, { kind, name, rest }, body) {
   );
 }
 
-/** Keeps the modules, their bindings and the secrets. */
+/** Stores an uploaded Worker's modules, bindings and secrets. */
 async function upload(account, name, form) {
   const part = form.get('metadata');
   const metadata = JSON.parse(typeof part === 'string' ? part : await part.text());
+  // The tests' hooks apply to real Workers, not to the empty one with which a first deployment begins.
   if (!isReservation(metadata.bindings)) {
     await account.beforeUpload?.(name);
     if (account.failsUploads) throw new Refusal(400, 10013, 'An unknown error has occurred');
@@ -267,7 +268,7 @@ async function upload(account, name, form) {
     if (!account.hasR2 || !account.buckets.includes(bucket))
       throw new Refusal(400, 10085, `R2 bucket '${bucket}' not found.`);
   }
-  // An entrypoint is looked for only when it is called.
+  // A service binding needs its Worker to exist, but its entrypoint is not checked until it is called.
   for (const { name: binding, service } of metadata.bindings.filter(({ type }) => type === 'service')) {
     if (service !== name && !account.workers[service])
       throw new Refusal(400, 10143, `Service binding '${binding}' references Worker '${service}' which was not found.`);

@@ -1,4 +1,6 @@
-// Further deployments, made as in deploy.test.mjs: on the free plan, with mistakes, and after an interruption.
+// Tests deployments on the free plan, with mistakes in the project, through SES and SMTP, and after an interruption.
+// The real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker. `says(line, code,
+// ...patterns)` runs a shell line and asserts its exit code and output.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -104,7 +106,7 @@ suite('a deployment', { concurrency: 2 }, () => {
           edge.sentFolder,
           readdirSync(edge.sentFolder, { recursive: true }).find((each) => each.endsWith('.pdf')),
         );
-      // Miniflare writes the file after it has answered.
+      // Miniflare writes the file after it has responded.
       await until(() => readFileSync(sentFile()).equals(FILE), { what: 'the file has its own bytes' });
 
       let told;
@@ -222,8 +224,8 @@ suite('a deployment', { concurrency: 2 }, () => {
     const project = await newProject(context, { init: `--database cloudflare --provider ses --from '${MAIL_FROM}'` });
     const { account, says } = project;
     let isKeyRefused = false;
-    const ses = await serve('127.0.0.1:0', async (_call, answer) =>
-      answer.writeHead(isKeyRefused ? 403 : 200).end('{"MessageId":"ses-1"}'),
+    const ses = await serve('127.0.0.1:0', async (_call, response) =>
+      response.writeHead(isKeyRefused ? 403 : 200).end('{"MessageId":"ses-1"}'),
     );
     context.after(ses.close);
     const passwords = [];
@@ -298,15 +300,15 @@ suite('a deployment', { concurrency: 2 }, () => {
 
   test('through SMTP asks for its address, and is not checked with the timeline of an earlier release', async (context) => {
     const project = await newProject(context, { init: `--database cloudflare --provider smtp --from '${MAIL_FROM}'` });
-    // One answer that fits every question of the check.
+    // One response that fits every request of the check.
     const mail = {
       status: 'sent',
       claimCount: 1,
       intents: [{ id: 'a' }],
       timeline: [{ step: 'app_event', text: 'It is on its way.' }],
     };
-    const earlier = await serve('127.0.0.1:0', async ({ url, method }, answer) =>
-      answer
+    const earlier = await serve('127.0.0.1:0', async ({ url, method }, response) =>
+      response
         .writeHead(method === 'POST' ? 202 : 200)
         .end(JSON.stringify(url === '/health' ? { status: 'ok', schemaVersion: 11 } : mail)),
     );
@@ -330,9 +332,9 @@ suite('a deployment', { concurrency: 2 }, () => {
     addReports(project);
     project.set({ DATABASE_URL: (await project.database()).url, PUBLIC_URL: nothing.url, MAIL_FROM });
     const calls = [];
-    const app = await serve('127.0.0.1:0', async (call, answer) => {
+    const app = await serve('127.0.0.1:0', async (call, response) => {
       calls.push({ body: await bodyOf(call), headers: call.headers });
-      answer.end();
+      response.end();
     });
     context.after(() => app.close());
     project.edit('\n[vars]', `\n[vars]\nAPP_WEBHOOK_URL = "${app.url}/hook"`);
@@ -346,16 +348,16 @@ suite('a deployment', { concurrency: 2 }, () => {
 
     account.failsUploads = false;
     assert.doesNotMatch(
-      await says('npx sealpost deploy --wait 0', 1, /was uploaded, but .*answers 404.*PUBLIC_URL/),
+      await says('npx sealpost deploy --wait 0', 1, /was uploaded, but .*responds with 404.*PUBLIC_URL/),
       /was made|create the queues|closed/,
     );
-    await says('npx sealpost check', 1, /stopped at "worker".*answers 404/);
+    await says('npx sealpost check', 1, /stopped at "worker".*responds with 404/);
     assert.equal(account.workers.sealpost.secrets.KEY_SECRETS, keySecrets);
     const large = randomBytes(3 * 2 ** 20);
     await sendFile(edge.url, project.kept(), large);
     assert.ok(Buffer.from(edge.toResend[0].attachments[0].content, 'base64').equals(large));
 
-    const call = await until(() => calls[0], { what: 'the app hears of the mail' });
+    const call = await until(() => calls[0], { what: 'the app receives an event' });
     new Webhook(appSecret).verify(call.body, call.headers);
 
     // A further endpoint gets a secret of its own, and the first keeps its secret.

@@ -1,5 +1,7 @@
-// `sealpost deploy` and `sealpost check` from the packed package, with the real wrangler against a mock of Cloudflare's API. What
-// wrangler uploads runs in workerd against a real sqld. Commands that they print are run as printed.
+// Tests `sealpost deploy` and `sealpost check` from the packed package, against a real sqld. The real wrangler uploads
+// to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker. `says(line, code, ...patterns)` runs a
+// shell line and asserts its exit code and output. `printed` extracts a command from that output, so that the advice
+// itself is tested.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
@@ -36,7 +38,7 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
   const first = await says(
     `${BROUGHT} npx sealpost deploy`,
     0,
-    /answers, and reaches its database/,
+    /responds, and reaches its database/,
     /v1\/receipts\/resend/,
   );
   assert.deepEqual(
@@ -54,11 +56,11 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
   assert.equal((await sendFile(production.url, project.kept())).app, 'app');
   assert.deepEqual(Buffer.from(production.toResend[0].attachments[0].content, 'base64'), FILE);
 
-  const unheard = await says(printed(first, 'sealpost check'), 1, /^sent /m, /stopped at "delivered"/);
+  const withoutEvent = await says(printed(first, 'sealpost check'), 1, /^sent /m, /stopped at "delivered"/);
   const secret = webhookSecret();
-  await says(printed(unheard, 'WEBHOOK_SECRETS').replace('whsec_…', secret), 0);
+  await says(printed(withoutEvent, 'WEBHOOK_SECRETS').replace('whsec_…', secret), 0);
   assert.deepEqual(account.workers.sealpost.uploaded, { WEBHOOK_SECRETS: secret }, 'the other secrets stay');
-  await connectWebhook(resend.url, { url: printed(unheard, 'receipts'), secret, auto: true });
+  await connectWebhook(resend.url, { url: printed(withoutEvent, 'receipts'), secret, auto: true });
   await says('npx sealpost check production', 0, FOLLOWED, /to delivered@resend\.dev/);
 
   const asDeployed = account.workers.sealpost;
@@ -75,7 +77,7 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
   project.set({ DATABASE_URL: database.url.replace('127.0.0.1', 'localhost') }, STAGING);
   await says(`${BROUGHT} npx sealpost deploy staging`, 1, /DATABASE_URL is the database of production/);
   project.set({ DATABASE_URL: (await project.database()).url, PUBLIC_URL: production.url }, STAGING);
-  await says(`${BROUGHT} npx sealpost deploy staging`, 1, /Another Sealpost answers.*Nothing was uploaded/);
+  await says(`${BROUGHT} npx sealpost deploy staging`, 1, /Another Sealpost responds.*Nothing was uploaded/);
 
   project.set({ PUBLIC_URL: staging.url }, STAGING);
   const stagingSecret = webhookSecret();

@@ -1,4 +1,4 @@
-// What the tests of deployments share.
+// Constants and helpers for the tests of `sealpost deploy` and `sealpost check`.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
@@ -6,10 +6,12 @@ import { join } from 'node:path';
 import { request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
 
+/** The secrets that a user passes to a first deployment. */
 export const BROUGHT = 'DATABASE_TOKEN=database-token RESEND_API_KEY=re_key';
 export const MAIL_FROM = 'Acme <mail@acme.example>';
 export const STAGING = 'env.staging.vars';
 export const FILE = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(50_000)]);
+/** The output of a check that has followed its mail through every stage. */
 export const FOLLOWED =
   /^worker .*\ndatabase .*\nbackup .*\n(recipients .*\n)?recorded .*\nqueued .*\nconsumed .*\nsent .*\ndelivered .*\nrelay .*\n$/;
 

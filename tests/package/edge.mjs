@@ -1,4 +1,5 @@
-// Runs what wrangler uploaded to the mock of Cloudflare's API: the very modules, with their bindings, secrets and consumers, in workerd.
+// Stands in for Cloudflare's network in the deployment tests: runs the Worker that wrangler has uploaded to the mock
+// API in workerd, with its bindings, secrets and queue consumers.
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -21,9 +22,11 @@ export default class extends WorkerEntrypoint {
 const PLATFORM_DATE = '2025-01-01';
 
 /**
- * Gives the Worker `name` an address, which answers 404 until it is uploaded and runs its deployed version, or `lateVersion`. Requests to Resend go to
- * `resendUrl`, and their bodies into `toResend`. Miniflare's `send_email` writes below `sentFolder`. With `isDirect` no request is led anywhere, so that
- * sockets work; every address in the Worker's settings must then be on this machine. The Worker `app` runs beside it, at `appUrl`.
+ * Gives the Worker `name` an address, which responds with 404 until the upload. It then runs the deployed version, or
+ * `lateVersion` if a test sets that. The Worker `app` runs beside it, at `appUrl`.
+ *
+ * Requests to Resend go to `resendUrl`, and their bodies into `toResend`. Miniflare's `send_email` writes below
+ * `sentFolder`. `isDirect` turns the redirection off so that sockets work; all addresses must then be local.
  */
 export async function startEdge({ account, name, app, home, resendUrl, hosts, isDirect }) {
   const edge = { toResend: [], logs: [], sentFolder: mkdtempSync(join(home, 'sent-')) };
@@ -32,7 +35,7 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
   async function outbound(request) {
     const { host, origin } = new URL(request.url);
     const isInZone = host.endsWith(`.${account.subdomain}.workers.dev`);
-    // Cloudflare's answer to a Worker that calls another of its zone without this flag.
+    // Cloudflare's response to a Worker that calls another of its zone without this flag.
     if (isInZone && !account.workers[name].metadata.compatibility_flags?.includes('global_fetch_strictly_public'))
       return new Response('error code: 1042', { status: 404 });
     const url = request.url.replace(
@@ -42,13 +45,13 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
     if (!url.startsWith('http://127.0.0.1:')) return new Response(null, { status: 502 });
     const body = Buffer.from(await request.arrayBuffer());
     if (host === 'api.resend.com') edge.toResend.push(JSON.parse(body));
-    const answer = await exchange(url, {
+    const forwarded = await exchange(url, {
       method: request.method,
       headers: Object.fromEntries(request.headers),
       body,
       timeoutMs: TIMEOUT_MS,
     });
-    return new Response(answer.bytes, { status: answer.status });
+    return new Response(forwarded.bytes, { status: forwarded.status });
   }
 
   async function start(worker, appWorker) {
@@ -107,13 +110,13 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
     const body = Buffer.concat(await request.toArray());
     const address = await (await runtime())?.ready;
     if (!address) return response.writeHead(404).end('There is nothing here yet');
-    const answer = await exchange(address.origin + request.url, {
+    const forwarded = await exchange(address.origin + request.url, {
       method: request.method,
       headers: request.headers,
       body,
       timeoutMs: TIMEOUT_MS,
     });
-    return response.writeHead(answer.status).end(answer.bytes);
+    return response.writeHead(forwarded.status).end(forwarded.bytes);
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
 
@@ -122,7 +125,7 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
     appUrl: async () => (await (await runtime()).unsafeGetDirectURL(app)).origin,
     /** Runs the Worker's cron trigger once, which workerd never does by itself. */
     tick: async () => (await (await runtime()).getWorker(name)).scheduled({ cron: '* * * * *' }),
-    /** Says that a mail was delivered, as Cloudflare Email Service does: to each queue that is subscribed to that. */
+    /** Sends a delivery event to each subscribed queue, as Cloudflare Email Service does. */
     async tellDelivered(messageId, recipient) {
       const event = {
         type: 'cf.email.sending.message.delivered',

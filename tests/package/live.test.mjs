@@ -1,4 +1,5 @@
-// `npm run test:live`, against the mocks.
+// Runs `npm run test:live` against mocks. That script is meant for a user's real Cloudflare account, so these tests
+// check that it asks first, mails only the given address, hides secrets, and deletes only its own resources.
 import assert from 'node:assert/strict';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,6 @@
-// The way to production with a Cloudflare account alone, and the move to Turso: made as in deploy.test.mjs.
+// Tests a project that stores its mails in the Durable Object and so needs only a Cloudflare account, from `init` to
+// production, and its move to Turso and back. The real wrangler uploads to a mock of Cloudflare (`account`), and `edge`
+// runs the uploaded Worker. `says(line, code, ...patterns)` runs a shell line and asserts its exit code and output.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -23,7 +25,7 @@ function typing(project, answers, line) {
   return `printf '${answers.join('\\n')}\\n' | NODE_OPTIONS="$NODE_OPTIONS --require ./terminal.cjs" ${line}`;
 }
 
-/** Leaves what `wrangler login` leaves. Returns the start of a line that has no other way into the account. */
+/** Writes the file of `wrangler login`. Returns a shell prefix that makes it the only credential. */
 function loggedIn({ home }) {
   const folder = join(home, '.wrangler', 'config');
   mkdirSync(folder, { recursive: true });
@@ -34,12 +36,12 @@ function loggedIn({ home }) {
   return `unset CLOUDFLARE_API_TOKEN; export HOME="${home}" WRANGLER_AUTH_DOMAIN=127.0.0.1:1;`;
 }
 
-/** Runs a line as on a machine that has kept nothing. */
+/** Runs a line as on another machine, which lacks the saved secrets. */
 const elsewhere = (line) => `mv .sealpost away; ${line}; ended=$?; rm -rf .sealpost; mv away .sealpost; exit $ended`;
 
-async function server(context, answer) {
+async function server(context, respond) {
   const { url, close } = await serve('127.0.0.1:0', async (call, response) => {
-    const [status, body] = answer(call, String(await bodyOf(call)));
+    const [status, body] = respond(call, String(await bodyOf(call)));
     response.writeHead(status).end(JSON.stringify(body));
   });
   context.after(close);
@@ -59,7 +61,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const init = '--database cloudflare --provider cloudflare --from noreply@acme.example';
     const project = await newProject(context, { init, verifiedAddresses: ['Ada@example.org'] });
     const { account, says } = project;
-    // With this trouble, the check does not wait for an event.
+    // This problem means that provider events are not set up, so the check does not wait for one.
     const health = { status: 'troubled', troubles: ['receipt_door_closed'], schemaVersion: 1 };
     const mail = { status: 'sent', claimCount: 1, intents: [{ id: 'a' }] };
     const url = await server(context, (call) => [
@@ -111,7 +113,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       0,
       /^address +https:\/\/sealpost\.acme\.workers\.dev/m,
       /DMARC policy p=reject.*\[y\/N\]/,
-      /answers, and reaches its database/,
+      /responds, and reaches its database/,
     );
     assert.doesNotMatch(said, /Left to do|DATABASE_TOKEN|warn/);
     assert.match(project.config(), /^"PUBLIC_URL" = "https:\/\/sealpost\.acme\.workers\.dev" # ours$/m);

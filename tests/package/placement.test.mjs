@@ -1,5 +1,5 @@
-// The placement that the real wrangler uploads to the mock of Cloudflare's API. Only the upload runs: a whole `deploy` would ask
-// the database, whose address must be Turso's here.
+// Tests that an upload places the Worker in the region of its Turso database, with the real wrangler and a mock of
+// Cloudflare's API. Only the upload runs, because a whole `deploy` would connect to that Turso address.
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,7 @@
-// A team's second day: deployments from CI and from a colleague's machine, and after mistakes. They are made as in deploy.test.mjs, and
-// send through a provider without idempotency keys, so that a second mail shows.
+// Tests deployments from CI and from a colleague's machine, and after a deletion or rollback. Mails go through SES,
+// which has no idempotency keys, so that a duplicate would show in `sent`. The real wrangler uploads to a mock of
+// Cloudflare (`account`), and `edge` runs the uploaded Worker. `says(line, code, ...patterns)` runs a shell line and
+// asserts its exit code and output.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { cpSync, existsSync, writeFileSync } from 'node:fs';
@@ -181,7 +183,7 @@ suite('a team', { concurrency: 2 }, () => {
     ];
     await says(printed(steps, 'backup'), 0);
     edge.lateVersion = before;
-    await says('npx sealpost deploy --wait 0', 1, /another Sealpost answers .*the version before/);
+    await says('npx sealpost deploy --wait 0', 1, /another Sealpost responds .*the version before/);
     await says(restore, 3, /moved/);
     edge.lateVersion = undefined;
     await says(restore, 0, /waiting mails go on/);

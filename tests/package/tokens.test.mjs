@@ -1,4 +1,7 @@
-// `sealpost token`, for a deployment that is made as in deploy.test.mjs and for the local stack; and the settings of a running stack.
+// Tests `sealpost token` on a deployment and on the local stack, and that a running stack reloads its settings. The
+// real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker. `says(line, code,
+// ...patterns)` runs a shell line and asserts its exit code and output. `NAME.removed` is the placeholder that keeps a
+// removed token's rules in force.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { hash } from 'node:crypto';
@@ -20,10 +23,10 @@ const INIT = `--database cloudflare --provider cloudflare --from '${MAIL_FROM}'`
 const idOf = (token) => hash('sha256', token).slice(0, 8);
 const get = (url, token) => request(url, { headers: { authorization: `Bearer ${token}` } });
 
-/** Runs a line as on a machine that has kept nothing. */
+/** Runs a line as on another machine, which lacks the saved secrets. */
 const elsewhere = (line) => `export SEALPOST_HOME=elsewhere; ${line}`;
 
-/** Takes the token as a script does. */
+/** Runs `token add`, and returns the token from its standard output. */
 async function add(project, line) {
   const said = await project.says(`${line} 2>said.txt`, 0, /^(producer|operator)_[\w-]{43}\n$/);
   assert.doesNotMatch(readFileSync(join(project.home, 'said.txt'), 'utf8'), /should follow/);
@@ -41,7 +44,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
       `\n[${STAGING}]`,
       `\n[${STAGING}]\nOPERATOR_RULES = "lead: role=admin; ada@acme.example: role=admin"\nPRODUCER_RULES = "app: mails=own"`,
     );
-    await says('npx sealpost deploy staging', 0, /answers, and reaches its database/);
+    await says('npx sealpost deploy staging', 0, /responds, and reaches its database/);
     const { operatorToken: first, producerToken } = project.kept('deployed-staging');
     await says('npx sealpost token add ada --role admin --env production', 1, /production is not deployed yet/);
     await says(token(`remove ${idOf(first)}`), 1, /last admin token of staging/);
@@ -157,8 +160,8 @@ suite('sealpost token', { concurrency: 2 }, () => {
         text: 'Hello',
         scheduled_at: time,
       });
-      const answer = await fetch(`${url}/emails`, { method: 'POST', headers, body });
-      assert.equal(answer.status, 200, await answer.text());
+      const response = await fetch(`${url}/emails`, { method: 'POST', headers, body });
+      assert.equal(response.status, 200, await response.text());
     }
     const said = await says(
       token('remove shop'),
@@ -196,7 +199,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
         return { kind, name, hash: entry.slice(-64), rules: '', secret, namedIn: [] };
       });
     let isOld = true;
-    // It stands in for the Worker, which takes a second to start after each change.
+    // This server stands in for the Worker, which would take a second to start after each change.
     const { url, close } = await serve('127.0.0.1:0', async (_, response) => {
       const items = [...itemsOf('app', 'PRODUCER_TOKENS'), ...itemsOf('operator', 'OPERATOR_TOKENS')];
       response

@@ -1,5 +1,5 @@
-//! What a backup needs of the schema and of the relay, and what holds after a restore.
-//! `tests/object/backup.test.mjs` takes and restores whole ones.
+//! Tests the Worker's backup and restore steps (`/v1/backup/…`), and which suppressions and pauses apply after a
+//! restore. `tests/object/backup.test.mjs` tests the commands that call these steps.
 
 use std::time::Duration;
 
@@ -135,7 +135,7 @@ async fn state_of(world: &TestWorld, intent: Value) -> String {
     world.status(&id).await
 }
 
-/// Each table's columns and rows.
+/// Takes a backup, and returns for each table the request that inserts its rows again.
 async fn snapshot(world: &TestWorld) -> Vec<Value> {
     step(world, "begin", "bkp_nightly").await;
     let mut tables = Vec::new();
@@ -149,6 +149,7 @@ async fn snapshot(world: &TestWorld) -> Vec<Value> {
     tables
 }
 
+/// Closes the database and restores the snapshot over it. The snapshot counts as outdated, so sending is paused.
 async fn restore(world: &TestWorld, tables: &[Value]) {
     for name in ["begin", "close"] {
         step(world, name, "bkp_present").await;
@@ -182,6 +183,7 @@ async fn lift(world: &TestWorld) {
 
 #[tokio::test]
 async fn of_the_present_suppression_and_the_backups_the_newer_holds() {
+    // In `former`, "back" is lifted before the backup's suppression was made. In `world`, it is lifted afterwards.
     let (world, former) = (TestWorld::new().await, TestWorld::new().await);
     let lifted = json!({ "address": "back@example.com" });
     former.suppress("back@example.com").await;
@@ -227,7 +229,7 @@ async fn the_link_and_the_complaint_of_a_mail_that_the_backup_lacks_count() {
     };
     assert_eq!(world.ask(&click).await.status, 200);
     post_provider_event(&world, "late", &message_ids(&world)[1], "email.complained", json!({})).await;
-    // Without its mail, nothing shows that this is not the bounce of a `cc`.
+    // This bounce must suppress nobody: without the mail's row, it could be about a `cc`.
     let bounce = json!({ "bounce": { "type": "Permanent" } });
     post_provider_event(&world, "unclear", &message_ids(&world)[0], "email.bounced", bounce).await;
     for intent in mails {

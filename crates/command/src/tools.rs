@@ -1,4 +1,6 @@
-//! The subcommands that are no operations of the Worker: those for a project, the database and the local stack's servers.
+//! Declares the arguments and help of the subcommands for projects, deployments, backups and the local stack.
+//!
+//! Most are implemented in `npm/` by the host, the Node.js process that runs this crate as WebAssembly.
 
 use std::net::SocketAddr;
 

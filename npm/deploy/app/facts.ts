@@ -1,4 +1,5 @@
-// Reads the app around the project, and what Cloudflare has of the Workers that take events.
+// Reads the facts about the user's app for `deploy`. A Sealpost project may be a folder inside an app, and the two
+// Workers then bind each other, so the plan needs the app's wrangler file and its deployed state.
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { readApp } from '../../init/app.ts';
@@ -15,7 +16,7 @@ export type AppConfig = Pick<Config, 'name' | 'services' | 'account_id' | 'route
 };
 
 export interface LocalApp {
-  /** Both as paths from here. */
+  /** Both paths are relative to the working directory. */
   folder: string;
   file: string;
   configs: AppConfig[];
@@ -24,12 +25,12 @@ export interface LocalApp {
 }
 
 export interface AppFacts {
-  /** Why it could not be read, if it is a text. Nothing if the project is in no app. */
+  /** The app around the project, or an error message if it could not be read. Undefined if there is no app. */
   local: LocalApp | string | undefined;
-  /** The app's Worker and those that take events. Null says that Cloudflare has none of that name. */
+  /** The app's Worker and all Workers that receive events, by name. Null means that Cloudflare has no such Worker. */
   workers: Record<string, Deployed | null>;
   accountId: string | undefined;
-  /** The Workers that take production's events, if this is another environment. */
+  /** The Workers that receive production's events, if this is another environment. */
   ofProduction: string[];
 }
 
@@ -48,7 +49,10 @@ export async function readAppFacts(environment: Environment, api: Api): Promise<
   };
 }
 
-/** The app's environment that goes with ours: one that gets its events, or else sends through it, or else has its name. */
+/**
+ * Finds the app's environment that belongs to Sealpost's: the one that receives its events, or else sends through it,
+ * or else has the same name.
+ */
 export function configFor({ name, handlers, config: ours }: Environment, { configs }: LocalApp): AppConfig | undefined {
   const receiving = configs.filter((config) => handlers.some(({ service }) => service === config.name));
   const sending = configs.filter(({ services }) => services?.some(({ service }) => service === ours.name));

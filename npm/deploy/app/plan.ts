@@ -1,5 +1,8 @@
-// Plans the order of two Workers that bind each other. Cloudflare refuses a binding to a Worker that does not exist, whereas a missing
-// entrypoint fails only when it is called.
+// Plans the deployment of Sealpost together with an app, when each has a service binding to the other: the app to send
+// mail, and Sealpost to call the app's event handler.
+//
+// Cloudflare refuses a binding to a Worker that does not exist. So the first time, Sealpost is uploaded without its
+// binding, then the app is deployed, and then Sealpost again. A missing entrypoint fails only when it is called.
 import { parseSettings } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import type { Deployed } from '../api.ts';
@@ -16,14 +19,14 @@ const ENTRYPOINT = 'SealpostBinding';
  */
 const PLAIN_SCRIPT = /^(tsc( -b)? && )?(react-router|vite) build && wrangler deploy$/;
 
-/** An app that is not deployed as the bindings need it. */
+/** An app that has to be deployed, because it does not exist or lacks a binding or entrypoint. */
 export interface DueApp {
   worker: string;
   env: string;
   folder: string;
-  /** What is wrong, after the Worker's name. */
+  /** The reason, worded to follow the Worker's name in a sentence. */
   why: string;
-  /** Whether its script is run, or only if a person agrees, or never. */
+  /** Whether `deploy` runs the app's script, asks first, or only prints instructions. */
   how: 'run' | 'ask' | 'say';
 }
 
@@ -35,7 +38,8 @@ export interface AppPlan {
 }
 
 export function planApp(facts: Facts): AppPlan {
-  const [{ environment }, { local, workers }] = [facts, facts.app];
+  const { environment } = facts;
+  const { local, workers } = facts.app;
   const app = typeof local === 'object' ? local : undefined;
   const config = app && configFor(environment, app);
   const deferred = environment.handlers.filter(({ service }) => workers[service] === null);
@@ -71,8 +75,10 @@ function appFaults(
   { file }: LocalApp,
   config: AppConfig,
 ): string[] {
-  const [{ name, vars }, senders] = [environment.config, sendersOf(config)];
-  const [ours, app] = [senders.filter(({ service }) => service === name), `The app ${config.name} (${file})`];
+  const { name, vars } = environment.config;
+  const senders = sendersOf(config);
+  const ours = senders.filter(({ service }) => service === name);
+  const app = `The app ${config.name} (${file})`;
   if (!senders[0] || !(ours[0] || environment.usesBindings)) return [];
   if (!ours[0])
     return [
@@ -96,20 +102,19 @@ function appFaults(
   });
 }
 
-/** Names what the deployed version has for apps, and the project does not. Fails where an app loses its handler as a side effect. */
+/**
+ * Returns warnings about handlers and bound apps that this upload removes. Fails if an app would lose its handler by
+ * accident: `APP_EVENTS` serves an app only while it is the only one in `BINDING_APPS`.
+ */
 function checkRemovedBindings({ environment: { config }, bindings = [], running }: Facts): string[] {
-  const [former, next] = [
-    bindings.flatMap(({ name, service }) => (service ? name : [])),
-    config.services?.map(({ binding }) => binding) ?? [],
-  ];
+  const former = bindings.flatMap(({ name, service }) => (service ? name : []));
+  const next = config.services?.map(({ binding }) => binding) ?? [];
   if (!running?.vars.BINDING_APPS && !former.some(isHandler)) return [];
   const read = (vars: object | undefined, names: string[]) =>
     parseSettings({ ...vars, ...Object.fromEntries(names.map((name) => [name, name])) });
-  const [before, after] = [
-    read(running?.vars, former),
-    read({ ...(config.keep_vars && running?.vars), ...config.vars }, next),
-  ];
-  // A waiting event belongs to the name of its endpoint.
+  const before = read(running?.vars, former);
+  const after = read({ ...(config.keep_vars && running?.vars), ...config.vars }, next);
+  // Waiting events are stored under their endpoint's name, so a webhook of the same name can replace a handler.
   const ended = before.handlers.filter(
     ({ name }) => ![...after.handlers, ...after.endpoints].some((each) => each.name === name),
   );
@@ -137,9 +142,11 @@ In wrangler.toml, ${remedy}.`);
 
 export function dueApp({ environment, shell, app }: Facts): DueApp | undefined {
   if (typeof app.local !== 'object') return undefined;
-  const [{ folder, scripts, hasCloudflarePlugin }, config] = [app.local, configFor(environment, app.local)];
+  const { folder, scripts, hasCloudflarePlugin } = app.local;
+  const config = configFor(environment, app.local);
   if (!config || config.pages_build_output_dir) return undefined;
-  const [{ name: worker, env }, deployed] = [config, app.workers[config.name]];
+  const { name: worker, env } = config;
+  const deployed = app.workers[config.name];
   const senders = sendersOf(config).filter(({ service }) => service === environment.config.name);
   const handlers = environment.handlers.filter(({ service }) => service === worker);
   if (deployed === undefined || senders.length + handlers.length === 0) return undefined;
@@ -149,7 +156,7 @@ export function dueApp({ environment, shell, app }: Facts): DueApp | undefined {
   const fits = PLAIN_SCRIPT.test(commandsOf(scripts, 'deploy').join(' && ')) && (!env || hasCloudflarePlugin);
   // In Workers Builds, wrangler would upload the app in Sealpost's place.
   const mayRun = fits && (env || 'production') === environment.title && !isWorkersBuilds(shell);
-  // A new Worker takes its routes from whichever has them now.
+  // Even a new Worker can replace a live site, because it takes its routes from the Worker that has them.
   const mayBeLive = deployed || config.route || config.routes?.length;
   return { worker, env, folder, why, how: !mayRun ? 'say' : mayBeLive ? 'ask' : 'run' };
 }

@@ -1,4 +1,5 @@
-// Deploys the app with its own script.
+// Runs `npm run deploy` in the app around the project, when `sealpost deploy` finds that the app does not exist at
+// Cloudflare yet or lacks its bindings.
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { settingName } from '../../lib/parser.mjs';
@@ -35,7 +36,7 @@ export async function deployApp(
   return true;
 }
 
-/** A build can put any variable into its bundle. */
+/** Removes Sealpost's secrets from the environment, because a build can put any variable into its bundle. */
 function withoutSecrets(variables: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return Object.fromEntries(
     Object.entries(variables).filter(

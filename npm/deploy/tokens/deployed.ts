@@ -1,4 +1,5 @@
-// The tokens of a deployment: secrets at Cloudflare, which only the Worker can read.
+// The store behind `sealpost token … --env`. A deployment's tokens are hashes in Cloudflare secrets. wrangler writes
+// them, but only the Worker can read them, so listing them takes a request with an admin's token.
 import { Failure } from '../../lib/say.mjs';
 import { PLACEHOLDER } from '../../lib/settings.mjs';
 import { Account } from '../account.ts';
@@ -7,14 +8,17 @@ import { adminTokens, deployedFilePath, readDeployedFile, writeDeployedFile } fr
 import { type Health, requestJson, requestWithTokens } from '../worker.ts';
 import { idOf, isList, type Listing, sha256, type TokenStore } from './token.ts';
 
-/** The project's address, since a colleague may have changed it; but the `kept` one while the project's is not yet this Worker's. */
+/**
+ * Chooses the Worker's address. PUBLIC_URL is preferred, since a colleague may have changed it. The address saved on
+ * this machine (`kept`) is used while PUBLIC_URL is a placeholder, another environment's, or not live yet.
+ */
 async function addressOf(environment: Environment, kept: string | undefined): Promise<string | undefined> {
   const writtenIn = (each: Environment): string | undefined => each.variable('PUBLIC_URL')?.trim().replace(/\/+$/, '');
   const written = writtenIn(environment);
   if (!written || written.includes(PLACEHOLDER) || environment.others().some((other) => writtenIn(other) === written))
     return kept;
   if (!kept || kept === written) return written;
-  // Without a token: anybody may be there.
+  // No token is sent, because the address is not yet known to be a Sealpost.
   return (await requestJson<Health>(`${written}/health`)).body.troubles ? written : kept;
 }
 

@@ -1,5 +1,8 @@
-// What an upload does to the rights of tokens. The Worker cannot tell a misspelt name from one whose token is still to come, so
-// this is where a misspelling is stopped.
+// Checks for `deploy` how an upload changes the rights of tokens.
+//
+// Settings such as PRODUCER_RULES refer to tokens by name, so a misspelt name leaves the real token unrestricted. The
+// Worker cannot distinguish that from a token that is yet to be added. `deploy` can, by comparing the running settings
+// with the new ones. It also reports restrictions that are dropped and roles that rise.
 import { droppedRules, nearestName, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Environment } from '../environment.ts';
 import {
@@ -17,9 +20,9 @@ import {
 export interface TokenFacts {
   /** Undefined on a first deployment. */
   runningVars: Record<string, string> | undefined;
-  /** After the upload. */
+  /** The names of the Worker's secrets after the upload. */
   secretNames: string[];
-  /** Undefined where it cannot be read. */
+  /** The running Worker's tokens; undefined if they cannot be read. */
   listing: Listing | undefined;
 }
 
@@ -28,7 +31,7 @@ interface Findings {
   warnings: string[];
 }
 
-/** The settings that name tokens, each with what follows while a name has none. */
+/** The settings that refer to tokens by name. `meanwhile` describes the effect of a name that has no token. */
 const NAMING: { setting: string; kind: Kind; namesIn(parsed: Parsed): string[]; meanwhile: string }[] = [
   {
     setting: 'PRODUCER_RULES',
@@ -40,7 +43,7 @@ const NAMING: { setting: string; kind: Kind; namesIn(parsed: Parsed): string[]; 
     setting: 'APP_WEBHOOK_URL',
     kind: 'app',
     namesIn: ({ endpoints }) => endpoints.flatMap(({ name }) => name || []),
-    meanwhile: 'its endpoint hears of no new mail',
+    meanwhile: 'its endpoint gets no events about new mails',
   },
   {
     setting: 'OPERATOR_RULES',
@@ -54,14 +57,16 @@ const HOW_TO_LOOK = "With an admin's token in SEALPOST_OPERATOR_TOKEN, deploy ca
 
 export function tokenFindings({ config, title }: Pick<Environment, 'config' | 'title'>, facts: TokenFacts): Findings {
   const { runningVars, secretNames, listing } = facts;
-  const [before, after] = [parseSettings(runningVars ?? {}), parseSettings(config.vars)];
+  const before = parseSettings(runningVars ?? {});
+  const after = parseSettings(config.vars);
   const { refusals, warnings } = raisedOperators(before, after, facts, title);
   warnings.push(...droppedAppRules(before, after, facts), ...newlyBound(before, after, facts));
   const isCertain = Boolean(listing) || !runningVars;
   // A list of hashes may also be a variable.
   const listed = [...(listing?.items ?? []), ...((after.tokens as Listing | null)?.items ?? [])];
   for (const { setting, kind, namesIn, meanwhile } of NAMING) {
-    const [former, names] = [namesIn(before), namesIn(after)];
+    const former = namesIn(before);
+    const names = namesIn(after);
     const holders = [
       ...listed.flatMap((token) => (token.kind === kind ? token.name : [])),
       ...(kind === 'app' && !listing ? ['app'] : []),
@@ -71,13 +76,14 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
       (secret) => new RegExp(`^${PREFIX[kind]}_TOKEN_(.+)_\\w{8}$`).exec(secret)?.[1]?.toLowerCase() ?? [],
     );
     const isAlike = (a: string) => (b: string) => secretStem(kind, a) === secretStem(kind, b);
+    // A name that has left the setting, or a token without an entry, may be what a new name was meant to be.
     const lost = former.filter((name) => !names.includes(name));
     const unnamed = [
       ...holders.filter((name) => !names.includes(name)),
       ...ofSecrets.filter((name) => !names.some(isAlike(name))),
     ];
     for (const name of names) {
-      // A secret's name does not keep the case of its token's, which is mostly lower.
+      // A secret's name is in upper case, so it counts as evidence only for the usual lower-case spelling.
       const isPlain = name === name.toLowerCase();
       const hasSecret = !listing && hasOwnSecret(secretNames, kind, name);
       const isNew = !former.includes(name);
@@ -95,7 +101,7 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
   return { refusals, warnings };
 }
 
-/** Only the user knows whether a new name in `BINDING_APPS` is a new app, or one that leaves its keys and rules behind. */
+/** Warns of each new name in `BINDING_APPS`: if it is an existing app renamed, that app loses its keys and rules. */
 function newlyBound(before: Parsed, after: Parsed, { runningVars, secretNames, listing }: TokenFacts): string[] {
   const ofTokens = listing?.items.flatMap(({ kind, name }) => (kind === 'app' ? name : [])) ?? ['app'];
   const known = [...new Set([...before.boundApps, ...ofTokens])];
@@ -109,7 +115,7 @@ function newlyBound(before: Parsed, after: Parsed, { runningVars, secretNames, l
     );
 }
 
-/** Names each restriction of a token or of the running `PRODUCER_RULES` that will not hold. */
+/** Warns of each restriction, in an app's token or in the running `PRODUCER_RULES`, that the upload drops. */
 function droppedAppRules(before: Parsed, after: Parsed, { secretNames, listing }: TokenFacts): string[] {
   return [...new Set([...before.apps, ...after.apps].map(({ name }) => name))].flatMap((name) => {
     const [former, entry] = [before, after].map(({ apps }) => apps.find((app) => app.name === name)?.rules);
@@ -135,12 +141,13 @@ function droppedAppRules(before: Parsed, after: Parsed, { secretNames, listing }
   });
 }
 
-/** Names everybody whose role rises, and refuses where a token is known to rise only because its rule is gone. */
+/** Warns of each operator whose role rises. Refuses if a token's role would rise only because its rule is removed. */
 function raisedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts, title: string): Findings {
   const { refusals, warnings }: Findings = { refusals: [], warnings: [] };
   const entryOf = (name: string) => after.operators.find((other) => other.name === name);
   const operators = listing?.items.filter(({ kind }) => kind === 'operator') ?? [];
-  // The Worker shuts these out while a rule has no token. It spares the unnamed one of the first deployment.
+  // Tokens without a role are admins, but the Worker locks them out while a rule names a missing token. Only the
+  // unnamed token of the first deployment is exempt.
   const first = operators.find(({ secret }) => secret === 'OPERATOR_TOKENS');
   const roleless = operators
     .filter((token) => token !== first || token.name !== idOf(token.hash))

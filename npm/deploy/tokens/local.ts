@@ -1,4 +1,4 @@
-// The tokens of the local stack. They are read from its files, so it need not run.
+// The store behind `sealpost token` without `--env`. It uses the local stack's files, so the stack need not be running.
 import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { stackHome } from '../../lib/paths.mjs';
@@ -42,7 +42,7 @@ export function localStore(): TokenStore {
 
 const without = (secret: string, text: string): string => text.replace(new RegExp(`^${secret}=.*\\r?\\n?`, 'm'), '');
 
-/** A plain `wrangler dev` reads this file. */
+/** Keeps `.dev.vars` in step, which a plain `wrangler dev` reads. */
 function changeDevVariables(change: (text: string) => string): void {
   if (existsSync(devVariablesPath))
     writeWhole(realpathSync(devVariablesPath), change(readFileSync(devVariablesPath, 'utf8')));

@@ -1,4 +1,7 @@
-// A token as the Worker knows it: a hash with a name and rules.
+// Types and helpers for the tokens of apps and operators, shared by `sealpost token` and `deploy`.
+//
+// The Worker stores only a token's hash, with a name and rules. A token has a secret of its own, such as
+// PRODUCER_TOKEN_SHOP_1A2B3C4D, or is an entry in one of the lists PRODUCER_TOKENS (apps) and OPERATOR_TOKENS.
 import { createHash, randomBytes } from 'node:crypto';
 import { parseSettings } from '../../lib/parser.mjs';
 
@@ -9,13 +12,13 @@ export interface Token {
   kind: Kind;
   name: string;
   hash: string;
-  /** Those in force. */
+  /** The rules in force. An entry in `PRODUCER_RULES` or `OPERATOR_RULES` replaces the token's own. */
   rules: string;
-  /** Those in its own secret. A Worker of 0.4.0 gives neither this nor `dropped`. */
+  /** The rules in its own secret. A Worker of 0.4.0 sends neither this nor `dropped`. */
   ownRules?: string;
-  /** The restrictions among those that are not in force. */
+  /** The restrictions in `ownRules` that are not in force. */
   dropped?: string[];
-  /** Its own secret, or the list that it is in. */
+  /** The name of the secret that holds it. */
   secret: string;
   /** The settings that have its name. */
   namedIn: string[];
@@ -29,18 +32,18 @@ export interface Listing {
   broken: string[];
 }
 
-/** Where tokens are: at a deployment, or in the local stack's folder. */
+/** The place where tokens are stored: a deployment, or the local stack's folder. */
 export interface TokenStore {
   title: string;
   /** The Worker's address, if it is known. */
   url: string | undefined;
-  /** Whether a Worker that takes no connection is only starting again. */
+  /** Whether a Worker that refuses connections is only restarting. */
   willListen?(): Promise<boolean>;
   /** The tokens that may be an admin's. */
   admins: string[];
   /** The variables of wrangler.toml. */
   vars: Record<string, unknown>;
-  /** A whole command for this place. */
+  /** Formats a `sealpost` command for this store. */
   command(words: string): string;
   /** The names of its secrets. Fails where they cannot be changed. */
   secretNames(): Promise<string[]>;
@@ -68,16 +71,19 @@ export const isList = (secret: string): boolean => /^(PRODUCER|OPERATOR)_TOKENS$
 /** Whether its app also sends through a service binding. */
 export const isBound = ({ namedIn }: Token): boolean => namedIn.includes('BINDING_APPS');
 
-/** Whether somebody has it. */
+/** False for the placeholder of a removed token. */
 export const isUsable = ({ hash }: Token): boolean => !hash.includes(PLACEHOLDER_MARK);
 
-/** What keeps the name, the id and the rules of a removed token, and admits nobody. Its end is random, because a hash signs sessions. */
+/**
+ * A placeholder keeps the name, id and rules of a removed token, under a hash that no token has. The end of that hash
+ * is random, because the dashboard signs sessions with it.
+ */
 export const placeholderOf = (token: Token): Token => ({
   ...token,
   hash: (idOf(token.hash) + PLACEHOLDER_MARK + randomBytes(32).toString('hex')).slice(0, token.hash.length),
 });
 
-/** The rules in a token's own secret, as far as the Worker tells. */
+/** The rules in a token's own secret. Undefined if a Worker of 0.4.0 reports only the rules that replace them. */
 export const ownRulesOf = ({ kind, ownRules, secret, namedIn, rules }: Token): string | undefined =>
   ownRules ?? (isList(secret) ? '' : namedIn.includes(`${PREFIX[kind]}_RULES`) ? undefined : rules);
 
@@ -89,7 +95,7 @@ export const secretStem = (kind: Kind, name: string): string =>
 export const hasOwnSecret = (secrets: string[], kind: Kind, name: string): boolean =>
   secrets.some((secret) => secret.slice(0, -8) === secretStem(kind, name));
 
-/** What a Worker with these tokens and the rules of `vars` would list. */
+/** Computes the list that a Worker with these variables and secrets would return, or an error message. */
 export function listingFrom(
   { BINDING_APPS, PRODUCER_RULES, OPERATOR_RULES }: Record<string, unknown>,
   secrets: Record<string, unknown>,
@@ -98,7 +104,7 @@ export function listingFrom(
   return faults[0] ? `wrangler.toml: ${faults[0].message}.` : (tokens as Listing);
 }
 
-/** Says which restrictions of a token's own secret do not hold. */
+/** The warning that some restrictions in a token's own secret are not in force. */
 export const droppedFromToken = (name: string, dropped: string[]): string =>
   `the app ${name} loses ${dropped.join(' ')} of its token: an entry in PRODUCER_RULES replaces all of a token's rules. If you did not mean to raise or drop that limit, write it into that entry`;
 

@@ -1,5 +1,8 @@
-// `sealpost token add`, `list` and `remove`. Each token that is added has a secret of its own, so adding one cannot lose another.
-// Standard output has only the token or the list; everything else goes to standard error.
+// `sealpost token add`, `list` and `remove`. Each added token has a secret of its own, so adding one cannot lose
+// another. Standard output has only the token or the list; everything else goes to standard error.
+//
+// Removing a token leaves a placeholder if its name or rules still matter: an entry that nobody can log in with. For
+// example, the rule `mails=own` must go on hiding the app's stored mails from other apps.
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { droppedRules, parseSettings } from '../../lib/parser.mjs';
@@ -34,10 +37,10 @@ type Options = Record<string, string>;
 
 const TOKEN_BYTES = 32;
 
-/** Follows a name to mean its placeholder, so that a repeated `remove` does not take that too. */
+/** The suffix by which a placeholder is addressed, so that repeating `remove NAME` does not remove it too. */
 const REMOVED = '.removed';
 
-/** Time between two questions to a Worker that has not followed a change yet. */
+/** Time between two requests to a Worker that has not applied a change yet. */
 const POLL_MS = 250;
 
 export async function addToken({ name = '', role, rules: given, env, wait = '0' }: Options): Promise<void> {
@@ -50,7 +53,8 @@ export async function addToken({ name = '', role, rules: given, env, wait = '0' 
   const rules = role ? `role=${role}` : await appRules(store, secrets, name, given);
   const token = `${PREFIX[kind].toLowerCase()}_${randomBytes(TOKEN_BYTES).toString('base64url')}`;
   const hash = sha256(token);
-  const [secret, value] = [secretStem(kind, name) + idOf(hash).toUpperCase(), `${name}:${hash} ${rules}`.trimEnd()];
+  const secret = secretStem(kind, name) + idOf(hash).toUpperCase();
+  const value = `${name}:${hash} ${rules}`.trimEnd();
   await store.put(secret, value);
 
   report(
@@ -67,7 +71,7 @@ export async function addToken({ name = '', role, rules: given, env, wait = '0' 
     );
   if (role === 'support') report(supportRoleNotice());
   if (!env) report('For a deployment, add --env production.');
-  // Each of the two checks the token first, and changes nothing.
+  // A GET on either path checks the token first and changes nothing, so it shows when the token works.
   const path = role ? '/v1/tokens' : '/v1/intents';
   await untilApplied(store, wait, async (url) => {
     const response = await requestJson(url + path, token);
@@ -85,7 +89,7 @@ function supportRoleNotice(): string {
   try {
     families = compileProject().families;
   } catch {
-    // The token is stored by now, and `build` names the mistake.
+    // The token is already stored, so a mistake in families.toml must not fail this command. `build` reports it.
     return `Support can read and redirect the mails of every family that is not sensitive.\n${close}`;
   }
   const closed = families.flatMap(({ name, sensitive }) => (sensitive ? name : []));
@@ -121,7 +125,7 @@ async function appRules(
     throw new Failure(
       `The app ${name} has ${present ? `the rules "${present}"` : 'no rules'}, and all its tokens share that. Leave out --rules. To change them, set PRODUCER_RULES in wrangler.toml.`,
     );
-  // A copy of an entry of PRODUCER_RULES would outlive it.
+  // Rules from PRODUCER_RULES are not copied into the token, where they would outlive that entry.
   return normalizeRules(given ?? (twin?.namedIn.includes('PRODUCER_RULES') ? twin.ownRules : twin?.rules) ?? '');
 }
 
@@ -150,7 +154,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   }
   const token = findToken(store, items, name);
   const left = items.filter(({ hash }) => hash !== token.hash);
-  // The local stack leaves out the names that it has no token for.
+  // The local stack ignores rules for names without a token, so those rules need no placeholder there.
   const gone = items
     .filter(({ hash }) => hash === token.hash)
     .map((each) => (env || isBound(each) ? each : { ...each, namedIn: [] }));
@@ -177,7 +181,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
     report(
       `${token.name} can still send through its service binding, until you take it out of BINDING_APPS. Remove its bindings then, too.`,
     );
-  // Until then the Worker lists it, and the next removal from a list would bring it back.
+  // While the Worker still lists the token, another removal from the same list would write it back.
   await untilApplied(store, wait, async (url) => {
     const response = await requestWithTokens<Listing>(`${url}/v1/tokens`, store.admins);
     return {
@@ -185,7 +189,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
       isApplied: isOfWorker(response) ? !response.body.items?.some(({ hash }) => hash === token.hash) : undefined,
     };
   });
-  // Last, when the token records no more mails.
+  // The waiting mails are counted last, when the token can no longer add any.
   const areHeld =
     isUsable(token) &&
     !isBound(token) &&
@@ -195,9 +199,10 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   if (token.kind === 'app') report(await aboutWaitingMails(store, token.name, areHeld));
 }
 
-/** What follows from removing a placeholder whose rules still hold, and how to get them back. */
+/** The warning for removing a placeholder whose rules are still in force, with the way to restore them. */
 function placeholderWarning(store: TokenStore, token: Token, left: Token[]): string {
-  const [name, rules] = [token.name, ownRulesOf(token)];
+  const name = token.name;
+  const rules = ownRulesOf(token);
   const undo =
     tokensOfSameName(token, left).length > 0
       ? `write "${name}: ${rules}" into PRODUCER_RULES, and deploy.`
@@ -224,7 +229,10 @@ function findToken(store: TokenStore, items: Token[], wanted: string): Token {
 const tokensOfSameName = ({ kind, name }: Token, tokens: Token[]): Token[] =>
   tokens.filter((other) => other.kind === kind && other.name === name);
 
-/** Whether others depend on a token's entry: a rule without a token locks some out, and an app's rules also bind its twins and its mails. */
+/**
+ * Whether removing a token needs a placeholder; `left` are the remaining tokens. A rule that names a missing token
+ * locks some others out, and an app's rules also apply to its other tokens and its stored mails.
+ */
 function isNeeded(token: Token, left: Token[]): boolean {
   const sameName = tokensOfSameName(token, left);
   const own = token.kind === 'app' ? (ownRulesOf(token) ?? '') : '';
@@ -234,7 +242,7 @@ function isNeeded(token: Token, left: Token[]): boolean {
     : token.namedIn.length > 0 || dropped.some((rule) => /^(mails|per_day)=/.test(rule));
 }
 
-/** Fails unless the Worker and its admins can do with the tokens that are `left`. */
+/** Refuses to remove the last admin, a placeholder that a setting still names, or a token that is not in a secret. */
 function checkRemovable(store: TokenStore, token: Token, left: Token[], secrets: string[]): void {
   const { name, namedIn, secret } = token;
   const isAdmin = (each: Token): boolean => each.kind === 'operator' && isUsable(each) && each.rules === 'role=admin';
@@ -252,7 +260,7 @@ function checkRemovable(store: TokenStore, token: Token, left: Token[], secrets:
     );
 }
 
-/** Waits until the Worker has a change. `hasFollowed` is undefined where its answer does not tell. */
+/** Polls until the Worker has applied a change. `isApplied` is undefined if its response is inconclusive. */
 async function untilApplied(
   store: TokenStore,
   wait: string,

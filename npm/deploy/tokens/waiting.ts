@@ -1,13 +1,16 @@
-// What is said about the mails that a removed token leaves behind.
+// The notice of `sealpost token remove` about the app's waiting mails. Removing a token does not cancel them, which
+// matters if the token has leaked.
 import { requestWithTokens } from '../worker.ts';
 import type { TokenStore } from './token.ts';
 
-/** How far a purge counts. */
+/** The Worker stops counting at this number. */
 const COUNTED_MAILS_MAX = 10_000;
 
 type Purged = Record<'purged' | 'remaining' | 'passedOver', number>;
 
-/** Counts an app's waiting mails with the dry run of a purge. `areHeld` if `per_day` keeps them all back now. */
+/**
+ * Counts an app's waiting mails with the dry run of a purge. `areHeld` means that its `per_day` rule stops them all.
+ */
 export async function aboutWaitingMails(store: TokenStore, app: string, areHeld: boolean): Promise<string> {
   const trial = { app, scope: 'all', limit: 1, dryRun: true, note: 'token removed' };
   const response = store.url

@@ -1,4 +1,15 @@
-//! `/v1/backup/{step}`: the steps that `sealpost backup` and `sealpost restore` take (`npm/backup/`). They are no public API.
+//! `POST /v1/backup/{step}`: the internal API behind `sealpost backup`, `restore` and `deploy`.
+//!
+//! A database is too large for one request, so the command drives the work in small steps, which this file dispatches:
+//!
+//! - A backup is `begin`, `page` through each table, `changes` until none is left, and `end`.
+//! - A restore is `begin-restore`, `clear` and `insert` for each table, and `finish`. Beforehand, `mails`, `canceled`
+//!   and `erasures` list what it would lose.
+//! - A move takes the mails to another database. Its backup also calls `close`, after which the old database accepts no
+//!   mail, and `deploy` calls `retire`, which keeps it closed even after a rollback. `reopen` and `unretire` undo
+//!   these.
+//!
+//! Each command first reads `state`, to decide what is safe.
 
 mod moves;
 mod phase;
@@ -27,7 +38,7 @@ use crate::ports::{Clock as _, World};
 /// The longest request (10 MiB): a row of 5 MB, each of whose characters is escaped.
 pub(super) const BODY_BYTES_MAX: usize = 10 * 1024 * 1024;
 
-/// The path of the files in the store. Their bytes pass the core by.
+/// The path for attachments in R2. The Worker's entry point transfers their bytes; this module only checks access.
 const FILE_PATH: &str = "/v1/backup/file";
 
 /// The arguments of all steps. Each reads those that it needs.
@@ -47,19 +58,21 @@ struct Arguments {
     is_saved: bool,
     /// Whether the backup closed its database and was then read to its end.
     is_final: bool,
-    /// The backup's number of rows in each table, and the last number that each has given out.
+    /// The backup's row count for each table.
     counts: Json,
+    /// The backup's `AUTOINCREMENT` counter for each table.
     sequences: Json,
     /// The version of the Worker that the step is meant for.
     deployment: Option<String>,
-    /// A move, and whether it may leave mails behind.
+    /// The move that `retire` records.
     r#move: Option<Move>,
+    /// Whether `retire` may give up mails.
     force: bool,
-    /// The move to forget.
+    /// Identifies the move that `unretire` removes.
     epoch: Option<i64>,
 }
 
-/// What a step works with.
+/// The context of one request. `by` names the operator and the time, for the operator log.
 struct Step<'a, W> {
     world: &'a W,
     config: &'a Config,
@@ -72,7 +85,8 @@ impl<W: World> Step<'_, W> {
         Table::named(&self.arguments.table).ok_or_else(invalid)
     }
 
-    /// Where the database stands. A newer schema could have tables and columns that this program would leave out.
+    /// Reads the database's state. Another schema version is refused, because a backup could miss its tables or
+    /// columns.
     async fn state(&self) -> Result<State, Failure> {
         let state = backup::state(self.world.database()).await?;
         if state.version == SCHEMA_VERSION {
@@ -100,7 +114,7 @@ impl<W: World> Step<'_, W> {
         }
     }
 
-    /// Where the database stands, for a step that a move forbids. Its transaction runs only while that is still so.
+    /// Reads the state, and refuses the step if the mails have moved to another database.
     async fn unmoved_state(&self) -> Result<State, Failure> {
         let state = self.state().await?;
         self.require_unmoved(&state).map(|()| state)
@@ -161,17 +175,18 @@ pub(super) async fn respond<W: World>(
         _ => Err(Response::no_such_endpoint().into()),
     };
     if matches!(&result, Err(Failure::Database(error)) if error.refused_by() == Some(REPLACED)) {
-        // What took the step's place may be a move.
+        // The state changed under the step. If a move was the cause, that more helpful error is returned.
         step.unmoved_state().await?;
     }
     let mut response = Response::json(200, ()).with_header("cache-control", "no-store");
     response.body = result.map_err(explained)?;
-    // What has become due while the database was closed need not wait for a tick.
+    // Once the database is open, the mails that became due meanwhile are queued at once.
     response.sweeps = response.body.get("isOpen") == Some(&Json::Bool(true));
     Ok(response)
 }
 
-/// If the request is for a file of a backup: the file's key in the store, or the refusal. GET reads it; HEAD and PUT restore it.
+/// Authorises a request to read (GET) or restore (HEAD, PUT) an attachment, and returns its key in the store. Returns
+/// `None` for any other request.
 pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Option<Result<String, Response>> {
     if request.path != FILE_PATH || !matches!(request.method, "GET" | "HEAD" | "PUT") {
         return None;
@@ -201,12 +216,13 @@ pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_
     Some(key.await.map_err(|failure| explained(failure).respond(world)))
 }
 
-/// A hash that is equal where the secrets are. With other secrets, a restored database would find no key and no suppression.
+/// A hash by which the command compares secrets without seeing them. With other secrets, a restored database would find
+/// no key and no suppression.
 pub fn secret_proof(secret: &Secret) -> String {
     emails_fingerprint(secret, FILE_PATH)
 }
 
-/// Where the database stands, and what a backup of it is made of.
+/// The step `state`. `npm/backup/state.ts` documents the members; commands of earlier releases do not read `phase`.
 async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let (state, config) = (step.state().await?, step.config);
     let tables = TABLES.iter().map(|table| [table.name, table.key]);
@@ -235,7 +251,7 @@ async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     }))
 }
 
-/// Turns the refusal of a guard into its response.
+/// Turns the failure of a transaction's precondition into a refusal that the user can act on.
 fn explained(failure: Failure) -> Failure {
     let Failure::Database(error) = &failure else {
         return failure;

@@ -1,4 +1,7 @@
-//! The steps that `sealpost deploy` takes around the upload of a version with another database.
+//! The steps with which `sealpost deploy` retires the old database before it uploads a version that uses another.
+//!
+//! The old database records the move with an epoch, a number that grows with each change of database. A version of the
+//! Worker with a lower `DATABASE_EPOCH` cannot open it again, so a rollback does not send its waiting mails twice.
 
 use serde_json::{Value as Json, json};
 
@@ -8,7 +11,8 @@ use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
 use crate::ports::World;
 
-/// Closes the database for this version and all before it, if it still is as the caller has planned with.
+/// Closes the database and records the move. Without `force`, the given backup must have all its mails, or, if none is
+/// given, the database must be empty.
 pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let given = &step.arguments;
     step.require_deployment()?;
@@ -18,6 +22,7 @@ pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
         .filter(|new| new.epoch > step.config.database_epoch);
     let (new, state) = (new.ok_or_else(invalid)?, step.state().await?);
     if step.moved(&state) == Some(new) {
+        // This is a repeated request.
         return Ok(json!({}));
     }
     let needs_empty = !given.force && given.backup.is_empty();
@@ -45,7 +50,7 @@ pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
     Ok(json!({}))
 }
 
-/// Forgets a move whose version was never uploaded. The database stays closed.
+/// Removes the record of a move whose upload has failed. The database stays closed.
 pub(super) async fn unretire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let epoch = step.arguments.epoch.filter(|epoch| *epoch > step.config.database_epoch);
     moves::unretire(step.world.database(), &step.state().await?, epoch.ok_or_else(invalid)?).await?;

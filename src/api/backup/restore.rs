@@ -1,4 +1,5 @@
-//! The steps of a restore.
+//! The Worker's side of `sealpost restore`. The command calls `begin`, which closes the database to new mail, then
+//! `clear` and `insert` for each table, and `finish`, which opens it again.
 
 use serde_json::{Value as Json, json};
 
@@ -10,7 +11,7 @@ use crate::operate::handler::Failure;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// In the operator log: the backup may lack something, so sending is paused.
+/// The result in the operator log of a restore that has paused sending, because its backup may be outdated.
 const PAUSED: &str = "paused";
 
 pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
@@ -23,7 +24,7 @@ pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
     Ok(json!({}))
 }
 
-/// Whether nothing can have happened since the step's backup.
+/// Whether this is the backup that closed the last database in use, so that nothing has happened since.
 fn is_expected<W: World>(step: &Step<'_, W>, state: &State) -> bool {
     let id = &step.arguments.backup;
     step.expected(state) == Some(id) && !state.restored.contains(id)
@@ -31,6 +32,7 @@ fn is_expected<W: World>(step: &Step<'_, W>, state: &State) -> bool {
 
 pub(super) async fn clear<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let table = step.table()?;
+    // The present suppressions are kept, because an outdated backup lacks the latest ones.
     if table.outlasts_restore() && !is_expected(step, &step.state().await?) {
         return Ok(json!({ "deleted": 0 }));
     }
@@ -40,7 +42,7 @@ pub(super) async fn clear<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
 
 pub(super) async fn insert<W: World>(step: &mut Step<'_, W>) -> Result<Json, Failure> {
     let (table, given) = (step.table()?, core::mem::take(&mut step.arguments));
-    // The names go into a statement.
+    // The column names are interpolated into SQL.
     let is_plain = |name: &String| {
         name.bytes()
             .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))
@@ -53,8 +55,8 @@ pub(super) async fn insert<W: World>(step: &mut Step<'_, W>) -> Result<Json, Fai
     Ok(json!({}))
 }
 
-/// Opens the database. Unless the backup has all that has happened, its waiting mails become unknown first, which may take
-/// several of these steps.
+/// Opens the database. If the backup may be outdated, its waiting mails may have been sent since, so they first become
+/// `unknown` and sending is paused. The command repeats this step until the response has `isOpen`.
 pub(super) async fn finish<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let (state, given, database) = (step.unmoved_state().await?, &step.arguments, step.world.database());
     let id = &given.backup;
@@ -100,6 +102,8 @@ pub(super) async fn reopen<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
     }
 }
 
+/// Opens the database, and records every backup that it was closed by or waiting for as used up. `id` goes last, which
+/// is how `finish` recognises a repeated request.
 async fn open<W: World>(step: &Step<'_, W>, state: &State, id: &String, result: &str) -> Result<Json, Failure> {
     let passed = [step.awaited(state), step.left_behind(state), state.closed_by.as_ref()];
     let passed = passed.into_iter().flatten();

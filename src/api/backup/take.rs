@@ -1,4 +1,7 @@
-//! The steps of a backup.
+//! The Worker's side of `sealpost backup`. The command calls `begin`, reads each table with `page`, catches up with
+//! `changes`, and calls `end`. With `close`, the database stops accepting mail, so that the backup lacks nothing.
+//!
+//! `mails`, `canceled` and `erasures` are the reads with which `sealpost restore` reports what it would lose.
 
 use libsql::Value;
 use serde_json::{Map, Value as Json, json};
@@ -11,9 +14,9 @@ use crate::operate::handler::Failure;
 use crate::ports::World;
 use crate::ports::database::Rows;
 
-/// The most rows of one answer.
+/// The most rows in one response.
 const ROWS_MAX: usize = 2_000;
-/// Beyond every mail's number, and still exact in the Durable Object's JavaScript.
+/// Larger than any mail's `seq`, and still exact as a number in the Durable Object's JavaScript.
 const SEQ_MAX: i64 = 1 << 52;
 
 pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
@@ -49,7 +52,7 @@ pub(super) async fn page<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> 
     ))
 }
 
-/// The mails, the newest first, by which a restore counts those that it would drop.
+/// Lists the mails, newest first, so that the command can count those that its backup lacks.
 pub(super) async fn mails<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let before = step.arguments.after.as_i64().unwrap_or(SEQ_MAX);
     Ok(shown(
@@ -57,12 +60,12 @@ pub(super) async fn mails<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
     ))
 }
 
-/// The cancellations that a restore with these waiting mails would undo.
+/// Lists which of the given mails have been canceled.
 pub(super) async fn canceled<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     Ok(shown(read::canceled(step.world.database(), &step.arguments.ids).await?))
 }
 
-/// The erasures, of which a restore would undo those that its backup lacks.
+/// Lists the erasures of personal data.
 pub(super) async fn erasures<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let after = step.arguments.after.as_i64().unwrap_or_default();
     Ok(shown(
@@ -120,7 +123,8 @@ fn reading<'a, W>(step: &'a Step<'_, W>) -> Reading<'a> {
     }
 }
 
-/// The names of the columns, and then the rows. The schema has only texts and integers; a text that may be no UTF-8 is read as bytes.
+/// Encodes rows as JSON arrays, after one with the column names. The schema has only texts and integers, so a blob is a
+/// text that was read as bytes because it may be invalid UTF-8.
 fn shown(Rows { columns, rows, .. }: Rows) -> Json {
     let cell = |value| match value {
         Value::Integer(number) => number.into(),

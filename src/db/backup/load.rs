@@ -1,4 +1,5 @@
-//! Loads a backup. The database is closed from the first step to the last, so a restore that dies is simply begun again.
+//! The transactions of a restore. The database is closed to other writes from the first step to the last, so a restore
+//! that crashes is simply run again.
 
 use core::time::Duration;
 
@@ -25,16 +26,16 @@ pub const INCOMPLETE: Guard = Guard("restore_incomplete");
 
 /// The most rows that one transaction deletes or changes.
 const ROWS_MAX: u32 = 2_000;
-/// The same for the long bodies of mails.
+/// The lower limit for tables with long bodies.
 const BODIES_MAX: u32 = 200;
-/// The `serves_from` of the first migration.
+/// The `serves_from` of an open database, as the first migration sets it.
 const OPEN: i64 = 1;
 
 fn table_names() -> Value {
     json(&Vec::from_iter(TABLES.iter().map(|table| table.name)))
 }
 
-/// Closes the database and drops its triggers. Two round trips.
+/// Closes the database and drops its triggers, which would treat restored rows as new ones. Two round trips.
 pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Result<(), DatabaseError> {
     #[derive_with(row)]
     struct Trigger {
@@ -67,7 +68,8 @@ pub async fn clear(database: &impl Database, backup: &str, table: &Table) -> Res
 
 /// Inserts rows. `columns` must be plain names. Repeatable: a row that is there stays, unless it is an older suppression.
 ///
-/// If the Worker `deletes` old mails, the index for that grows with the rows: a large table could not get it in one transaction.
+/// `deletes` is set if the Worker deletes old mails. The index for that is then created before the rows, because one
+/// transaction could not build it on a large table.
 pub async fn insert(
     database: &impl Database,
     backup: &str,
@@ -91,7 +93,8 @@ pub async fn insert(
         _ => format!("value ->> '$.row[{at}]'"),
     };
     let names = columns.join(", ");
-    // A former database can be older than the backup. One that began empty knew nothing of a suppression for good.
+    // A restore keeps the present suppressions, so both sides may have one for a person. If neither is lifted, a
+    // permanent one beats a temporary one. Otherwise the later change wins, which may be the backup's.
     let on_conflict = if table.name == "suppressions" {
         let changed_at =
             |row| format!("max({row}.created_at, coalesce({row}.lifted_at, 0), coalesce({row}.news_at, 0))");
@@ -112,7 +115,7 @@ pub async fn insert(
     );
     let mut transaction = step_of(backup, true);
     transaction.add_all(Vec::from_iter(index_of(table.name).filter(|_| deletes)));
-    // The letterbox of a closed database refuses every row.
+    // The table `letterbox` refuses inserts while the database is closed, so it is opened within this transaction.
     transaction.add(query!("backup/serve_from", serves_from = OPEN));
     for list in lists(items) {
         let mut statement = Statement::new(sql.clone(), vec![list.items]);
@@ -127,8 +130,9 @@ pub async fn insert(
     transaction.run(database).await.map(drop)
 }
 
-/// Checks that each table has the backup's number of rows, and brings back the triggers and the tables' last numbers. Repeatable:
-/// a second run fails on a trigger that exists, and the caller's next try finds none dropped.
+/// Checks each table's row count against the backup's, and restores the triggers and `AUTOINCREMENT` counters.
+///
+/// Repeatable: a second run fails on a trigger that exists, and the caller's next attempt finds none to restore.
 pub async fn complete(
     database: &impl Database,
     state: &State,
@@ -159,8 +163,8 @@ pub async fn complete(
     transaction.run(database).await.map(drop)
 }
 
-/// Makes the next mails unknown that may have gone out since the backup. Returns how many. Repeatable: a second run
-/// takes the next ones.
+/// Marks a batch of mails as `unknown` because they may have been sent since the backup, and returns how many.
+/// Repeatable: a second run marks the next batch.
 pub async fn doubt(database: &impl Database, backup: &str, now: Millis, skew: Duration) -> Result<u64, DatabaseError> {
     let mut transaction = step_of(backup, true);
     transaction.add(query!("backup/doubt_contents", now = now));
@@ -194,7 +198,7 @@ pub async fn pause(
     transaction.run(database).await.map(drop)
 }
 
-/// The statements that turn the pauses of a restore into one of everything, for the lift that follows them.
+/// The statements that merge a restore's pauses of families into one global pause, so that `lift-pause '*'` ends all.
 pub(in crate::db) fn gather_pauses(now: Millis) -> Vec<Statement> {
     vec![
         query!("backup/pause_as_one"),

@@ -1,6 +1,8 @@
 //! Reads the whole database for a backup, and loads a backup into it.
 //!
-//! These transactions have no schema guard, because they also run while the database is closed. The caller compares the version.
+//! A database is closed, and refuses ordinary writes, during a restore or a move to another database. Closing works
+//! through the schema guard, the version check with which other writes begin. The transactions here must run while it
+//! is closed, so they omit that guard, and their caller checks the version.
 
 pub mod load;
 pub mod moves;
@@ -14,12 +16,12 @@ use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::ports::database::{Database, DatabaseError, Guard, Mode, Repeat};
 
-/// The `serves_from` of a closed database. No program reaches it, so every schema guard refuses.
+/// A closed database has this `serves_from`, the lowest schema version that may write to it. No release is that high.
 pub const CLOSED: i64 = 1_000_000;
-/// Refuses a step of a backup or restore whose place another has taken.
+/// Refuses a step of a backup or restore that another one has superseded.
 pub const REPLACED: Guard = Guard("backup_replaced");
 
-/// Where the database stands.
+/// The state of the database with regard to backups, restores and moves.
 #[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct State {
@@ -39,21 +41,22 @@ pub struct State {
     pub closed_by: Option<String>,
     /// The backup that is being restored.
     pub loading: Option<String>,
-    /// The backups after which it has sent mail again.
+    /// The backups and `AWAITED_BACKUP` values that are used up, because the database has been open since.
     pub restored: Vec<String>,
-    /// The moves that have left it since it was last open.
+    /// The moves away from this database since it was last open.
     pub moves: Vec<moves::Move>,
     /// The definitions of the triggers that a restore has dropped.
     triggers: Vec<String>,
 }
 
-/// Reads where the database stands.
+/// Reads the database's state.
 pub async fn state(database: &impl Database) -> Result<State, DatabaseError> {
     let state = read_first(database, query!("backup/state", closed = CLOSED)).await?;
     state.ok_or(DatabaseError::Shape)
 }
 
-/// Whether a backup that is being taken, or with `loads` restored, has the file with this key. Repeatable: it notes only the time.
+/// Whether a mail has an attachment with this key. Fails unless `backup` is being taken or, with `loads`, restored.
+/// Repeatable: it writes only the time.
 pub async fn has_file(
     database: &impl Database,
     backup: &str,
@@ -91,7 +94,7 @@ fn step_from(state: &State) -> TransactionBuilder {
     transaction
 }
 
-/// Notes in an open database that it has been open since a deployment with this mark left mails behind.
+/// Records that the database is open under the marker of `deploy --leave-mails`, so that it may reopen after closing.
 fn pass(transaction: &mut TransactionBuilder, state: &State, left_behind: Option<&String>) {
     if let Some(mark) = left_behind.filter(|_| !state.is_closed) {
         let restored = Vec::from_iter(state.restored.iter().chain([mark]));

@@ -1,4 +1,5 @@
-//! Notes in a database that its deployment has gone on to another.
+//! Records in a database that its deployment has moved to another one. The record keeps earlier versions of the Worker
+//! from reopening it after a rollback, and lets any machine finish an interrupted `sealpost deploy`.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,23 +10,24 @@ use crate::db::query::json;
 use crate::db::row::json_lists;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Takes the place of a backup's id where a move has closed the database, or has ended a restore.
+/// Stored instead of a backup's id when the move itself has closed the database, or has aborted a restore.
 pub const NO_BACKUP: &str = "move";
 
 /// A change of the database, as `sealpost deploy` announces it.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub struct Move {
-    /// The `DATABASE_EPOCH` of the version with the other database.
+    /// The new version's `DATABASE_EPOCH`, a number that grows with each change of database.
     pub epoch: i64,
-    /// The name of that database.
+    /// The name of the new database.
     pub to: String,
-    /// The `AWAITED_BACKUP` of that version.
+    /// The new version's `AWAITED_BACKUP`: the backup that must be restored before it accepts mail.
     pub awaited: Option<String>,
 }
 
 json_lists!(Move);
 
-/// Closes the database and adds the move. With `needs_empty`, it refuses an open database that holds anything by now.
+/// Closes the database and records the move. With `needs_empty`, it fails if the database is open and has data.
+/// `left_behind` is the marker of an earlier `deploy --leave-mails`, if that is not yet recorded.
 pub async fn retire(
     database: &impl Database,
     state: &State,
@@ -49,7 +51,7 @@ pub async fn retire(
     transaction.run(database).await.map(drop)
 }
 
-/// Forgets the move of this epoch, and keeps every other.
+/// Removes the record of the move with this epoch.
 pub async fn unretire(database: &impl Database, state: &State, epoch: i64) -> Result<(), DatabaseError> {
     let moves = Vec::from_iter(state.moves.iter().filter(|other| other.epoch != epoch));
     if moves.len() == state.moves.len() {

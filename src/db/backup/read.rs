@@ -1,7 +1,8 @@
-//! Reads a backup while mails flow. The reader copies each table page by page, and triggers note which rows change meanwhile. It
-//! then reads those rows again. Once one transaction has returned the last of them, its copy is the database of that moment.
+//! Reads a consistent backup while the database is in use. The command copies each table page by page, while temporary
+//! triggers record which rows change. It then reads those rows again. Once a transaction has returned the last of them,
+//! the copy equals the database at that moment.
 //!
-//! If the reader dies, the triggers stay until the next backup, or until the relay finds the backup abandoned.
+//! If the command crashes, the triggers stay until the next backup, or until the relay finds the backup abandoned.
 
 use core::time::Duration;
 
@@ -20,14 +21,14 @@ const PAGE_BYTES_MAX: usize = 1024 * 1024;
 /// How long a backup may go unread before the relay ends it.
 const ABANDONED_AFTER: Duration = Duration::from_secs(3_600);
 
-/// The events of a table that have a trigger, each with the rows whose keys it notes.
+/// The operations that get a trigger, each with the row versions whose keys it records.
 const EVENTS: [(&str, &[&str]); 3] = [
     ("INSERT", &["NEW."]),
     ("UPDATE", &["NEW.", "OLD."]),
     ("DELETE", &["OLD."]),
 ];
 
-/// Begins a backup in the place of any other, and logs it.
+/// Begins a backup, which supersedes any that is running, and logs it.
 pub async fn begin(
     database: &impl Database,
     state: &State,
@@ -63,7 +64,7 @@ fn trigger(table: &Table, event: &str, rows: &[&str]) -> Statement {
     Statement::new(sql, Vec::new())
 }
 
-/// Adds the statements that drop a backup's triggers, and what they have noted.
+/// Adds the statements that drop a backup's triggers and the changes that they have recorded.
 pub(super) fn stop_noting(transaction: &mut TransactionBuilder) {
     for table in TABLES {
         for (event, _) in EVENTS {
@@ -74,18 +75,18 @@ pub(super) fn stop_noting(transaction: &mut TransactionBuilder) {
     transaction.add(query!("backup/forget_changes"));
 }
 
-/// What a reader asks for.
+/// The parameters of one read.
 #[derive(Clone, Copy, Debug)]
 pub struct Reading<'a> {
-    /// The backup.
+    /// The backup's id.
     pub backup: &'a str,
-    /// The most rows.
+    /// The most rows to return.
     pub rows_max: usize,
-    /// Now.
+    /// The current time, which is stored to show that the backup is not abandoned.
     pub now: Millis,
 }
 
-/// Reads the rows of a table that follow the key `after`, or its first rows if that is empty. Repeatable: it notes only the time.
+/// Reads the rows that follow the key `after`, or the first rows if it is empty. Repeatable: it writes only the time.
 pub async fn page(
     database: &impl Database,
     reading: Reading<'_>,
@@ -123,7 +124,7 @@ pub async fn page(
     transaction.run(database).await?.take(&rows)
 }
 
-/// Reads which mails come before this `seq`. It needs no backup, and disturbs none.
+/// Lists the mails before this `seq`, newest first. It is independent of any running backup.
 pub async fn newest_mails(database: &impl Database, before: i64, rows_max: usize) -> Result<Rows, DatabaseError> {
     rows_of(
         database,
@@ -165,22 +166,22 @@ pub struct Progress {
     pub claimed: i64,
     /// Whether this backup has closed the database.
     pub has_closed: bool,
-    /// The last number that each table has given out, as a JSON object.
+    /// Each table's `AUTOINCREMENT` counter, as a JSON object.
     pub sequences: String,
 }
 
 /// Rows that have changed.
 #[derive(Clone, Debug)]
 pub struct Changes {
-    /// How far they go.
+    /// The position in the list of changes after this read.
     pub progress: Progress,
-    /// The table and the key of each.
+    /// The table and key of each changed row.
     pub keys: Rows,
-    /// Those that still exist, for each of [`TABLES`].
+    /// The changed rows that still exist, for each of [`TABLES`].
     pub rows: Vec<Rows>,
 }
 
-/// Reads the rows that the next changes are about, as they are now. Repeatable: it notes only the time, and how far it reads.
+/// Reads the current values of the next changed rows. Repeatable: it writes only the time and its position.
 pub async fn changes(
     database: &impl Database,
     reading: Reading<'_>,
@@ -218,7 +219,7 @@ pub async fn changes(
     })
 }
 
-/// Closes the database, so that the backup will have all that ever happened in it.
+/// Closes the database to new work, so that the backup will have everything that happened in it.
 pub async fn close(
     database: &impl Database,
     state: &State,

@@ -1,4 +1,4 @@
-//! The tables of a backup.
+//! The tables that a backup copies and a restore loads, with the key and row size by which each is read in pages.
 
 /// One table.
 #[derive(Clone, Copy, Debug)]
@@ -7,13 +7,13 @@ pub struct Table {
     pub name: &'static str,
     /// The columns of its primary key, separated by commas.
     pub key: &'static str,
-    /// An expression for the bytes of the long texts in its row `t`.
+    /// An SQL expression for the size of the long texts in a row `t`, which limits the size of a page.
     pub(super) bytes: &'static str,
-    /// What is read of its row `t`.
+    /// The select list for a row `t`.
     pub(super) columns: &'static str,
 }
 
-/// A Durable Object keeps a long body outside its row, so the mail has to tell the size.
+/// A Durable Object stores a long body outside its row, so the size is read from the mail's row in `outbox`.
 const OF_MAIL: &str = "(SELECT letter_bytes FROM outbox WHERE id = t.outbox_id)";
 const OF_REQUEST: &str = "(SELECT sum(request_bytes) FROM outbox WHERE request_id = t.id)";
 
@@ -45,7 +45,7 @@ pub const TABLES: &[Table] = &[
     table("applications", "seq").with_bytes("length(t.message)"),
     table("invitations", "seq"),
     table("pledges", "id"),
-    // Apps write it, so a text may be no UTF-8.
+    // Apps write this table directly, so `intent` may be invalid UTF-8 and is read as bytes.
     Table {
         columns: "t.seq, t.id, CAST(t.intent AS BLOB) AS intent, t.created_at, t.closed_at, t.outbox_id, t.secret, t.refused, t.edits",
         ..table("letterbox", "seq").with_bytes("length(t.intent)")
@@ -86,7 +86,7 @@ impl Table {
         TABLES.iter().find(|table| table.name == name)
     }
 
-    /// Whether its present rows stay when a backup is restored that may lack some. Who has refused mail must not get it again.
+    /// Whether its rows survive the restore of an outdated backup, so that people who opted out since get no mail.
     pub fn outlasts_restore(&self) -> bool {
         matches!(self.name, "suppressions" | "suppression_history")
     }

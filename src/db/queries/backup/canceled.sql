@@ -1,4 +1,5 @@
--- Those of these mails that have been canceled or replaced.
+-- Returns which of the mails in :ids have been canceled or replaced, so that `sealpost restore` can warn that it would
+-- bring them back. `called_off_at` marks a cancellation that did not change the mail's status.
 SELECT o.id, o.cause = 'purged' AND o.called_off_at IS NULL AS is_purged
 FROM json_each(:ids) j CROSS JOIN outbox o ON o.id = j.value
 WHERE o.status = 'canceled' OR o.called_off_at IS NOT NULL

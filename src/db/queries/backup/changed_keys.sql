@@ -1,3 +1,4 @@
--- The rows that those changes are about. A row that no table has any more was deleted.
+-- Returns the table and key of each row in the next batch of changes made during a backup. The command deletes these
+-- rows from its copy, and inserts the current version of those that still exist.
 SELECT DISTINCT name, key FROM outbox_changes
 WHERE seq > :after AND seq <= (SELECT read_until FROM outbox_backup WHERE id = 1)

@@ -1,2 +1,2 @@
--- Notes which backup has closed the database.
+-- Records which backup has closed the database to new mail. Only that backup can be restored without losing anything.
 UPDATE outbox_backup SET closed_by = :backup WHERE id = 1

@@ -1,2 +1,3 @@
--- Sets the waiting letters of the letterbox aside for an operator: they may have been sent since the backup.
+-- After restoring an outdated backup, quarantines the waiting rows of the letterbox (the table into which apps write
+-- mail requests), because they may have been sent since. Rows with an unknown family are still waiting too.
 UPDATE letterbox SET refused = 'restored', closed_at = :now WHERE closed_at IS NULL OR refused = 'family_unknown'

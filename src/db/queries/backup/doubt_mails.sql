@@ -1,5 +1,6 @@
--- open, dead_letter -> unknown, for the next mails that may have gone out since the backup. A mail whose time is still
--- to come has not, unless it came through Resend's API, which can give it an earlier one.
+-- open, dead_letter -> unknown, after restoring an outdated backup: these mails may have been sent since it was taken.
+-- A mail scheduled after :due_until cannot have been, unless it came through the Resend-compatible API (`via_emails`),
+-- which can reschedule it. `relay_at` is set on every waiting mail. The caller repeats this until no row changes.
 UPDATE outbox SET status = 'unknown', cause = 'restored', dead_class = NULL, claim_token = NULL,
   claim_expires_at = NULL, suspect = 0, lone_claim = 0, next_attempt_at = NULL, relay_at = NULL, updated_at = :now
 WHERE seq IN (SELECT seq FROM outbox INDEXED BY outbox_due

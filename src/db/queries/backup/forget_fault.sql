@@ -1,2 +1,3 @@
--- Forgets a fault that paused everything when the backup was taken. If it lasts, the next mail shows that.
+-- After a restore, removes an automatic pause of all mail that the backup contained. Its cause, such as a provider's
+-- outage, is probably over; if not, sending pauses again by itself.
 DELETE FROM pauses WHERE scope = '*' AND set_by = 'system'

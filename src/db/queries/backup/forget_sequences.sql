@@ -1,2 +1,2 @@
--- Forgets the last numbers that these tables have given out.
+-- Deletes the AUTOINCREMENT counters of these tables, so that a restore can insert the backup's.
 DELETE FROM sqlite_sequence WHERE name IN (SELECT value FROM json_each(:tables))

@@ -1,4 +1,5 @@
--- Lets the families' pauses that only a person may end wait behind those of the restore.
+-- A restore is about to overwrite the families' pauses with its own. This saves the active pauses that only an operator
+-- may lift in `pauses_behind`, so that they apply again once the restore's are lifted.
 INSERT OR REPLACE INTO pauses_behind (scope, reason, until, created_at)
 SELECT scope, reason, until, created_at FROM pauses
 WHERE until > :now AND strikes > 0 AND reason <> 'restored' AND (set_by = 'operator' OR reason IN {rate_reasons})

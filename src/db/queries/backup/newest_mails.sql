@@ -1,2 +1,2 @@
--- The mails before this one, the newest first.
+-- Returns a page of mails, newest first, from which `sealpost restore` counts those that its backup lacks.
 SELECT seq, id, relay_at IS NOT NULL AS is_waiting FROM outbox WHERE seq < :before ORDER BY seq DESC LIMIT :rows_max

@@ -1,4 +1,5 @@
--- Chooses how many changes the statements after it read.
+-- Chooses the next batch of rows that changed during a backup: those after :after, up to :rows_max rows or about
+-- :bytes_max bytes. The batch's end is stored in `read_until` for the following statements of the transaction.
 UPDATE outbox_backup
 SET read_at = :now, read_until = coalesce((SELECT max(seq)
   FROM (SELECT seq, sum(bytes) OVER (ORDER BY seq) - bytes AS bytes_before

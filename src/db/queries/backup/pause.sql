@@ -1,5 +1,5 @@
--- Pauses these families, and any other that still has a scheduled mail: it may have been canceled since the backup.
--- The scope '*' stays free for the breaker and for operators, who must be able to stop the families that flow.
+-- After restoring an outdated backup, pauses :families and every family with a scheduled mail, which may have been
+-- canceled since. The global scope '*' is left free, so that an outage or an operator can still pause the rest.
 INSERT OR REPLACE INTO pauses (scope, reason, until, strikes, set_by, created_at)
 SELECT value, 'restored', :until, 1, 'operator', :now
 FROM (SELECT value FROM json_each(:families)

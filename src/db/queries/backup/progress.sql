@@ -1,4 +1,5 @@
--- How far the changes are read, how many are left, and how many mails a consumer may still call the provider for.
+-- Reports a running backup's progress: its position in the list of changed rows, how many changes remain, how many
+-- mails are still being sent, whether it has closed the database, and the AUTOINCREMENT counters.
 SELECT read_until AS next, max(0, coalesce((SELECT max(seq) FROM outbox_changes), 0) - read_until) AS remaining,
   (SELECT count(*) FROM outbox WHERE claim_token IS NOT NULL AND claim_expires_at > :expired_until) AS claimed,
   closed_by IS reading AS has_closed,

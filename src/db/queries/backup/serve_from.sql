@@ -1,2 +1,3 @@
--- Closes the database, or opens it. The schema guard of every release refuses to write into a closed one.
+-- Closes or opens the database. Every release refuses to write if its schema version is below `serves_from`, so a very
+-- high value closes the database to all of them, and 1 opens it.
 UPDATE schema_migrations SET serves_from = :serves_from WHERE version = 1

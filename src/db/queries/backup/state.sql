@@ -1,4 +1,5 @@
--- Where the database stands with backups, and whether it holds anything that a restore would destroy.
+-- Reads the state from which the steps of a backup, restore or move decide; `State` in src/db/backup/mod.rs explains
+-- each column. `is_paused` also checks the log, because a restore may have found no family to pause.
 SELECT closed_by, loading, restored, triggers, moves, (SELECT max(version) FROM schema_migrations) AS version,
   (SELECT applied_at FROM schema_migrations WHERE version = 1) AS created_at,
   (SELECT serves_from FROM schema_migrations WHERE version = 1) = :closed AS is_closed, {holds_data} AS holds_data,
