@@ -1,0 +1,39 @@
+// Leads a real Worker's database through every phase of a move or restore. Workers up to release 0.5.0 report no phase,
+// so the command derives it from the rest of their response; both ways must give the same result.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { phaseOf } from '../../npm/backup/state.ts';
+import { notices, record, STEADY } from '../e2e/checks.mjs';
+import { startStack } from '../e2e/harness.mjs';
+
+test('the Worker reports each phase, and the command derives the same one without that report', async (context) => {
+  const stack = await startStack({ vars: STEADY, isObject: true, isGated: false });
+  context.after(() => stack.stop());
+  async function step(name, more) {
+    const request = { method: 'POST', token: stack.secrets.operatorToken, body: { backup: 'bkp_closing', ...more } };
+    return (await stack.fetch(`/v1/backup/${name}`, request)).body;
+  }
+  async function assertPhase(expected) {
+    const { phase, ...rest } = await step('state');
+    assert.deepEqual([phase, phaseOf(rest)], [expected, expected]);
+  }
+
+  await assertPhase('empty');
+  await record(stack, notices('first', 1));
+  await assertPhase('in_use');
+  await stack.configure({ AWAITED_BACKUP: 'any_lost' });
+  await assertPhase('conflict');
+  await stack.configure({});
+  for (const name of ['begin', 'close', 'end']) await step(name);
+  await assertPhase('closed');
+  await step('retire', { move: { epoch: 1, to: 'another', awaited: 'bkp_closing' } });
+  await assertPhase('moved');
+
+  // A later version returns to this database, after the other one has been in use.
+  await stack.configure({ DATABASE_EPOCH: '2' });
+  await assertPhase('needs_backup');
+  await stack.configure({ DATABASE_EPOCH: '2', AWAITED_BACKUP: 'bkp_returning' });
+  await assertPhase('awaits_move');
+  await step('begin-restore', { backup: 'bkp_returning' });
+  await assertPhase('restoring');
+});
