@@ -94,7 +94,7 @@ suite('the live test', { concurrency: 2 }, () => {
     assert.ok(said.endsWith(`in this order:\n  the queue ${queue} (status 403, code 1, Not with ***)\n`), said);
     assert.equal(code, 1);
 
-    // For another run, that queue is a stranger's.
+    // A second run has not created the leftover queue, so it must not delete it.
     mocks.intercept = async () => undefined;
     assert.match((await mocks.run({})).said, /^did not hold .*-outbox exists already/m);
     before.queues[queue] = mocks.account.queues[queue];
