@@ -11,7 +11,7 @@ const TIMEOUT_MS = 120_000;
 /** The attempts at one step, and the delay before the second, which doubles each time. */
 const ATTEMPTS_MAX = 8;
 const PAUSE_MS = 250;
-/** Rows of one step. A repeated failure halves them, because the free plan ends a request that takes too much CPU time. */
+/** Rows of one step. A repeated failure halves them, because the free plan limits a request's CPU time. */
 const ROWS = { most: 1_000, least: 10 };
 /** The rows double again after some successes. Each repeated failure doubles the number needed, up to this limit. */
 const SUCCESSES_TO_GROW_MAX = 8;

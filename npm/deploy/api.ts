@@ -68,7 +68,7 @@ interface RequestOptions {
   none?: number[];
 }
 
-/** The API's codes for a Worker that does not exist, and for one without a version, as a failed first upload leaves it. */
+/** The API's codes for a Worker that does not exist, and for one that a failed first upload left without a version. */
 const NO_WORKER = [10_007, 10_222];
 
 /** The largest page of destination addresses, and how many pages are read. */
@@ -145,7 +145,7 @@ export class Api {
       : newest;
   }
 
-  /** Whether the deployed version is known to be the newest, whose secrets an upload keeps. After a rollback it is not. */
+  /** Whether the deployed version is known to be the newest, whose secrets an upload keeps. False after a rollback. */
   async runsNewest(worker: string): Promise<boolean> {
     const id = await this.#deployedVersion(worker);
     const listed = await this.#accountRequest<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`);

@@ -1,4 +1,4 @@
-// `sealpost check`: sends one mail through a deployment and follows it until it is delivered, with a line for each step.
+// `sealpost check`: sends one mail through a deployment and follows it until it is delivered, printing each stage.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { backupAge, closedAdvice, commandsFor } from '../backup/advice.ts';

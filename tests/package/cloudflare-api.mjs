@@ -46,10 +46,14 @@ class Refusal extends Error {
 }
 
 /**
- * Starts an account and returns it. Tests may change `isFree`, `hasR2`, `mayUseR2` (the token), `accounts` (their number), `subdomain`, `zones`,
- * `sendingDomains` and `failsUploads` at any time, and read `queues`, `buckets`, `workers`, `subscriptions` and `writes` (every request that was no GET).
- * A rollback is a Worker's earlier value in its `rolledBackTo`. Each upload waits for `beforeUpload`. `withoutVersion` is a Worker's path that
- * gives code 10222 before the first upload. `hasMailPreviews` and `verifiedAddresses` are settings of Email Service.
+ * Starts a mock account. Tests read its `queues`, `buckets`, `workers`, `subscriptions` and `writes` (every request
+ * other than a GET), and may change these at any time:
+ * - `isFree`, `hasR2`, `subdomain` and `zones` describe the account.
+ * - `mayUseR2` and `accounts` (how many it reaches) describe the token.
+ * - `sendingDomains`, `hasMailPreviews` and `verifiedAddresses` are settings of Email Service.
+ * - Each upload waits for `beforeUpload`, and fails if `failsUploads` is set.
+ * - `withoutVersion` is a Worker's path that responds with code 10222 before the first upload.
+ * - Setting a Worker's `rolledBackTo` to an earlier value of that Worker simulates a rollback.
  */
 export async function startAccount(given = {}) {
   const account = {

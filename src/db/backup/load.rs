@@ -66,7 +66,7 @@ pub async fn clear(database: &impl Database, backup: &str, table: &Table) -> Res
     transaction.run(database).await?.affected(&deleted)
 }
 
-/// Inserts rows. `columns` must be plain names. Repeatable: a row that is there stays, unless it is an older suppression.
+/// Inserts rows. `columns` must be plain names. Repeatable: an existing row stays, unless it is an older suppression.
 ///
 /// `deletes` is set if the Worker deletes old mails. The index for that is then created before the rows, because one
 /// transaction could not build it on a large table.
@@ -178,7 +178,7 @@ pub async fn doubt(database: &impl Database, backup: &str, now: Millis, skew: Du
     transaction.run(database).await?.affected(&mails)
 }
 
-/// Pauses these families, and those with a mail that [`doubt`] has left waiting. Repeatable: a second run renews the pauses.
+/// Pauses these families, and those with a mail that [`doubt`] has left waiting. Repeatable: a second run renews them.
 pub async fn pause(
     database: &impl Database,
     backup: &str,
