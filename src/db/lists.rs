@@ -3,11 +3,17 @@
 use libsql::Value;
 use serde::Serialize;
 
+use crate::ports::database::{Argument as _, Statement};
+
 /// Bytes of one list at most. A Durable Object refuses values over 2 MB, except `:long_text`, which it stores in parts.
 pub const LIST_BYTES_MAX: usize = 1_800_000;
 
 /// The longest text that travels inside a list, in bytes. There it is escaped once more, and may become twice as long.
 const LISTED_TEXT_BYTES_MAX: usize = 512 * 1024;
+
+/// The parameter names for a [`List`] of mails' contents. They tell the Durable Object to compress the texts, and every
+/// release must agree on them: see `crates/worker/src/object/protocol.ts`.
+pub(super) const CONTENT_PARAMETERS: &[&str; 2] = &["letters", "long_text"];
 
 /// The arguments of one statement, which reads an item's text as `coalesce(value ->> 'text', :long_text)`.
 pub(super) struct List {
@@ -15,6 +21,20 @@ pub(super) struct List {
     pub(super) items: Value,
     /// The text of the last item, if it is too long for the array.
     pub(super) long_text: Option<String>,
+}
+
+impl List {
+    /// Makes the items and the long text the statement's only arguments, under these names. With one name, the long
+    /// text is left out.
+    pub(super) fn bind(self, statement: Statement, names: &'static [&'static str]) -> Statement {
+        let mut args = vec![self.items, self.long_text.to_value()];
+        args.truncate(names.len());
+        Statement {
+            names,
+            args,
+            ..statement
+        }
+    }
 }
 
 #[derive(Serialize)]

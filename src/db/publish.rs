@@ -13,7 +13,7 @@ use crate::db::waits::doubling_waits;
 use crate::mail::facts::Pause;
 use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
+use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat};
 use crate::ports::{Clock as _, World};
 
 /// A mail that is to be published.
@@ -74,6 +74,7 @@ pub async fn mark_published(
 ) -> Result<(), DatabaseError> {
     let mark = async |list: &[Reservation], now: Millis| {
         let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
+        transaction.set_kind(Kind::PreparesSending);
         transaction.add(query!(
             "publish/mark_published",
             reservations = json(&list),

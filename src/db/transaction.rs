@@ -5,7 +5,7 @@ use core::marker::PhantomData;
 
 use super::guard::{SCHEMA, guarded, schema_guard};
 use super::row::FromRow;
-use crate::ports::database::{Database, DatabaseError, Guard, Mode, Repeat, Rows, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Guard, Kind, Mode, Repeat, Rows, Statement, Transaction};
 
 /// A transaction that has not been sent yet.
 pub(in crate::db) struct TransactionBuilder {
@@ -53,13 +53,14 @@ impl TransactionBuilder {
     /// A transaction that does not check the schema, usually because an earlier one of the same invocation has.
     pub(in crate::db) const fn without_schema_guard(mode: Mode, repeat: Repeat) -> Self {
         Self {
-            transaction: Transaction {
-                mode,
-                repeat,
-                statements: Vec::new(),
-            },
+            transaction: Transaction::new(mode, repeat, Vec::new()),
             checks_schema: false,
         }
+    }
+
+    /// Marks the transaction as a step of sending. The default is [`Kind::Other`].
+    pub(in crate::db) const fn set_kind(&mut self, kind: Kind) {
+        self.transaction.kind = kind;
     }
 
     /// Adds a statement whose rows are not needed.

@@ -200,7 +200,7 @@ impl Alarm {
                 "The database has this many megabytes. The dashboard says how long its free space lasts. Lower RETENTION_MS, set DELETE_AFTER_DAYS, or move to Turso."
             }
             Self::DatabaseFull => {
-                "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails still go out, which frees space. If it lasts, set DELETE_AFTER_DAYS, or move to Turso."
+                "The database refuses new mails, bulk mails first and urgent ones last. Accepted mails go out while their outcomes can be stored, which frees space. If it lasts, set DELETE_AFTER_DAYS. If sending has stopped too, move to Turso, where the waiting mails go on."
             }
         }
     }

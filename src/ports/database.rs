@@ -125,6 +125,33 @@ pub enum Mode {
     DryRun,
 }
 
+/// The part that a transaction plays in sending mail. A nearly full Durable Object refuses the steps that lead to a
+/// provider call, so that no mail is sent whose outcome cannot be stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// Queues or claims mails. If it is refused, the mails keep waiting.
+    PreparesSending,
+    /// Opens attempts for this many mails, which permits their provider calls.
+    OpensAttempts(usize),
+    /// Any other transaction, such as an outcome or a step of a backup. It may use the last free page.
+    Other,
+}
+
+impl Kind {
+    /// How many bytes must still be free after the transaction. With fewer, the Durable Object rolls it back.
+    pub const fn free_bytes_min(self) -> usize {
+        /// Enough for a backup's triggers, and for other consumers to settle their claims.
+        const SPARE_BYTES: usize = 400_000;
+        /// What one mail's outcome may add, mostly the provider's reply.
+        const OUTCOME_BYTES: usize = 2_500;
+        match self {
+            Self::PreparesSending => SPARE_BYTES,
+            Self::OpensAttempts(mails) => SPARE_BYTES.saturating_add(mails.saturating_mul(OUTCOME_BYTES)),
+            Self::Other => 0,
+        }
+    }
+}
+
 /// Statements that take effect together or not at all.
 #[derive(Clone, Debug)]
 pub struct Transaction {
@@ -132,6 +159,8 @@ pub struct Transaction {
     pub mode: Mode,
     /// What a lost response means.
     pub repeat: Repeat,
+    /// Decides how much free space it must leave.
+    pub kind: Kind,
     /// In the order in which they run. Each runs only if all before it succeeded.
     pub statements: Vec<Statement>,
 }
@@ -301,22 +330,23 @@ impl Statement {
 }
 
 impl Transaction {
-    /// A write whose lost response is reported, never repeated.
-    pub fn write(statements: Vec<Statement>) -> Self {
+    pub(crate) const fn new(mode: Mode, repeat: Repeat, statements: Vec<Statement>) -> Self {
         Self {
-            mode: Mode::Write,
-            repeat: Repeat::Never,
+            mode,
+            repeat,
+            kind: Kind::Other,
             statements,
         }
     }
 
+    /// A write whose lost response is reported, never repeated.
+    pub fn write(statements: Vec<Statement>) -> Self {
+        Self::new(Mode::Write, Repeat::Never, statements)
+    }
+
     /// A write that may be repeated; the caller says why in a comment.
     pub fn repeatable_write(statements: Vec<Statement>) -> Self {
-        Self {
-            mode: Mode::Write,
-            repeat: Repeat::Safe,
-            statements,
-        }
+        Self::new(Mode::Write, Repeat::Safe, statements)
     }
 
     /// The same statements with the same guards, rolled back at the end.
@@ -330,11 +360,7 @@ impl Transaction {
 
     /// A read.
     pub fn read(statements: Vec<Statement>) -> Self {
-        Self {
-            mode: Mode::Read,
-            repeat: Repeat::Safe,
-            statements,
-        }
+        Self::new(Mode::Read, Repeat::Safe, statements)
     }
 }
 

@@ -8,13 +8,13 @@ const SOURCE = `import { DurableObject } from 'cloudflare:workers';
 import { Engine } from './engine.ts';
 export class Database extends DurableObject {
   engine = new Engine(this.ctx.storage);
-  run(body, version) { return this.engine.hasVersion(version) ? this.engine.run(body)[0] : 'null'; }
+  run(body, version) { return this.engine.hasVersion(version) ? this.engine.run(body).response : 'null'; }
   compressWhenFull() {
     const { sql } = this.ctx.storage;
     const before = sql.databaseSize;
     // SQLite raises this to the pages that it has.
     sql.setMaxPageCountForTest(1);
-    while (new Engine(this.ctx.storage).compressOldLetters());
+    while (new Engine(this.ctx.storage).letters.compressOld());
     return { before, after: sql.databaseSize };
   }
 }

@@ -57,18 +57,17 @@ export class SealpostDatabase extends onThisMachine(Database) {
     return answer;
   }
 
-  async transact(body, version) {
-    if (!this.env.TEST_GATE) return super.transact(body, version);
+  async transact(body, version, ...more) {
+    if (!this.env.TEST_GATE) return super.transact(body, version, ...more);
     const response = await fetch(`${this.env.TEST_GATE}/v3/pipeline`, { method: 'POST', body: `{"version":${version},${body.slice(1)}` });
     const text = await response.text();
-    const { isLost, isBehind, isCommitted } = JSON.parse(text);
+    const { isLost, isBehind } = JSON.parse(text);
     if (isLost) throw new Error('Network connection lost.');
-    return isBehind ? undefined : [text, isCommitted];
+    return isBehind ? undefined : text;
   }
 
   async pastTheGate(body, version) {
-    const [text, isCommitted] = (await super.transact(body, version)) ?? ['{"isBehind":true}', false];
-    return `{"isCommitted":${isCommitted},${text.slice(1)}`;
+    return (await super.transact(body, version)) ?? '{"isBehind":true}';
   }
 }
 

@@ -1,6 +1,5 @@
 // A small object that fills up, and one that is overloaded.
 import assert from 'node:assert/strict';
-import { createHash, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 import { mailHtml } from '../../benches/html.ts';
@@ -9,36 +8,11 @@ import { freeBytes } from '../../crates/worker/src/object/free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, withSize } from '../../crates/worker/src/object/growth.ts';
 import { Room } from '../../crates/worker/src/object/room.ts';
 import { BackupFile } from '../../npm/backup/file.ts';
-import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
-import { mustRun } from '../../npm/lib/run.mjs';
-import { assertSentOnce, notices, record, STEADY, settled } from '../e2e/checks.mjs';
-import { startStack, until } from '../e2e/harness.mjs';
+import { assertSentOnce, notices, record, settled, states } from '../e2e/checks.mjs';
+import { until } from '../e2e/harness.mjs';
+import { sealpost, start, TEST_PAGES, takeLastPages } from './small-object.mjs';
 
-/** Just over 3 MB. */
-const TEST_PAGES = 733;
 const FULL = [503, 'database_full'];
-
-async function start(vars) {
-  const stack = await startStack({ vars: { ...STEADY, ...vars }, isObject: true, isGated: false });
-  const as = (token) => (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token, body });
-  const [operator, app] = [as(stack.secrets.operatorToken), as(stack.secrets.producerToken)];
-  return {
-    stack,
-    operator,
-    app,
-    isFull: async () => (await operator('/health')).body.troubles.includes('database_full'),
-  };
-}
-
-const sealpost = (stack, line) =>
-  mustRun(
-    line,
-    pinnedNode,
-    [sealpostCommand, ...line.split(' '), '--url', stack.settings.workerUrl, '--token', stack.secrets.operatorToken],
-    {
-      cwd: stack.home,
-    },
-  );
 const refusal = ({ status, body }) => [status, body.code];
 const BULK = { family: 'announcement' };
 
@@ -52,11 +26,6 @@ async function fill(stack, name, more) {
     assert.deepEqual(refusal(answer), FULL);
   }
   return ids;
-}
-
-async function takeLastPages(stack) {
-  const { bytes } = (await stack.fetch('/health', { token: stack.secrets.operatorToken })).body.database;
-  await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${TEST_PAGES * 4_096 - bytes - 8_192})`);
 }
 
 for (const [name, vars, more, least] of [
@@ -180,34 +149,42 @@ test('an object that is full to the last page, with nothing to compress, is back
   );
   await takeLastPages(stack);
   await sealpost(stack, 'backup --file last.db');
+  assert.deepEqual(new BackupFile(join(stack.home, 'last.db')).column('SELECT count(*) FROM letters'), [ids.length]);
   await settled(stack, ids, { ticks: true });
   await assertSentOnce(stack, ids);
   assert.doesNotMatch(stack.workerLog(), /open_failed|settle_failed/);
   await until(() => stack.tick().then(() => record(stack, notices('next', 1))));
 });
 
-test('one that holds only waiting files sends them whole, and forgets them', async (context) => {
-  const { stack, operator } = await start({ TEST_PAGES });
-  context.after(() => stack.stop());
-  await operator('/v1/pauses', {
-    scope: 'report',
-    until: new Date(Date.now() + HOUR_MS).toISOString(),
-    reason: 'manual',
-    note: 'Until it is full.',
+for (const [freeBytes, failure] of [
+  [200_000, 'claim_failed'],
+  [550_000, 'open_failed'],
+]) {
+  test(`with ${freeBytes} bytes free, the object sends nothing, and its mails go out after a move`, async (context) => {
+    const { stack, operator } = await start({ TEST_PAGES });
+    context.after(() => stack.stop());
+    // Each frozen request needs 200 kB, although the compressed content is small.
+    const content = { subject: 'News', text: 'Good news.'.repeat(20_000) };
+    const ids = await record(stack, notices('waiting', 3, { ...BULK, content }));
+    await takeLastPages(stack, freeBytes);
+    await stack.tick();
+    await until(() => new RegExp(`${failure}.*database_full`).test(stack.workerLog()));
+    // A claim that is left to expire counts as a crash, and several crashes make a dead letter.
+    await until(async () => !(await states(stack, ids)).processing);
+    assert.deepEqual(await stack.requests(), []);
+    assert.ok((await operator('/v1/alarms')).body.items.some(({ alarm }) => alarm === 'database_full'));
+
+    await stack.sql('UPDATE outbox SET relay_at = 1, next_attempt_at = min(next_attempt_at, 1)'); // Skips their wait.
+    await sealpost(stack, 'backup --close --file stopped.db');
+    const there = { DATABASE_JURISDICTION: 'eu' };
+    await stack.configure({ ...there, AWAITED_BACKUP: new BackupFile(join(stack.home, 'stopped.db')).info().id });
+    await sealpost(stack, 'restore --file stopped.db');
+    await stack.configure(there);
+    await stack.tick();
+    for (const id of ids) await until(async () => (await stack.intent(id)).status === 'sent');
+    assert.equal((await stack.accepted()).length, ids.length);
   });
-  const file = randomBytes(30_000);
-  const attachments = [{ filename: 'a.pdf', content: file.toString('base64') }];
-  const ids = await record(stack, notices('file', 24, { family: 'report', to: 'ada@example.org', attachments }));
-  await until(async () => (await stack.sql('SELECT 1 FROM paused_mails')).length === ids.length);
-  await takeLastPages(stack);
-  await operator('/v1/pauses/report/lift', {});
-  await settled(stack, ids, { ticks: true, timeoutMs: 60_000 });
-  await assertSentOnce(stack, ids);
-  const hashes = new Set((await stack.accepted()).map((mail) => mail.attachments[0].sha256));
-  assert.deepEqual([...hashes], [createHash('sha256').update(file).digest('hex')]);
-  await operator('/v1/recipients/forget', { address: 'ada@example.org' });
-  assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
-});
+}
 
 test('the days that are left follow the fastest growth of the last week', () => {
   const sizes = (...all) => all.reduce((list, bytes, day) => withSize(list, { at: day * DAY_MS, bytes }), []);

@@ -16,7 +16,7 @@ use sealpost::db::guard::SCHEMA_VERSION;
 use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
 use sealpost::db::migrations::{MIGRATIONS, MigrateError, migrate};
 use sealpost::mail::codes::LogCode;
-use sealpost::ports::database::{DatabaseObject, SpaceReport};
+use sealpost::ports::database::{DatabaseObject, Kind, SpaceReport};
 use sealpost::ports::{Clock as _, Field, Level, Log as _};
 
 /// The status for a request of which nothing ran, and that may be sent again.
@@ -45,12 +45,19 @@ pub(super) struct Object {
 
 impl Transport for DatabaseTransport {
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
+        match self {
+            Self::Server(server) => server.post(base_url, path, body).await,
+            Self::Object(_) | Self::Unmigrated(_) => self.post_transaction(body, Kind::Other).await,
+        }
+    }
+
+    async fn post_transaction(&self, body: String, kind: Kind) -> Result<Reply, TransportError> {
         let responded = match self {
-            Self::Server(server) => return server.post(base_url, path, body).await,
-            Self::Unmigrated(object) => object.call(&body, 0, None).await?,
+            Self::Server(server) => return server.post_transaction(body, kind).await,
+            Self::Unmigrated(object) => object.call(&body, kind, 0, None).await?,
             Self::Object(object) => {
                 let offered = object.offered.borrow().clone();
-                let mut responded = object.call(&body, SCHEMA_VERSION, offered.as_ref()).await?;
+                let mut responded = object.call(&body, kind, SCHEMA_VERSION, offered.as_ref()).await?;
                 if responded.is_none() {
                     if let Err(status) = Box::pin(bring_up_to_date(Rc::clone(object))).await {
                         return Ok(Reply {
@@ -58,7 +65,7 @@ impl Transport for DatabaseTransport {
                             body: Vec::new(),
                         });
                     }
-                    responded = object.call(&body, SCHEMA_VERSION, offered.as_ref()).await?;
+                    responded = object.call(&body, kind, SCHEMA_VERSION, offered.as_ref()).await?;
                 }
                 object.offered.take();
                 responded
@@ -106,6 +113,7 @@ impl Object {
     async fn call(
         &self,
         body: &str,
+        kind: Kind,
         version: i64,
         offered: Option<&(String, bool)>,
     ) -> Result<Option<Vec<u8>>, TransportError> {
@@ -119,6 +127,7 @@ impl Object {
             (self.limit_bytes as f64).into(),
             id.into(),
             is_urgent.into(),
+            kind.free_bytes_min().into(),
         ];
         let response = script::call("callObject", &arguments).await;
         let response = response.map_err(|fault| failed(&fault))?;

@@ -9,7 +9,7 @@ use serde_json::Value as Json;
 
 use super::read::stop_noting;
 use super::{CLOSED, State, TABLES, Table, step_from, step_of};
-use crate::db::lists::lists;
+use crate::db::lists::{CONTENT_PARAMETERS, lists};
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::operate::pauses::UNTIL_LIFTED;
 use crate::db::query::json;
@@ -107,9 +107,15 @@ pub async fn insert(
     } else {
         "NOTHING".to_owned()
     };
+    let parameters: &[&str] = match body_at {
+        Some(_) if table.name == "letters" => CONTENT_PARAMETERS,
+        Some(_) => &["items", "long_text"],
+        None => &["items"],
+    };
     let sql = format!(
-        "WITH item AS MATERIALIZED (SELECT value FROM json_each(:items)) \
+        "WITH item AS MATERIALIZED (SELECT value FROM json_each(:{})) \
          INSERT INTO {} ({names}) SELECT {} FROM item WHERE true ON CONFLICT DO {on_conflict}",
+        parameters.first().unwrap_or(&""),
         table.name,
         Vec::from_iter((0..columns.len()).map(value)).join(", ")
     );
@@ -118,13 +124,7 @@ pub async fn insert(
     // The table `letterbox` refuses inserts while the database is closed, so it is opened within this transaction.
     transaction.add(query!("backup/serve_from", serves_from = OPEN));
     for list in lists(items) {
-        let mut statement = Statement::new(sql.clone(), vec![list.items]);
-        statement.names = &["items"];
-        if body_at.is_some() {
-            statement.names = &["items", "long_text"];
-            statement.args.push(list.long_text.map_or(Value::Null, Value::Text));
-        }
-        transaction.add(statement);
+        transaction.add(list.bind(Statement::new(sql.clone(), Vec::new()), parameters));
     }
     transaction.add(query!("backup/serve_from", serves_from = CLOSED));
     transaction.run(database).await.map(drop)

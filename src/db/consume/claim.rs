@@ -15,7 +15,7 @@ use crate::mail::findings::Streak;
 use crate::mail::sorting::{Gather, StableSort};
 use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::Lane;
-use crate::ports::database::{Database, DatabaseError};
+use crate::ports::database::{Database, DatabaseError, Kind};
 
 /// The most mails that one claim takes, unless its first request alone has more. They are all settled in one
 /// transaction.
@@ -136,6 +136,7 @@ pub async fn claim<'a>(
     let of_provider = |provider| [Lane::Ordinary, Lane::Urgent].map(|lane| lane.bucket(provider));
     let lanes: Vec<String> = program.providers.open().flat_map(of_provider).collect();
     let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.set_kind(Kind::PreparesSending);
     transaction.add(query!(
         "consume/claim",
         ids = json(&request.ids),

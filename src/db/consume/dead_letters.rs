@@ -3,7 +3,7 @@
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError};
+use crate::ports::database::{Database, DatabaseError, Kind};
 
 /// Handles mails whose queue messages ran out of deliveries. That alone never ends a mail: a waiting one goes back to
 /// `retry`, a claimed one keeps its claim until the relay finds it expired, and a settled one stays as it is.
@@ -17,6 +17,7 @@ pub async fn return_to_retry(
 ) -> Result<Vec<String>, DatabaseError> {
     let ids = json(&ids);
     let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.set_kind(Kind::PreparesSending);
     transaction.add(query!(
         "consume/return_to_retry",
         ids = &ids,

@@ -16,7 +16,7 @@ use crate::mail::daily::{DailyLimit, Place};
 use crate::mail::findings::Findings;
 use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::Lane;
-use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
+use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat};
 
 /// A request that is about to be sent.
 #[derive(Clone, Debug)]
@@ -213,6 +213,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     let opened: Vec<&str> = request.mails().map(|(_, _, mail)| mail.id).collect();
     let (mails, takes) = (request.mails_as_json(), request.takes_as_json());
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
+    transaction.set_kind(Kind::OpensAttempts(opened.len()));
     let mut written = Written::add(&mut transaction, token, now, request.changes, request.findings);
     transaction.add(query!(
         "consume/freeze",

@@ -6,7 +6,7 @@ use super::request::{close_request, sequence_request, transaction_request};
 use super::response::{LeakedStream, WireError, read_response, read_sequence};
 use crate::db::guard::SCHEMA;
 use crate::ports::Clock;
-use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Rows, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat, Rows, Statement, Transaction};
 
 /// How often a transaction that did not get its lock is sent again. Nothing ran, so each is free of risk; the server
 /// itself already waits seconds for the lock.
@@ -51,6 +51,14 @@ pub trait Transport {
     /// # Errors
     /// [`TransportError`] where no whole response arrived.
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError>;
+
+    /// Posts a transaction. The protocol has no place for its kind, so only the Durable Object's transport uses that.
+    ///
+    /// # Errors
+    /// As [`Transport::post`].
+    fn post_transaction(&self, body: String, _kind: Kind) -> impl Future<Output = Result<Reply, TransportError>> {
+        self.post(None, PIPELINE, body)
+    }
 }
 
 /// Makes one try of one transaction.
@@ -105,7 +113,8 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
         loop {
             let reply = self
                 .exchange
-                .post(sequence_request(script))
+                .0
+                .post(None, PIPELINE, sequence_request(script))
                 .await
                 .map_err(|_| DatabaseError::Ambiguous)?;
             if reply.status != 200 {
@@ -131,10 +140,6 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
 }
 
 impl<T: Transport> Pipeline<T> {
-    async fn post(&self, body: String) -> Result<Reply, TransportError> {
-        self.0.post(None, PIPELINE, body).await
-    }
-
     /// Closes a stream that the server kept open, because servers allow only a few. A failure here does not change the
     /// transaction's result.
     async fn close(&self, stream: LeakedStream) {
@@ -146,7 +151,8 @@ impl<T: Transport> Pipeline<T> {
 impl<T: Transport> Exchange for Pipeline<T> {
     async fn once(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
         let reply = self
-            .post(transaction_request(transaction))
+            .0
+            .post_transaction(transaction_request(transaction), transaction.kind)
             .await
             .map_err(|error| match error {
                 TransportError::Overloaded => WireError::Overloaded,

@@ -12,7 +12,7 @@ use super::limit::{self, Limit};
 use super::revisions::{self, RevisionKey};
 use super::send_secrets;
 use crate::db::daily;
-use crate::db::lists::lists;
+use crate::db::lists::{CONTENT_PARAMETERS, lists};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Results, TransactionBuilder};
@@ -276,11 +276,7 @@ impl<'a> Recording<'a> {
             transaction.add(query!("intake/record_recipients", recipients = json(&recipients)));
         }
         for contents in lists(contents) {
-            transaction.add(query!(
-                "intake/record_contents",
-                letters = contents.items,
-                long_text = contents.long_text
-            ));
+            transaction.add(contents.bind(query!("intake/record_contents"), CONTENT_PARAMETERS));
         }
         for attached in lists(attached) {
             transaction.add(query!(

@@ -127,7 +127,15 @@ impl<W: World> Dispatch<'_, '_, W> {
         let planned = self.plan_slots(&round, now);
         self.run.subrequests.take(REQUEST);
         let probed = Vec::from_iter(planned.iter().flat_map(|call| call.request.probes(&self.breaker)));
-        let opened = self.open_attempts(&planned, &probed, now).await?;
+        let opened = self.open_attempts(&planned, &probed, now).await;
+        if matches!(opened, Err(DatabaseError::Full)) {
+            // No attempt was opened. Release the mails for a minute, because an expired claim counts as a crash.
+            let retry_at = now.plus(core::time::Duration::from_secs(60));
+            for call in &planned {
+                self.release(call.request, NotCalled::Waits(Wait::WorkerBusy, retry_at));
+            }
+        }
+        let opened = opened?;
         let (changes, findings) = (
             core::mem::take(&mut self.changes),
             core::mem::take(&mut self.breaker.findings),

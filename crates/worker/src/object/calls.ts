@@ -1,31 +1,6 @@
 // How the Worker calls the object. A new Worker can meet the object of the version before, so what is sent here may only grow.
 import { isFull, isPlanLimit } from './free-space.ts';
-import type { Report } from './room.ts';
-
-/** A mail that the transaction records, and that leaves at once. */
-export interface Offer {
-  id: string;
-  isUrgent: boolean;
-  /** The caller's `stampOf`. */
-  stamp: string;
-}
-
-export interface Answer extends Report {
-  /** Nothing if the schema is older than the caller needs; the request has not run then. */
-  body: Uint8Array | undefined;
-  hasTaken: boolean;
-}
-
-export interface Database {
-  /** Runs a request of Turso's protocol, if the schema has at least this version. RPC would count a string's characters twice. */
-  run(
-    body: string | Uint8Array,
-    version: number,
-    offer?: Offer,
-    limitBytes?: number,
-    wasRefused?: boolean,
-  ): Promise<Answer>;
-}
+import type { Answer, Database } from './protocol.ts';
 
 interface Namespace {
   idFromName(name: string): unknown;
@@ -96,8 +71,9 @@ export async function callObject(
   limitBytes: number,
   id: string | undefined,
   isUrgent: boolean,
+  freeBytesMin: number,
 ): Promise<Answer> {
-  if (!('DATABASE' in target)) return target.run(body, version);
+  if (!('DATABASE' in target)) return target.run(body, version, undefined, undefined, false, freeBytesMin);
   const offer = id ? { id, isUrgent, stamp: await stampOf(target) } : undefined;
   const { promise: late, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(reject, timeoutMs);
@@ -110,7 +86,7 @@ export async function callObject(
       ]);
     // A stub that has failed stays broken, so each call takes a new one.
     const answer = await Promise.race([
-      objectOf(target).run(new TextEncoder().encode(body), version, offer, limitBytes, wasRefused),
+      objectOf(target).run(new TextEncoder().encode(body), version, offer, limitBytes, wasRefused, freeBytesMin),
       late,
     ]);
     wasRefused = false;

@@ -3,6 +3,7 @@ import type { Storage, Value } from 'cloudflare:workers';
 import { isFull } from './free-space.ts';
 import { Letters } from './letters.ts';
 import { isTooLong, LongTexts } from './long-texts.ts';
+import { BODY_START, CONTENT_LIST, LONG_TEXT } from './protocol.ts';
 
 type WireValue =
   | { type: 'null' }
@@ -18,6 +19,9 @@ interface Statement {
 
 type Request = { type: 'batch'; batch: { steps: { stmt: Statement }[] } } | { type: 'sequence'; sql: string };
 
+type SqlError = { code: string; message: string };
+type Outcome = { result: object; error?: SqlError | undefined };
+
 /** A statement as the engine takes it, and for each of its places the name or the index of the argument. */
 interface Prepared {
   sql: string;
@@ -29,11 +33,6 @@ const TOKEN = /'(?:[^']|'')*'|"(?:[^"]|"")*"|--.*|(:\w+|\?\d*)/g;
 
 /** Statements whose prepared form is kept; the program has fewer. */
 const PREPARED_MAX = 1_000;
-
-/** The column in which a statement returns only the start of a body. It does not get its long parts back. */
-const START_ONLY = 'body_start';
-
-const INSERTS_LETTERS = /INSERT INTO letters\b/;
 
 /** Such a column breaks no CHECK, yet SQLite would test all for each row. That triples a migration's time, which the platform limits. */
 const ADDS_PLAIN_COLUMN = /^ALTER TABLE \w+ ADD COLUMN \w+ \w+;/gm;
@@ -52,29 +51,14 @@ const DRY_RUN = new Error('dry run');
 export class Engine {
   readonly #storage: Storage;
   readonly #longTexts: LongTexts;
-  readonly #letters: Letters;
+  readonly letters: Letters;
   readonly #prepared = new Map<string, Prepared>();
   #version = 0;
 
   constructor(storage: Storage) {
     this.#storage = storage;
     this.#longTexts = new LongTexts(storage.sql);
-    this.#letters = new Letters(storage, this.#longTexts.mark);
-  }
-
-  /** Wins room from the next letters that release 0.4.0 stored, also in a full object. Returns false once it has seen all. */
-  compressOldLetters(): boolean {
-    return this.#letters.compressOld();
-  }
-
-  /** Wins room from files, and from letters that do not compress. It follows `compressOldLetters`, which keeps 0.4.0 from starting. */
-  packLongTexts(): boolean {
-    try {
-      return this.#storage.transactionSync(() => this.#longTexts.pack());
-    } catch (error) {
-      if (isFull(error)) return false;
-      throw error;
-    }
+    this.letters = new Letters(storage, this.#longTexts.mark);
   }
 
   /** Whether the schema has this version or a later one. */
@@ -89,71 +73,63 @@ export class Engine {
     return true;
   }
 
-  /** Runs a request. Returns the answer, and whether it was committed. */
-  run(body: string): [string, boolean] {
+  /** Runs a request. If it fails, nothing is committed, and `error` repeats the error in the response. */
+  run(body: string): { response: string; error: SqlError | undefined } {
     const [request] = (JSON.parse(body) as { requests: [Request] }).requests;
-    const [result, isCommitted] =
+    const { result, error } =
       request.type === 'batch'
         ? this.#transaction(request.batch.steps.map(({ stmt }) => stmt))
         : this.#script(request.sql);
-    return [JSON.stringify({ results: [result] }), isCommitted];
+    return { response: JSON.stringify({ results: [result] }), error };
   }
 
   /** The steps are BEGIN, the statements, COMMIT or ROLLBACK, and a ROLLBACK for failures. The object allows none of these words. */
-  #transaction(steps: Statement[]): [object, boolean] {
+  #transaction(steps: Statement[]): Outcome {
     const statements = steps.slice(1, -2);
     const isDryRun = steps.at(-2)?.sql === 'ROLLBACK';
     const results: (object | null)[] = [NO_ROWS];
-    const errors: (object | null)[] = steps.map(() => null);
-    let isCommitted = false;
+    let error: SqlError | undefined;
     try {
       this.#storage.transactionSync(() => {
-        // Before the first statement, because some ask for the changes of the one before.
-        this.#compressLetters(statements);
-        const hasLongTexts = this.#storeLongTexts(statements);
+        // These writes precede all statements, because a statement may read `changes()` of the one before it.
+        const hasParts = statements.map((statement) => this.#shortenArguments(statement)).includes(true);
         for (const statement of statements) results.push(this.#statement(statement));
         if (isDryRun) throw DRY_RUN;
-        if (hasLongTexts) this.#longTexts.deleteUnused();
+        if (hasParts) this.#longTexts.deleteUnused();
       });
-      isCommitted = true;
-    } catch (error) {
-      if (error !== DRY_RUN) errors[results.length] = described(error);
+    } catch (thrown) {
+      if (thrown !== DRY_RUN) error = described(thrown);
     }
-    if (errors.every((error) => error === null)) results.push(NO_ROWS);
-    const result = { step_results: steps.map((_, step) => results[step] ?? null), step_errors: errors };
-    return [{ type: 'ok', response: { type: 'batch', result } }, isCommitted];
+    if (!error) results.push(NO_ROWS);
+    const result = {
+      step_results: steps.map((_, step) => results[step] ?? null),
+      step_errors: steps.map((_, step) => (error && step === results.length ? error : null)),
+    };
+    return { result: { type: 'ok', response: { type: 'batch', result } }, error };
   }
 
-  #script(sql: string): [object, boolean] {
+  #script(sql: string): Outcome {
     const script = sql
       .replace(/^BEGIN IMMEDIATE;|\s*COMMIT;\s*$/g, '')
       .replace(ADDS_PLAIN_COLUMN, `${CHECKS_OFF}; $& ${CHECKS_ON};`);
     try {
       this.#storage.transactionSync(() => this.#storage.sql.exec(script).toArray());
-      return [{ type: 'ok', response: { type: 'sequence' } }, true];
-    } catch (error) {
+      return { result: { type: 'ok', response: { type: 'sequence' } } };
+    } catch (thrown) {
       this.#storage.sql.exec(CHECKS_ON);
-      return [{ type: 'error', error: described(error) }, false];
+      const error = described(thrown);
+      return { result: { type: 'error', error }, error };
     }
   }
 
-  #compressLetters(statements: Statement[]): void {
-    for (const { name, value } of statements
-      .filter(({ sql }) => INSERTS_LETTERS.test(sql))
-      .flatMap((statement) => statement.named_args ?? [])) {
-      if (value.type === 'text') value.value = this.#letters.compressed(name, value.value);
-    }
-  }
-
-  #storeLongTexts(statements: Statement[]): boolean {
-    let hasAny = false;
-    for (const { name, value } of statements.flatMap((statement) => statement.named_args ?? [])) {
-      if (name !== 'long_text' || value.type !== 'text') continue;
-      const short = this.#longTexts.shortened(value.value);
-      hasAny ||= short !== value.value;
-      value.value = short;
-    }
-    return hasAny;
+  /** Compresses the statement's contents and splits its long text, in place. Returns whether any parts were stored. */
+  #shortenArguments({ named_args: named = [] }: Statement): boolean {
+    const [list, long] = [CONTENT_LIST, LONG_TEXT].map((wanted) => named.find(({ name }) => name === wanted)?.value);
+    if (long && list?.type === 'text') list.value = this.letters.compressedList(list.value);
+    if (long?.type !== 'text') return false;
+    const text = list ? this.letters.compressed(long.value) : long.value;
+    long.value = this.#longTexts.shortened(text);
+    return long.value !== text;
   }
 
   #statement({ sql, args = [], named_args: named = [] }: Statement): object {
@@ -171,8 +147,8 @@ export class Engine {
     const affected = cursor.rowsWritten > 0 ? this.#storage.sql.exec('SELECT changes() AS rows').one().rows : 0;
     const names = cursor.columnNames;
     const whole = (value: Value, column: number): Value =>
-      typeof value === 'string' && names[column] !== START_ONLY
-        ? this.#letters.expanded(this.#longTexts.whole(value))
+      typeof value === 'string' && names[column] !== BODY_START
+        ? this.letters.expanded(this.#longTexts.whole(value))
         : value;
     return {
       cols: names.map((name) => ({ name })),
@@ -224,7 +200,7 @@ function toWire(value: Value): WireValue | { type: 'integer'; value: number } {
   return { type: 'integer', value: String(value === 2 ** 63 ? I64_MAX : BigInt(value)) };
 }
 
-function described(error: unknown): { code: string; message: string } {
+function described(error: unknown): SqlError {
   const message = error instanceof Error ? error.message : '';
   // The last code is the engine's; a trigger's own text comes before it.
   const code =

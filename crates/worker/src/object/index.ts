@@ -1,16 +1,15 @@
 // The database as a Durable Object. It runs transactions, and sends a mail that leaves at once right after the one that records it.
 import { DurableObject } from 'cloudflare:workers';
 import { wholeInstance } from '../instance.ts';
-import { type Answer, type Database, type Offer, stampOf } from './calls.ts';
+import { stampOf } from './calls.ts';
 import { Engine } from './engine.ts';
+import type { Answer, Database, Offer } from './protocol.ts';
 import { Room } from './room.ts';
 
 /** Mails that it sends at a time. They share its six connections, and each may need two. The caller sends any further one itself. */
 const SENDING_MAX = 3;
 /** How long a mail counts at most, in ms. That is longer than its claim, and work on a broken Wasm instance never ends. */
 const SENDING_MS_MAX = 30_000;
-/** In the answer of an intake whose mail a limit has stopped. A flood of those must not take the places of other mails. */
-const LIMITED = /"(recipient|app)_limit"/;
 
 export class SealpostDatabase extends DurableObject implements Database {
   readonly #engine = new Engine(this.ctx.storage);
@@ -23,26 +22,31 @@ export class SealpostDatabase extends DurableObject implements Database {
     offer?: Offer,
     limitBytes?: number,
     wasRefused?: boolean,
+    freeBytesMin?: number,
   ): Promise<Answer> {
     if (limitBytes) this.#room.settingBytes = limitBytes;
     if (wasRefused) this.#room.hitPlanLimit();
-    const fits = offer && offer.stamp === (await stampOf(this.env));
-    const [text, isCommitted] =
-      (await this.transact(typeof body === 'string' ? body : new TextDecoder().decode(body), version)) ?? [];
-    const hasTaken = Boolean(fits && isCommitted && !LIMITED.test(text ?? '') && this.#take(offer));
+    const isSameDeployment = offer && offer.stamp === (await stampOf(this.env));
+    const request = typeof body === 'string' ? body : new TextDecoder().decode(body);
+    const text = await this.transact(request, version, freeBytesMin);
+    const hasTaken = Boolean(isSameDeployment && text && this.#take(offer));
     return { body: text === undefined ? undefined : new TextEncoder().encode(text), ...this.#room.report(), hasTaken };
   }
 
   /** The answer, and whether it was committed; nothing if the schema is older. Tests put their faults here. */
-  async transact(body: string, version: number): Promise<[string, boolean] | undefined> {
+  async transact(body: string, version: number, freeBytesMin?: number): Promise<string | undefined> {
     this.#room.prepare(body.length);
     if (!this.#engine.hasVersion(version)) return undefined;
     // Migrations name no version, and may find no tables.
-    return version > 0 ? this.#room.run(body) : this.#engine.run(body);
+    return version > 0 ? this.#room.run(body, freeBytesMin) : this.#engine.run(body).response;
   }
 
   /** The platform lets no call to the provider out before the writes that precede it are stored. */
   #take({ id, isUrgent }: Offer): boolean {
+    // A duplicate or a failed transaction leaves no row, and a mail that a limit has stopped is not pending. A flood
+    // of such mails must not use up `SENDING_MAX`.
+    const pending = this.ctx.storage.sql.exec("SELECT 1 FROM outbox WHERE id = ? AND status = 'pending'", id);
+    if (pending.toArray().length === 0) return false;
     const mail = { since: Date.now() };
     for (const other of this.#sending) if (mail.since - other.since > SENDING_MS_MAX) this.#sending.delete(other);
     if (this.#sending.size >= SENDING_MAX) return false;

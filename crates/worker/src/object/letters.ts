@@ -25,18 +25,17 @@ export class Letters {
     this.#compression = new Compression(this.#mark);
   }
 
-  /** The argument of this name with its letters compressed, for a statement that inserts them. See src/db/lists.rs. */
-  compressed(name: string, argument: string): string {
-    const one = (text: string): string => this.#compression.compressed(text);
-    let short = argument;
-    if (name === 'long_text') short = one(argument);
-    if (name === 'letters' || name === 'items') {
-      const items = JSON.parse(argument) as { text: string | null }[];
-      short = JSON.stringify(items.map((item) => ({ ...item, text: item.text && one(item.text) })));
-    }
-    if (short.includes(this.#mark))
-      this.#storage.sql.exec('INSERT OR IGNORE INTO object_mark (rowid, mark) VALUES (2, 0)');
+  /** Returns a content as it is to be stored. */
+  compressed(content: string): string {
+    const short = this.#compression.compressed(content);
+    if (short !== content) this.#storage.sql.exec('INSERT OR IGNORE INTO object_mark (rowid, mark) VALUES (2, 0)');
     return short;
+  }
+
+  /** Compresses the `text` of each item in a JSON list, which src/db/lists.rs has written. */
+  compressedList(list: string): string {
+    const items = JSON.parse(list) as { text: string | null }[];
+    return JSON.stringify(items.map((item) => ({ ...item, text: item.text && this.compressed(item.text) })));
   }
 
   expanded(text: string): string {

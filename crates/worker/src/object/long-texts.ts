@@ -2,7 +2,7 @@
 // Its long parts go into a table of their own, and a small JSON object takes the place of each. Statements can thus read and change
 // the body as on Turso, and every text that they return gets its parts back. Triggers count how many rows name each part.
 import type { SqlStorage } from 'cloudflare:workers';
-import { deflateSync, inflateSync } from 'fflate';
+import { inflateSync } from 'fflate';
 import { closingQuote } from './compression.ts';
 
 /** What Cloudflare documents for one value, in bytes. */
@@ -13,9 +13,6 @@ const BODY_BYTES_MAX = 1_800_000;
 const STRING_UNITS_MIN = 16_384;
 /** UTF-16 units in one row; each has up to three bytes. */
 const PIECE_UNITS_MAX = 500_000;
-/** How many waiting mails `pack` looks at, and after how many bytes of their bodies it stops. */
-const PACK_MAILS_MAX = 1_000;
-const PACK_BYTES_MAX = 250_000;
 
 const TABLES = ['letters', 'attachments', 'provider_requests'];
 
@@ -65,41 +62,6 @@ export class LongTexts {
     return short + body.slice(done);
   }
 
-  /**
-   * For a full object: stores long strings of waiting mails as deflated bytes, which wins a quarter even of a file's base64. Strings
-   * with an address stay, for `forget`. Returns whether it found any. It needs a transaction, and no free page.
-   */
-  pack(): boolean {
-    const waiting = `SELECT id FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL LIMIT ${PACK_MAILS_MAX}`;
-    let packed = 0;
-    for (const [table, place] of [
-      ['attachments', 'position'],
-      ['letters', 'rowid'],
-    ]) {
-      const row = `WHERE outbox_id IN (SELECT ?1) AND ${place} = ?2`;
-      const large = `SELECT outbox_id, ${place} FROM ${table} WHERE outbox_id IN (${waiting}) AND octet_length(body) > ${STRING_UNITS_MIN}`;
-      for (const key of this.#sql.exec(large).raw().toArray()) {
-        const body = String(this.#sql.exec(`SELECT body FROM ${table} ${row}`, ...key).one().body);
-        const span = [...partsOf(body)].find((each) => !body.slice(...each).includes('@'));
-        if (!span) continue;
-        const part = body.slice(...span);
-        const [id, bytes] = [crypto.randomUUID(), deflateSync(new TextEncoder().encode(part))];
-        const short = `${body.slice(0, span[0])}{"${this.mark}":"${id}"}${body.slice(span[1])}`;
-        // The row shrinks first, so its trigger cannot count the part yet. With VALUES, SQLITE_FULL would reset the object.
-        this.#sql.exec(`UPDATE ${table} SET body = ?3 ${row}`, ...key, short);
-        this.#sql.exec('INSERT INTO object_parts (id, uses) SELECT ?, 1 FROM json_each(0)', id);
-        this.#sql.exec(
-          'INSERT INTO object_pieces (id, start, text) SELECT ?, 0, ? FROM json_each(0)',
-          id,
-          bytes.slice().buffer,
-        );
-        packed += part.length;
-        if (packed >= PACK_BYTES_MAX) return true;
-      }
-    }
-    return packed > 0;
-  }
-
   /** Deletes the parts that no row has taken, such as those of a duplicate. */
   deleteUnused(): void {
     this.#sql.exec('DELETE FROM object_parts WHERE uses = 0');
@@ -110,6 +72,7 @@ export class LongTexts {
     if (!text.includes(this.mark)) return text;
     return text.replace(this.#references, (_, id: string) => {
       const pieces = this.#sql.exec('SELECT text FROM object_pieces WHERE id = ? ORDER BY start', id);
+      // A piece is a blob if release 0.5.0 deflated it to free space.
       return pieces
         .raw()
         .toArray()

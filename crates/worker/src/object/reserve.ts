@@ -44,3 +44,8 @@ export function countWaiting(sql: SqlStorage, seq: number): Waiting {
     FROM (SELECT ${TO_FREEZE} AS bytes ${waiting} ORDER BY relay_at LIMIT ${FROZEN_MAILS_MAX})`;
   return sql.exec(query, seq).one() as Waiting;
 }
+
+/** Counts the mails that consumers are working on. */
+export function countClaimed(sql: SqlStorage): number {
+  return Number(sql.exec('SELECT count(*) AS mails FROM outbox WHERE claim_token IS NOT NULL').one().mails);
+}

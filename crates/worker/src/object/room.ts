@@ -2,10 +2,10 @@
 // database and the reserve of its waiting mails stay within a share of the limit. A repeated request records none, and passes.
 import type { Storage } from 'cloudflare:workers';
 import type { Engine } from './engine.ts';
-import { freeBytes } from './free-space.ts';
+import { deleteRoutineEvents, freeBytes } from './free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, type Size, withSize } from './growth.ts';
-import { fitted, LAST_RESORTS, takesTooMuch } from './last-resort.ts';
-import { countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
+import type { Report } from './protocol.ts';
+import { countClaimed, countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
 
 /** Up to which share of the limit new mails are taken. The rest is for late events, operations and backups. */
 const SHARES = { bulk: 0.8, ordinary: 0.9, urgent: 0.95 };
@@ -34,22 +34,8 @@ const FREE_BYTES_MIN = 200_000;
 const PORTIONS_MAX = 8;
 
 const KEY = 'room';
-const FULL = '"code":"SQLITE_FULL"';
+const FULL_RESPONSE = JSON.stringify({ results: [{ type: 'error', error: { code: 'SQLITE_FULL' } }] });
 const NO_ROOM = new Error('no room');
-
-/** An answer, and whether it was committed. */
-type Result = [string, boolean];
-
-export interface Report {
-  /** The size of the database, without free pages. */
-  bytes: number;
-  limitBytes: number;
-  /** Whether new mails are refused, at least bulk mails. */
-  isFull: boolean;
-  /** Whether finished mails are to be pruned before their retention ends. */
-  isShort: boolean;
-  daysLeft: number;
-}
 
 /** What outlasts an instance, which ends after seconds without a request. Whatever a death loses of it is found again. */
 interface Notes {
@@ -116,16 +102,13 @@ export class Room {
     if (isLimit && Date.now() - at > (ahead < PROBE_BYTES_MAX ? RECHECK_MS : DAY_MS)) this.#probe(PROBE_BYTES_MAX);
     if (!isLimit && ahead < AHEAD_BYTES.min) this.#probe(2 * AHEAD_BYTES.min);
     if (this.#used < this.#limit * COMPRESS_SHARE) return;
-    const wanted = FREE_BYTES_MIN + requestBytes;
-    this.#winSpace(wanted, () => this.#engine.compressOldLetters());
-    this.#winSpace(wanted, () => this.#engine.packLongTexts());
-    for (const statement of LAST_RESORTS)
-      this.#winSpace(FREE_BYTES_MIN, () => this.#storage.sql.exec(statement).rowsWritten > 0);
+    this.#winSpace(FREE_BYTES_MIN + requestBytes, () => this.#engine.letters.compressOld());
+    this.#winSpace(FREE_BYTES_MIN, () => deleteRoutineEvents(this.#storage));
     if (!this.#isCompressing) this.#compress();
   }
 
   /** Runs a request on the migrated database. */
-  run(request: string): Result {
+  run(request: string, freeBytesMin: number | undefined): string {
     const notes = this.#notes;
     const before = this.#used;
     notes.sizes = withSize(notes.sizes, { at: Date.now(), bytes: before });
@@ -135,18 +118,22 @@ export class Room {
       Math.min(AHEAD_BYTES.min + 2 * (reserveBytes(waiting) + request.length), AHEAD_BYTES.max);
     if (!notes.reach.isLimit && !this.#fits((waiting) => before + wanted(waiting) <= notes.reach.bytes))
       this.#probe(2 * wanted(notes.waiting));
+    // A Worker of 0.5.0 does not state how much space its transactions need, so near the limit it may claim no mail.
+    const mayClaim = freeBytesMin !== undefined || this.#free >= PROBE_BYTES_MAX;
+    const claimed = mayClaim ? 0 : countClaimed(this.#storage.sql);
     try {
-      const [text, isCommitted] = this.#storage.transactionSync(() => {
-        const result = this.#engine.run(fitted(request, this.#free));
-        if (takesTooMuch(request, this.#free) && this.#used > before) throw NO_ROOM;
+      const { response, error } = this.#storage.transactionSync(() => {
+        const result = this.#engine.run(request);
+        if (freeBytesMin && this.#free < freeBytesMin) throw NO_ROOM;
+        if (!mayClaim && countClaimed(this.#storage.sql) > claimed) throw NO_ROOM;
         this.#admit(before);
         return result;
       });
-      if (!isCommitted && text.includes(FULL)) this.#hitLimit();
-      return [text, isCommitted];
+      if (error?.code === 'SQLITE_FULL') this.#hitLimit();
+      return response;
     } catch (error) {
       if (error !== NO_ROOM) throw error;
-      return [`{"results":[{"type":"error","error":{${FULL}}}]}`, false];
+      return FULL_RESPONSE;
     }
   }
 
@@ -262,7 +249,7 @@ export class Room {
     const notes = this.#notes;
     this.#isCompressing = false;
     if (notes.isCompressed || this.#used < this.#limit * COMPRESS_SHARE) return;
-    notes.isCompressed = !this.#engine.compressOldLetters();
+    notes.isCompressed = !this.#engine.letters.compressOld();
     this.#save();
     this.#isCompressing = true;
     setTimeout(() => this.#compress(), COMPRESS_PAUSE_MS);

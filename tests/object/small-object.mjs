@@ -1,0 +1,31 @@
+// Helpers for tests that run the Worker on a Durable Object of 3 MB, which a few hundred mails can fill.
+import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
+import { mustRun } from '../../npm/lib/run.mjs';
+import { STEADY } from '../e2e/checks.mjs';
+import { startStack } from '../e2e/harness.mjs';
+
+/** As a setting of the test stack, this limits SQLite to just over 3 MB. It stands in for the limit of a plan. */
+export const TEST_PAGES = 733;
+const PAGE_BYTES = 4_096;
+
+/** Starts a stack. `operator` and `app` send a request with their token: a POST if it has a body, otherwise a GET. */
+export async function start(vars) {
+  const stack = await startStack({ vars: { ...STEADY, ...vars }, isObject: true, isGated: false });
+  const as = (token) => (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token, body });
+  const [operator, app] = [as(stack.secrets.operatorToken), as(stack.secrets.producerToken)];
+  const isFull = async () => (await operator('/health')).body.troubles.includes('database_full');
+  return { stack, operator, app, isFull };
+}
+
+/** Runs the command `sealpost` against the stack. */
+export function sealpost(stack, line) {
+  const target = ['--url', stack.settings.workerUrl, '--token', stack.secrets.operatorToken];
+  return mustRun(line, pinnedNode, [sealpostCommand, ...line.split(' '), ...target], { cwd: stack.home });
+}
+
+/** Fills the database with a table `weight`, until about `freeBytes` are left. */
+export async function takeLastPages(stack, freeBytes = 0) {
+  const { bytes } = (await stack.fetch('/health', { token: stack.secrets.operatorToken })).body.database;
+  // The table itself needs two pages.
+  await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${(TEST_PAGES - 2) * PAGE_BYTES - bytes - freeBytes})`);
+}

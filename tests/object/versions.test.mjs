@@ -1,0 +1,111 @@
+// During a deployment or a rollback, the Worker and the Durable Object can run different releases for some minutes.
+// These tests pair today's Worker with the recorded object of 0.5.0, and call today's object as 0.5.0's Worker does.
+import assert from 'node:assert/strict';
+import { createHash, randomBytes } from 'node:crypto';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { gunzipSync } from 'node:zlib';
+import { mailHtml } from '../../benches/html.ts';
+import { HOUR_MS } from '../../crates/worker/src/object/growth.ts';
+import { buildDir, root } from '../../npm/lib/paths.mjs';
+import { assertSentOnce, notices, record, settled } from '../e2e/checks.mjs';
+import { until } from '../e2e/harness.mjs';
+import { sealpost, start, TEST_PAGES, takeLastPages } from './small-object.mjs';
+
+/** The object of 0.5.0. It gets no settings, so it declines to send mails itself, as it does after any deployment. */
+const RELEASED_OBJECT = `import { DurableObject } from 'cloudflare:workers';
+import { SealpostDatabase as Released } from './released.js';
+export class SealpostDatabase extends DurableObject {
+  #released = new Released(this.ctx, {});
+  run(...all) { return this.#released.run(...all); }
+  async transact(...all) { return (await this.#released.transact(...all))?.[0]; }
+}`;
+
+/** Today's object, with only the five arguments that the Worker of 0.5.0 sends. */
+const RELEASED_CALLS = `import { SealpostDatabase as Current } from './worker.js';
+export class SealpostDatabase extends Current {
+  run(...all) { return super.run(...all.slice(0, 5)); }
+}`;
+
+/** Restarts the stack on the same data, with the object that `source` exports. */
+async function deploy(stack, source) {
+  const build = join(stack.home, 'build');
+  cpSync(buildDir, build, { recursive: true });
+  writeFileSync(join(build, 'released.js'), gunzipSync(readFileSync(join(root, 'tests', 'stored', 'object-21.js.gz'))));
+  const worker = "import './project.js'; export { default, SealpostBinding } from './worker.js';";
+  writeFileSync(join(build, 'index.js'), worker + source);
+  await stack.stopWorker();
+  await stack.startWorker(undefined, { build });
+}
+
+for (const [name, source] of [
+  ["today's Worker and the object of 0.5.0", RELEASED_OBJECT],
+  ["the calls of 0.5.0 and today's object", RELEASED_CALLS],
+]) {
+  test(`${name} send, compress and restore short and long contents`, async (context) => {
+    const { stack } = await start();
+    context.after(() => stack.stop());
+    await deploy(stack, source);
+    // The second travels outside the list of contents, and its frozen request is too long for one row.
+    for (const html of [mailHtml(1), 'long '.repeat(410_000)]) {
+      const ids = await record(stack, notices(`size-${html.length}`, 1, { content: { subject: 'News', html } }));
+      await settled(stack, ids);
+      await assertSentOnce(stack, ids);
+      assert.ok((await stack.content((await stack.accepted()).at(-1))).html === html);
+    }
+    const compressed = async () => (await stack.sql('SELECT 1 FROM letters WHERE length(body) < 20000')).length;
+    assert.equal(await compressed(), 2);
+    await sealpost(stack, 'backup --close --file mixed.db');
+    await sealpost(stack, 'restore --file mixed.db');
+    assert.equal(await compressed(), 2);
+  });
+}
+
+test("today's object refuses the claims of 0.5.0 when it is full", async (context) => {
+  const { stack } = await start({ TEST_PAGES });
+  context.after(() => stack.stop());
+  await record(stack, notices('waiting', 5, { family: 'announcement' }));
+  await takeLastPages(stack, 100_000);
+  await deploy(stack, RELEASED_CALLS);
+  await stack.tick();
+  await until(() => /claim_failed.*database_full/.test(stack.workerLog()));
+  assert.deepEqual(await stack.requests(), []);
+});
+
+test("the object of 0.5.0 still recognises today's claims, and shrinks them when it is full", async (context) => {
+  const { stack } = await start({ TEST_PAGES });
+  context.after(() => stack.stop());
+  const ids = await record(stack, notices('waiting', 40, { family: 'announcement' }));
+  await takeLastPages(stack, 300_000);
+  await deploy(stack, RELEASED_OBJECT);
+  await settled(stack, ids, { ticks: true });
+  await assertSentOnce(stack, ids);
+  // That release allows one mail for each 8 kB beyond the last 100 kB.
+  assert.deepEqual(await stack.sql('SELECT count(*) FROM attempts GROUP BY claim_token HAVING count(*) > 26'), []);
+});
+
+test('attachments that a full object of 0.5.0 has deflated are backed up, sent whole and erased', async (context) => {
+  const { stack, operator } = await start({ TEST_PAGES });
+  context.after(() => stack.stop());
+  const pause = { scope: 'report', until: new Date(Date.now() + HOUR_MS).toISOString(), reason: 'manual' };
+  await operator('/v1/pauses', { ...pause, note: 'Until it is full.' });
+  const file = randomBytes(30_000);
+  const attachments = [{ filename: 'a.pdf', content: file.toString('base64') }];
+  const ids = await record(stack, notices('file', 24, { family: 'report', to: 'ada@example.org', attachments }));
+  await until(async () => (await stack.sql('SELECT 1 FROM paused_mails')).length === ids.length);
+  await deploy(stack, RELEASED_OBJECT);
+  await takeLastPages(stack);
+  assert.notDeepEqual(await stack.sql("SELECT id FROM object_pieces WHERE typeof(text) = 'blob'"), []);
+
+  await deploy(stack, "export { SealpostDatabase } from './worker.js';");
+  await sealpost(stack, 'backup --file deflated.db');
+  await stack.sql('DROP TABLE weight');
+  await operator('/v1/pauses/report/lift', {});
+  await settled(stack, ids, { ticks: true, timeoutMs: 60_000 });
+  await assertSentOnce(stack, ids);
+  const hashes = new Set((await stack.accepted()).map((mail) => mail.attachments[0].sha256));
+  assert.deepEqual([...hashes], [createHash('sha256').update(file).digest('hex')]);
+  await operator('/v1/recipients/forget', { address: 'ada@example.org' });
+  assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
+});
