@@ -281,7 +281,7 @@ pub trait DatabaseObject {
     fn space(&self) -> SpaceReport;
 }
 
-/// How full a Durable Object is. `crates/worker/src/object/room.ts` has the rules.
+/// How full a Durable Object is. `crates/worker/src/object/capacity.ts` has the rules.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SpaceReport {
     /// Its size, without free pages.

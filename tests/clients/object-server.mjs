@@ -14,7 +14,7 @@ export class Database extends DurableObject {
     const before = sql.databaseSize;
     // SQLite raises this to the pages that it has.
     sql.setMaxPageCountForTest(1);
-    while (new Engine(this.ctx.storage).letters.compressOld());
+    while (new Engine(this.ctx.storage).contents.compressOld());
     return { before, after: sql.databaseSize };
   }
 }

@@ -139,7 +139,7 @@ const NOT_SEEN = {
   DATABASE_JURISDICTION: 'tests/object/',
   DEPLOYMENT_ID: 'every deployment of tests/package/ waits for it',
   DATABASE_ALARM_MB: 'tests/object/object.test.mjs',
-  DATABASE_LIMIT_MB: 'tests/object/room.test.mjs',
+  DATABASE_LIMIT_MB: 'tests/object/capacity.test.mjs',
   PROVIDER: 'cloudflare.test.mjs',
   EMAIL: 'cloudflare.test.mjs',
   EVENTS_QUEUE_NAME: 'cloudflare.test.mjs',

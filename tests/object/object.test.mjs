@@ -22,7 +22,7 @@ const wasTakenIn = async (stack, id) =>
   JSON.parse(await until(() => new RegExp(`\\{"offered":"${id}".*`).exec(stack.workerLog())?.[0])).hasTaken;
 
 describe('the object', async () => {
-  // A mail leaves at once only if its call fits into the time after an answer.
+  // A mail leaves at once only if its call fits into the time after an response.
   const stack = await startStack({
     vars: { ...STEADY, PROVIDER_TIMEOUT_MS: 20_000 },
     isObject: true,
@@ -70,9 +70,9 @@ describe('the object', async () => {
       subject: 'Total',
       html: `€${'"'.repeat(39_000)}`,
     }));
-    const answer = await stack.fetch('/emails/batch', { method: 'POST', token: stack.secrets.producerToken, body });
-    assert.equal(answer.status, 200);
-    for (const { id } of answer.body.data) await sent(id);
+    const response = await stack.fetch('/emails/batch', { method: 'POST', token: stack.secrets.producerToken, body });
+    assert.equal(response.status, 200);
+    for (const { id } of response.body.data) await sent(id);
   });
 
   test('leaves it to the Worker while three calls hang, so that none waits for a connection', async () => {
@@ -215,8 +215,8 @@ test('a Worker migrates an object that has an older schema, keeps its rows, and 
   }
   await stack.sql("INSERT INTO pace VALUES ('earlier', 9000000000000)");
   await stack.configure({ DATABASE_URL: '' });
-  const answers = await Promise.all(notices('first', 5).map((intent) => stack.intents([intent])));
-  assert.deepEqual(new Set(answers.map(({ status }) => status)), new Set([202]));
+  const responses = await Promise.all(notices('first', 5).map((intent) => stack.intents([intent])));
+  assert.deepEqual(new Set(responses.map(({ status }) => status)), new Set([202]));
   await until(async () => (await counts(stack)).sent === 5);
   assert.deepEqual(
     await stack.sql(
@@ -226,7 +226,7 @@ test('a Worker migrates an object that has an older schema, keeps its rows, and 
   );
 });
 
-test('of 1,000 mails none is lost, doubled or misreported while the runtime is killed and the object loses answers', async (context) => {
+test('of 1,000 mails none is lost, doubled or misreported while the runtime is killed and the object loses responses', async (context) => {
   const stack = await startStack({ vars: SHORT, isObject: true, consumer: { maxBatchSize: 20, retryDelay: 0 } });
   context.after(() => stack.stop());
   await stack.faults.database(

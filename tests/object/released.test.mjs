@@ -56,7 +56,7 @@ async function restores(schema, context) {
 
   await context.test('every row and every file is restored', async () => {
     let loaded;
-    const between = await serve('127.0.0.1:0', async (call, answer) => {
+    const between = await serve('127.0.0.1:0', async (call, response) => {
       // After this step, the waiting mails go on.
       if (call.url.endsWith('/finish'))
         loaded = await tablesOf(async (sql) => (await stack.sql(sql)).map(Object.values));
@@ -67,7 +67,7 @@ async function restores(schema, context) {
         body: await bodyOf(call),
         timeoutMs: 60_000,
       });
-      answer.writeHead(status).end(bytes);
+      response.writeHead(status).end(bytes);
     });
     context.after(between.close);
     const words = [

@@ -1,6 +1,6 @@
 // How the Worker calls the object. A new Worker can meet the object of the version before, so what is sent here may only grow.
 import { isFull, isPlanLimit } from './free-space.ts';
-import type { Answer, Database } from './protocol.ts';
+import type { Database, ObjectResponse } from './protocol.ts';
 
 interface Namespace {
   idFromName(name: string): unknown;
@@ -72,25 +72,25 @@ export async function callObject(
   id: string | undefined,
   isUrgent: boolean,
   freeBytesMin: number,
-): Promise<Answer> {
+): Promise<ObjectResponse> {
   if (!('DATABASE' in target)) return target.run(body, version, undefined, undefined, false, freeBytesMin);
   const offer = id ? { id, isUrgent, stamp: await stampOf(target) } : undefined;
-  const { promise: late, reject } = Promise.withResolvers<never>();
+  const { promise: timeout, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(reject, timeoutMs);
   try {
     const pauseMs = pausedUntil - Date.now();
     if (pauseMs > 0)
       await Promise.race([
         new Promise((resolve) => setTimeout(resolve, pauseMs + Math.random() * OVERLOAD_PAUSE_MS)),
-        late,
+        timeout,
       ]);
     // A stub that has failed stays broken, so each call takes a new one.
-    const answer = await Promise.race([
+    const response = await Promise.race([
       objectOf(target).run(new TextEncoder().encode(body), version, offer, limitBytes, wasRefused, freeBytesMin),
-      late,
+      timeout,
     ]);
     wasRefused = false;
-    return answer;
+    return response;
   } catch (error) {
     wasRefused ||= isPlanLimit(error);
     const fault = faultOf(error);

@@ -8,7 +8,7 @@
 import { deflateSync, inflateSync } from 'fflate';
 
 /** A shorter letter stays as it is, in bytes. */
-export const LETTER_BYTES_MIN = 2_000;
+export const CONTENT_BYTES_MIN = 2_000;
 
 /** Stands between the parts in a stream. A letter is JSON without white space, so it has none. */
 const SEPARATOR = '\n';
@@ -32,21 +32,21 @@ export class Compression {
   }
 
   /** The letter as it is stored. Any text that this would not make shorter stays as it is. */
-  compressed(letter: string): string {
-    const bytes = byteLength(letter);
-    if (bytes < LETTER_BYTES_MIN || letter.includes(SEPARATOR) || this.#head.test(letter)) return letter;
-    const spans = partsOf(letter);
-    const parts = spans.map((span) => letter.slice(...span)).join(SEPARATOR);
+  compressed(json: string): string {
+    const bytes = byteLength(json);
+    if (bytes < CONTENT_BYTES_MIN || json.includes(SEPARATOR) || this.#head.test(json)) return json;
+    const spans = partsOf(json);
+    const parts = spans.map((span) => json.slice(...span)).join(SEPARATOR);
     const addresses = new Set<string>();
     for (const [rest, local] of parts.matchAll(AROUND_AT)) addresses.add(`${local}${rest}`);
     const stream = deflateSync(new TextEncoder().encode(parts)).toBase64();
     let [short, done] = [`{"bytes":${bytes},"${this.#mark}":${JSON.stringify([...addresses].join(' '))},`, 1];
     for (const [place, [start, end]] of spans.entries()) {
-      short += `${letter.slice(done, start)}{"${this.#mark}":"${place === 0 ? stream : ''}",${secretOf(letter.slice(start, end))}"${this.#mark}-end":${place}}`;
+      short += `${json.slice(done, start)}{"${this.#mark}":"${place === 0 ? stream : ''}",${secretOf(json.slice(start, end))}"${this.#mark}-end":${place}}`;
       done = end;
     }
-    short += letter.slice(done);
-    return byteLength(short) < bytes ? short : letter;
+    short += json.slice(done);
+    return byteLength(short) < bytes ? short : json;
   }
 
   /** A stored letter, or what a statement has left of it, as it would be on Turso. Any other text stays as it is. */
@@ -59,7 +59,7 @@ export class Compression {
           .decode(inflateSync(Uint8Array.fromBase64(stream)))
           .split(SEPARATOR);
       const part = parts[Number(place)];
-      if (part === undefined) throw new Error('a statement has parted the text of a letter from its HTML');
+      if (part === undefined) throw new Error('a statement has separated the text of a mail from its HTML');
       return part;
     });
   }
@@ -67,9 +67,9 @@ export class Compression {
 
 const byteLength = (text: string): number => new TextEncoder().encode(text).length;
 
-function partsOf(letter: string): Span[] {
-  const members = membersOf(letter, 0);
-  const content = membersOf(letter, members.get('content')?.[0] ?? letter.length);
+function partsOf(json: string): Span[] {
+  const members = membersOf(json, 0);
+  const content = membersOf(json, members.get('content')?.[0] ?? json.length);
   const spans = [content.get('html'), content.get('text'), members.get('data')];
   return spans.filter((span) => span !== undefined).sort(([one], [other]) => one - other);
 }

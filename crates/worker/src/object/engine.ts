@@ -1,9 +1,9 @@
 // The object's SQLite behind the two requests that src/db/hrana/request.rs writes: a transaction and a migration's script.
 import type { Storage, Value } from 'cloudflare:workers';
 import { isFull } from './free-space.ts';
-import { Letters } from './letters.ts';
 import { isTooLong, LongTexts } from './long-texts.ts';
 import { BODY_START, CONTENT_LIST, LONG_TEXT } from './protocol.ts';
+import { StoredContents } from './stored-contents.ts';
 
 type WireValue =
   | { type: 'null' }
@@ -51,14 +51,14 @@ const DRY_RUN = new Error('dry run');
 export class Engine {
   readonly #storage: Storage;
   readonly #longTexts: LongTexts;
-  readonly letters: Letters;
+  readonly contents: StoredContents;
   readonly #prepared = new Map<string, Prepared>();
   #version = 0;
 
   constructor(storage: Storage) {
     this.#storage = storage;
     this.#longTexts = new LongTexts(storage.sql);
-    this.letters = new Letters(storage, this.#longTexts.mark);
+    this.contents = new StoredContents(storage, this.#longTexts.mark);
   }
 
   /** Whether the schema has this version or a later one. */
@@ -68,7 +68,7 @@ export class Engine {
     if (sql.exec("SELECT 1 FROM sqlite_schema WHERE name = 'schema_migrations'").toArray().length === 0) return false;
     const found = Number(sql.exec('SELECT max(version) AS version FROM schema_migrations').one().version);
     if (found < version) return false;
-    this.#longTexts.watchTables();
+    this.#longTexts.createTriggers();
     this.#version = found;
     return true;
   }
@@ -98,7 +98,7 @@ export class Engine {
         if (hasParts) this.#longTexts.deleteUnused();
       });
     } catch (thrown) {
-      if (thrown !== DRY_RUN) error = described(thrown);
+      if (thrown !== DRY_RUN) error = toSqlError(thrown);
     }
     if (!error) results.push(NO_ROWS);
     const result = {
@@ -117,7 +117,7 @@ export class Engine {
       return { result: { type: 'ok', response: { type: 'sequence' } } };
     } catch (thrown) {
       this.#storage.sql.exec(CHECKS_ON);
-      const error = described(thrown);
+      const error = toSqlError(thrown);
       return { result: { type: 'error', error }, error };
     }
   }
@@ -125,9 +125,9 @@ export class Engine {
   /** Compresses the statement's contents and splits its long text, in place. Returns whether any parts were stored. */
   #shortenArguments({ named_args: named = [] }: Statement): boolean {
     const [list, long] = [CONTENT_LIST, LONG_TEXT].map((wanted) => named.find(({ name }) => name === wanted)?.value);
-    if (long && list?.type === 'text') list.value = this.letters.compressedList(list.value);
+    if (long && list?.type === 'text') list.value = this.contents.compressedList(list.value);
     if (long?.type !== 'text') return false;
-    const text = list ? this.letters.compressed(long.value) : long.value;
+    const text = list ? this.contents.compressed(long.value) : long.value;
     long.value = this.#longTexts.shortened(text);
     return long.value !== text;
   }
@@ -148,7 +148,7 @@ export class Engine {
     const names = cursor.columnNames;
     const whole = (value: Value, column: number): Value =>
       typeof value === 'string' && names[column] !== BODY_START
-        ? this.letters.expanded(this.#longTexts.whole(value))
+        ? this.contents.expanded(this.#longTexts.whole(value))
         : value;
     return {
       cols: names.map((name) => ({ name })),
@@ -200,7 +200,7 @@ function toWire(value: Value): WireValue | { type: 'integer'; value: number } {
   return { type: 'integer', value: String(value === 2 ** 63 ? I64_MAX : BigInt(value)) };
 }
 
-function described(error: unknown): SqlError {
+function toSqlError(error: unknown): SqlError {
   const message = error instanceof Error ? error.message : '';
   // The last code is the engine's; a trigger's own text comes before it.
   const code =

@@ -22,7 +22,7 @@ export function freeBytes(storage: Storage, bytesMax: number): number {
   let free = 0;
   try {
     storage.transactionSync(() => {
-      for (const bytes of ROW_BYTES) while (free < bytesMax && takes(storage, bytes)) free += bytes;
+      for (const bytes of ROW_BYTES) while (free < bytesMax && canWrite(storage, bytes)) free += bytes;
       throw ROLL_BACK;
     });
   } catch (error) {
@@ -31,7 +31,7 @@ export function freeBytes(storage: Storage, bytesMax: number): number {
   return free;
 }
 
-function takes({ sql }: Storage, bytes: number): boolean {
+function canWrite({ sql }: Storage, bytes: number): boolean {
   try {
     sql.exec(WRITE, bytes);
     return true;

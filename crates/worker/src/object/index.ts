@@ -2,9 +2,9 @@
 import { DurableObject } from 'cloudflare:workers';
 import { wholeInstance } from '../instance.ts';
 import { stampOf } from './calls.ts';
+import { Capacity } from './capacity.ts';
 import { Engine } from './engine.ts';
-import type { Answer, Database, Offer } from './protocol.ts';
-import { Room } from './room.ts';
+import type { Database, ObjectResponse, Offer } from './protocol.ts';
 
 /** Mails that it sends at a time. They share its six connections, and each may need two. The caller sends any further one itself. */
 const SENDING_MAX = 3;
@@ -13,7 +13,7 @@ const SENDING_MS_MAX = 30_000;
 
 export class SealpostDatabase extends DurableObject implements Database {
   readonly #engine = new Engine(this.ctx.storage);
-  readonly #room = new Room(this.ctx.storage, this.#engine);
+  readonly #capacity = new Capacity(this.ctx.storage, this.#engine);
   readonly #sending = new Set<{ since: number }>();
 
   async run(
@@ -23,26 +23,30 @@ export class SealpostDatabase extends DurableObject implements Database {
     limitBytes?: number,
     wasRefused?: boolean,
     freeBytesMin?: number,
-  ): Promise<Answer> {
-    if (limitBytes) this.#room.settingBytes = limitBytes;
-    if (wasRefused) this.#room.hitPlanLimit();
+  ): Promise<ObjectResponse> {
+    if (limitBytes) this.#capacity.settingBytes = limitBytes;
+    if (wasRefused) this.#capacity.hitPlanLimit();
     const isSameDeployment = offer && offer.stamp === (await stampOf(this.env));
     const request = typeof body === 'string' ? body : new TextDecoder().decode(body);
     const text = await this.transact(request, version, freeBytesMin);
-    const hasTaken = Boolean(isSameDeployment && text && this.#take(offer));
-    return { body: text === undefined ? undefined : new TextEncoder().encode(text), ...this.#room.report(), hasTaken };
+    const hasTaken = Boolean(isSameDeployment && text && this.#startSending(offer));
+    return {
+      body: text === undefined ? undefined : new TextEncoder().encode(text),
+      ...this.#capacity.report(),
+      hasTaken,
+    };
   }
 
   /** The answer, and whether it was committed; nothing if the schema is older. Tests put their faults here. */
   async transact(body: string, version: number, freeBytesMin?: number): Promise<string | undefined> {
-    this.#room.prepare(body.length);
+    this.#capacity.prepare(body.length);
     if (!this.#engine.hasVersion(version)) return undefined;
     // Migrations name no version, and may find no tables.
-    return version > 0 ? this.#room.run(body, freeBytesMin) : this.#engine.run(body).response;
+    return version > 0 ? this.#capacity.run(body, freeBytesMin) : this.#engine.run(body).response;
   }
 
   /** The platform lets no call to the provider out before the writes that precede it are stored. */
-  #take({ id, isUrgent }: Offer): boolean {
+  #startSending({ id, isUrgent }: Offer): boolean {
     // A duplicate or a failed transaction leaves no row, and a mail that a limit has stopped is not pending. A flood
     // of such mails must not use up `SENDING_MAX`.
     const pending = this.ctx.storage.sql.exec("SELECT 1 FROM outbox WHERE id = ? AND status = 'pending'", id);

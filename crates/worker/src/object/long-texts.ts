@@ -39,7 +39,7 @@ export class LongTexts {
   }
 
   /** Makes the triggers, once the migrations have made the tables. */
-  watchTables(): void {
+  createTriggers(): void {
     const has = (row: string): string => `instr(${row}.body, '${this.mark}')`;
     const named = (row: string): string => `id IN (SELECT atom FROM json_tree(${row}.body) WHERE key = '${this.mark}')`;
     const use = `UPDATE object_parts SET uses = uses + 1 WHERE ${named('NEW')};`;

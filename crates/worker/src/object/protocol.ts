@@ -20,7 +20,7 @@ export interface Database {
     limitBytes?: number,
     wasRefused?: boolean,
     freeBytesMin?: number,
-  ): Promise<Answer>;
+  ): Promise<ObjectResponse>;
 }
 
 /** Invites the object to send a mail that the transaction records, which saves the Worker's round trips. */
@@ -31,14 +31,14 @@ export interface Offer {
   stamp: string;
 }
 
-export interface Answer extends Report {
+export interface ObjectResponse extends SpaceReport {
   /** The response in Turso's protocol. Undefined if the schema is too old, in which case nothing has run. */
   body: Uint8Array | undefined;
   /** Whether the object sends the offered mail. If not, the Worker does. */
   hasTaken: boolean;
 }
 
-export interface Report {
+export interface SpaceReport {
   /** The size of the database, without free pages. */
   bytes: number;
   limitBytes: number;

@@ -4,7 +4,7 @@ import type { Storage } from 'cloudflare:workers';
 import type { Engine } from './engine.ts';
 import { deleteRoutineEvents, freeBytes } from './free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, type Size, withSize } from './growth.ts';
-import type { Report } from './protocol.ts';
+import type { SpaceReport } from './protocol.ts';
 import { countClaimed, countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
 
 /** Up to which share of the limit new mails are taken. The rest is for late events, operations and backups. */
@@ -16,7 +16,7 @@ const PRUNE_SHARE = 0.75;
 
 /** How much free space must be proven, in bytes. A probe stops all requests, so it is large only while much is owed. */
 const AHEAD_BYTES = { min: 500_000, max: 8_000_000 };
-const PROBE_BYTES_MAX = 2 * AHEAD_BYTES.max;
+const MEASURE_BYTES_MAX = 2 * AHEAD_BYTES.max;
 
 /** The pause between two portions of old letters, in which requests are served. */
 const COMPRESS_PAUSE_MS = 50;
@@ -35,10 +35,10 @@ const PORTIONS_MAX = 8;
 
 const KEY = 'room';
 const FULL_RESPONSE = JSON.stringify({ results: [{ type: 'error', error: { code: 'SQLITE_FULL' } }] });
-const NO_ROOM = new Error('no room');
+const NO_SPACE = new Error('no space');
 
 /** What outlasts an instance, which ends after seconds without a request. Whatever a death loses of it is found again. */
-interface Notes {
+interface State {
   /** A size that the object can reach, and whether it can reach no more. */
   reach: Size & { isLimit: boolean };
   /** Its size when Cloudflare last refused a commit. It takes the place of a probe for a day, or until the setting changes to a higher size. */
@@ -50,7 +50,7 @@ interface Notes {
   isCompressed: boolean;
 }
 
-const FIRST_NOTES: Notes = {
+const INITIAL_STATE: State = {
   reach: { at: 0, bytes: 0, isLimit: false },
   waiting: { seq: 0, mails: 0, bodyBytes: 0 },
   refusal: undefined,
@@ -58,106 +58,107 @@ const FIRST_NOTES: Notes = {
   isCompressed: false,
 };
 
-export class Room {
+export class Capacity {
   /** `DATABASE_LIMIT_MB`, as the last caller has read it. */
   settingBytes = Number.POSITIVE_INFINITY;
   readonly #storage: Storage;
   readonly #engine: Engine;
-  #notes: Notes;
-  #saved: Notes;
-  #countableAt = 0;
+  #state: State;
+  #saved: State;
+  #nextCountAt = 0;
   #isCompressing = false;
 
   constructor(storage: Storage, engine: Engine) {
     this.#storage = storage;
     this.#engine = engine;
-    this.#saved = { ...FIRST_NOTES, ...storage.kv.get<Notes>(KEY) };
-    this.#notes = { ...this.#saved };
+    this.#saved = { ...INITIAL_STATE, ...storage.kv.get<State>(KEY) };
+    this.#state = { ...this.#saved };
   }
 
   /** Takes its present size for the limit. Only the caller hears that Cloudflare has refused a commit. */
   hitPlanLimit(): void {
-    this.#notes.planLimit = {
+    this.#state.planLimit = {
       at: Date.now(),
       bytes: Math.max(this.#used, this.#planBytes),
       settingBytes: this.settingBytes,
     };
-    this.#probe(PROBE_BYTES_MAX);
+    this.#measure(MEASURE_BYTES_MAX);
   }
 
   /** Looks for a lower limit, and makes room. It comes before each request, also before a migration. */
   prepare(requestBytes: number): void {
-    const { planLimit } = this.#notes;
+    const { planLimit } = this.#state;
     if (
       planLimit &&
       (Date.now() - planLimit.at > DAY_MS ||
         (planLimit.settingBytes !== this.settingBytes && this.settingBytes > planLimit.bytes))
     ) {
-      this.#notes.planLimit = undefined;
-      this.#probe(PROBE_BYTES_MAX);
+      this.#state.planLimit = undefined;
+      this.#measure(MEASURE_BYTES_MAX);
     }
-    const { at, bytes, isLimit } = this.#notes.reach;
+    const { at, bytes, isLimit } = this.#state.reach;
     const ahead = bytes - this.#used;
     // A limit can rise with the plan. One that a probe cannot reach any more is believed for a day.
-    if (isLimit && Date.now() - at > (ahead < PROBE_BYTES_MAX ? RECHECK_MS : DAY_MS)) this.#probe(PROBE_BYTES_MAX);
-    if (!isLimit && ahead < AHEAD_BYTES.min) this.#probe(2 * AHEAD_BYTES.min);
+    if (isLimit && Date.now() - at > (ahead < MEASURE_BYTES_MAX ? RECHECK_MS : DAY_MS))
+      this.#measure(MEASURE_BYTES_MAX);
+    if (!isLimit && ahead < AHEAD_BYTES.min) this.#measure(2 * AHEAD_BYTES.min);
     if (this.#used < this.#limit * COMPRESS_SHARE) return;
-    this.#winSpace(FREE_BYTES_MIN + requestBytes, () => this.#engine.letters.compressOld());
-    this.#winSpace(FREE_BYTES_MIN, () => deleteRoutineEvents(this.#storage));
+    this.#freeUp(FREE_BYTES_MIN + requestBytes, () => this.#engine.contents.compressOld());
+    this.#freeUp(FREE_BYTES_MIN, () => deleteRoutineEvents(this.#storage));
     if (!this.#isCompressing) this.#compress();
   }
 
   /** Runs a request on the migrated database. */
   run(request: string, freeBytesMin: number | undefined): string {
-    const notes = this.#notes;
+    const state = this.#state;
     const before = this.#used;
-    notes.sizes = withSize(notes.sizes, { at: Date.now(), bytes: before });
+    state.sizes = withSize(state.sizes, { at: Date.now(), bytes: before });
     this.#catchUp();
     // What a request records is frozen, too.
     const wanted = (waiting: Waiting): number =>
       Math.min(AHEAD_BYTES.min + 2 * (reserveBytes(waiting) + request.length), AHEAD_BYTES.max);
-    if (!notes.reach.isLimit && !this.#fits((waiting) => before + wanted(waiting) <= notes.reach.bytes))
-      this.#probe(2 * wanted(notes.waiting));
+    if (!state.reach.isLimit && !this.#fits((waiting) => before + wanted(waiting) <= state.reach.bytes))
+      this.#measure(2 * wanted(state.waiting));
     // A Worker of 0.5.0 does not state how much space its transactions need, so near the limit it may claim no mail.
-    const mayClaim = freeBytesMin !== undefined || this.#free >= PROBE_BYTES_MAX;
+    const mayClaim = freeBytesMin !== undefined || this.#free >= MEASURE_BYTES_MAX;
     const claimed = mayClaim ? 0 : countClaimed(this.#storage.sql);
     try {
       const { response, error } = this.#storage.transactionSync(() => {
         const result = this.#engine.run(request);
-        if (freeBytesMin && this.#free < freeBytesMin) throw NO_ROOM;
-        if (!mayClaim && countClaimed(this.#storage.sql) > claimed) throw NO_ROOM;
+        if (freeBytesMin && this.#free < freeBytesMin) throw NO_SPACE;
+        if (!mayClaim && countClaimed(this.#storage.sql) > claimed) throw NO_SPACE;
         this.#admit(before);
         return result;
       });
       if (error?.code === 'SQLITE_FULL') this.#hitLimit();
       return response;
     } catch (error) {
-      if (error !== NO_ROOM) throw error;
+      if (error !== NO_SPACE) throw error;
       return FULL_RESPONSE;
     }
   }
 
   /** Ends a request: saves what has changed, and says how full the object is. */
-  report(): Report {
-    const notes = this.#notes;
+  report(): SpaceReport {
+    const state = this.#state;
     const [now, limitBytes] = [{ at: Date.now(), bytes: this.#used }, this.#limit];
-    const { refusal } = notes;
+    const { refusal } = state;
     if (
       refusal &&
       (now.at - refusal.at > REFUSAL_MS ||
         this.#fits((waiting) => now.bytes + reserveBytes(waiting) + refusal.bytes <= limitBytes))
     )
-      notes.refusal = undefined;
+      state.refusal = undefined;
     this.#save();
-    const isFull = notes.refusal !== undefined || now.bytes > limitBytes * SHARES.bulk;
+    const isFull = state.refusal !== undefined || now.bytes > limitBytes * SHARES.bulk;
     // Compressing comes first, unless the next instance could not know that it is done.
-    const isShort = (notes.isCompressed || this.#free < SAVE_BYTES_MIN) && now.bytes > limitBytes * PRUNE_SHARE;
+    const isShort = (state.isCompressed || this.#free < SAVE_BYTES_MIN) && now.bytes > limitBytes * PRUNE_SHARE;
     return {
       bytes: now.bytes,
       limitBytes,
       isFull,
       isShort,
-      daysLeft: isFull ? 0 : daysLeft(notes.sizes, now, limitBytes * SHARES.bulk),
+      daysLeft: isFull ? 0 : daysLeft(state.sizes, now, limitBytes * SHARES.bulk),
     };
   }
 
@@ -166,57 +167,57 @@ export class Room {
   }
 
   get #planBytes(): number {
-    return this.#notes.planLimit?.bytes ?? 0;
+    return this.#state.planLimit?.bytes ?? 0;
   }
 
   get #limit(): number {
-    const { bytes, isLimit } = this.#notes.reach;
+    const { bytes, isLimit } = this.#state.reach;
     return isLimit ? Math.min(bytes, this.settingBytes) : this.settingBytes;
   }
 
   /** What SQLite still takes, whatever the setting says. */
   get #free(): number {
-    const { bytes, isLimit } = this.#notes.reach;
+    const { bytes, isLimit } = this.#state.reach;
     return isLimit ? bytes - this.#used : Number.POSITIVE_INFINITY;
   }
 
   /** Throws if the transaction has recorded mails for which there is no room. `before` is the size at its start. */
   #admit(before: number): void {
-    const notes = this.#notes;
-    const recorded = recordedAfter(this.#storage.sql, notes.waiting.seq);
+    const state = this.#state;
+    const recorded = recordedAfter(this.#storage.sql, state.waiting.seq);
     if (!recorded) return;
     const needed = this.#used + this.#limit * (1 - SHARES[recorded.kind]);
     if (
       !this.#fits((waiting) => needed + reserveBytes(sum(waiting, recorded)) <= this.#limit) &&
       !this.#isRestoring()
     ) {
-      notes.refusal = { at: Date.now(), bytes: needed - before + reserveBytes(recorded) };
-      throw NO_ROOM;
+      state.refusal = { at: Date.now(), bytes: needed - before + reserveBytes(recorded) };
+      throw NO_SPACE;
     }
-    notes.waiting = sum(notes.waiting, recorded);
+    state.waiting = sum(state.waiting, recorded);
   }
 
   /** Asks with the upper bound, and counts only if that is too much. */
   #fits(isEnough: (waiting: Waiting) => boolean): boolean {
-    const notes = this.#notes;
-    if (!isEnough(notes.waiting) && Date.now() >= this.#countableAt) this.#count(notes.waiting.seq);
-    return isEnough(notes.waiting);
+    const state = this.#state;
+    if (!isEnough(state.waiting) && Date.now() >= this.#nextCountAt) this.#count(state.waiting.seq);
+    return isEnough(state.waiting);
   }
 
   #count(seq: number): void {
-    const notes = this.#notes;
-    notes.waiting = countWaiting(this.#storage.sql, seq);
-    this.#countableAt = Date.now() + Math.min(notes.waiting.mails * COUNT_MS_PER_MAIL, RECHECK_MS);
+    const state = this.#state;
+    state.waiting = countWaiting(this.#storage.sql, seq);
+    this.#nextCountAt = Date.now() + Math.min(state.waiting.mails * COUNT_MS_PER_MAIL, RECHECK_MS);
   }
 
   /** Adds the mails that were recorded since the notes were saved. After an upgrade or a restore it counts anew. */
   #catchUp(): void {
-    const [notes, { sql }] = [this.#notes, this.#storage];
+    const [state, { sql }] = [this.#state, this.#storage];
     const seq = newestSeq(sql);
-    const unseen = seq - notes.waiting.seq;
+    const unseen = seq - state.waiting.seq;
     if (unseen === 0) return;
-    const recorded = unseen <= UNSAVED_MAILS_MAX && recordedAfter(sql, notes.waiting.seq);
-    if (recorded) notes.waiting = sum(notes.waiting, recorded);
+    const recorded = unseen <= UNSAVED_MAILS_MAX && recordedAfter(sql, state.waiting.seq);
+    if (recorded) state.waiting = sum(state.waiting, recorded);
     else this.#count(seq);
   }
 
@@ -230,39 +231,39 @@ export class Room {
 
   /** SQLite has refused a transaction, which therefore needs more than is free. */
   #hitLimit(): void {
-    this.#probe(PROBE_BYTES_MAX);
-    this.#notes.refusal = { at: Date.now(), bytes: this.#notes.reach.bytes - this.#used + 1 };
+    this.#measure(MEASURE_BYTES_MAX);
+    this.#state.refusal = { at: Date.now(), bytes: this.#state.reach.bytes - this.#used + 1 };
   }
 
-  #probe(bytesMax: number): void {
+  #measure(bytesMax: number): void {
     const planBytes = this.#planBytes;
     const free = planBytes ? planBytes - this.#used : freeBytes(this.#storage, bytesMax);
-    this.#notes.reach = { at: Date.now(), bytes: this.#used + free, isLimit: planBytes > 0 || free < bytesMax };
+    this.#state.reach = { at: Date.now(), bytes: this.#used + free, isLimit: planBytes > 0 || free < bytesMax };
   }
 
   /** `next` says whether it has found anything. */
-  #winSpace(bytes: number, next: () => boolean): void {
+  #freeUp(bytes: number, next: () => boolean): void {
     for (let portion = 0; portion < PORTIONS_MAX && this.#free < bytes; portion += 1) if (!next()) return;
   }
 
   #compress(): void {
-    const notes = this.#notes;
+    const state = this.#state;
     this.#isCompressing = false;
-    if (notes.isCompressed || this.#used < this.#limit * COMPRESS_SHARE) return;
-    notes.isCompressed = !this.#engine.letters.compressOld();
+    if (state.isCompressed || this.#used < this.#limit * COMPRESS_SHARE) return;
+    state.isCompressed = !this.#engine.contents.compressOld();
     this.#save();
     this.#isCompressing = true;
     setTimeout(() => this.#compress(), COMPRESS_PAUSE_MS);
   }
 
   #save(): void {
-    const [notes, saved] = [this.#notes, this.#saved];
+    const [state, saved] = [this.#state, this.#saved];
     const hasChanged =
-      (['reach', 'sizes', 'isCompressed'] as const).some((name) => notes[name] !== saved[name]) ||
-      Math.abs((notes.refusal?.at ?? 0) - (saved.refusal?.at ?? 0)) > RECHECK_MS ||
-      Math.abs(notes.waiting.seq - saved.waiting.seq) > UNSAVED_MAILS_MAX;
+      (['reach', 'sizes', 'isCompressed'] as const).some((name) => state[name] !== saved[name]) ||
+      Math.abs((state.refusal?.at ?? 0) - (saved.refusal?.at ?? 0)) > RECHECK_MS ||
+      Math.abs(state.waiting.seq - saved.waiting.seq) > UNSAVED_MAILS_MAX;
     if (!hasChanged || this.#free < SAVE_BYTES_MIN) return;
-    this.#storage.kv.put(KEY, notes);
-    this.#saved = { ...notes };
+    this.#storage.kv.put(KEY, state);
+    this.#saved = { ...state };
   }
 }

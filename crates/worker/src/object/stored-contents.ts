@@ -3,17 +3,17 @@
 // That release would take a compressed letter for a damaged one. Its object starts only if `object_mark` has one row, so the first
 // transaction that compresses adds a second. That row also holds the rowid up to which old letters have been looked at.
 import type { Storage } from 'cloudflare:workers';
-import { Compression, LETTER_BYTES_MIN } from './compression.ts';
+import { CONTENT_BYTES_MIN, Compression } from './compression.ts';
 import { isFull } from './free-space.ts';
 
 /** The old letters that one transaction looks at. It ends early with the one that takes it beyond the bytes. */
-const OLD_LETTERS_MAX = 200;
+const OLD_CONTENTS_MAX = 200;
 const OLD_BYTES_MAX = 250_000;
 
 /** How many hexadecimal digits of the object's mark a letter has. With all, the triggers of long-texts.ts would parse each letter. */
 const MARK_DIGITS = 24;
 
-export class Letters {
+export class StoredContents {
   readonly #storage: Storage;
   readonly #mark: string;
   readonly #compression: Compression;
@@ -46,10 +46,10 @@ export class Letters {
   compressOld(): boolean {
     if (!this.#hasOld) return false;
     const { sql } = this.#storage;
-    const next = `SELECT place, iif(bytes >= ${LETTER_BYTES_MIN} AND NOT instr(body, ?), body, NULL) AS body
+    const next = `SELECT place, iif(bytes >= ${CONTENT_BYTES_MIN} AND NOT instr(body, ?), body, NULL) AS body
       FROM (SELECT place, bytes, sum(bytes) OVER (ORDER BY place) - bytes AS bytes_before
         FROM (SELECT rowid AS place, octet_length(body) AS bytes FROM letters
-          WHERE rowid > coalesce((SELECT CAST(mark AS INTEGER) FROM object_mark WHERE rowid = 2), 0) ORDER BY rowid LIMIT ${OLD_LETTERS_MAX}))
+          WHERE rowid > coalesce((SELECT CAST(mark AS INTEGER) FROM object_mark WHERE rowid = 2), 0) ORDER BY rowid LIMIT ${OLD_CONTENTS_MAX}))
       CROSS JOIN letters ON letters.rowid = place WHERE bytes_before < ${OLD_BYTES_MAX} ORDER BY place`;
     const rows = sql.exec(next, this.#mark).toArray() as { place: number; body: string | null }[];
     this.#hasOld = rows.length > 0;
@@ -63,17 +63,17 @@ export class Letters {
     try {
       this.#storage.transactionSync(() => {
         for (const { place, short } of changed) sql.exec(update, short, `[${place}]`);
-        this.#lookedAt(rows);
+        this.#saveProgress(rows);
       });
     } catch (error) {
       if (!isFull(error)) throw error;
       // These letters free no page. The next ones may.
-      this.#lookedAt(rows);
+      this.#saveProgress(rows);
     }
     return true;
   }
 
-  #lookedAt(rows: { place: number }[]): void {
+  #saveProgress(rows: { place: number }[]): void {
     this.#storage.sql.exec('REPLACE INTO object_mark (rowid, mark) VALUES (2, ?)', String(rows.at(-1)?.place));
   }
 }

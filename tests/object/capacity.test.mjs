@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 import { mailHtml } from '../../benches/html.ts';
 import { callObject } from '../../crates/worker/src/object/calls.ts';
+import { Capacity } from '../../crates/worker/src/object/capacity.ts';
 import { freeBytes } from '../../crates/worker/src/object/free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, withSize } from '../../crates/worker/src/object/growth.ts';
-import { Room } from '../../crates/worker/src/object/room.ts';
 import { BackupFile } from '../../npm/backup/file.ts';
 import { assertSentOnce, notices, record, settled, states } from '../e2e/checks.mjs';
 import { until } from '../e2e/harness.mjs';
@@ -21,9 +21,9 @@ async function fill(stack, name, more) {
   const ids = [];
   for (const count of [20, 1]) {
     const next = () => stack.intents(notices(`${name}-${ids.length}`, count, more));
-    let answer = await next();
-    for (; answer.status === 202; answer = await next()) ids.push(...answer.body.intents.map(({ id }) => id));
-    assert.deepEqual(refusal(answer), FULL);
+    let response = await next();
+    for (; response.status === 202; response = await next()) ids.push(...response.body.intents.map(({ id }) => id));
+    assert.deepEqual(refusal(response), FULL);
   }
   return ids;
 }
@@ -80,13 +80,13 @@ describe('a full object', async () => {
   });
 
   test('refuses them by every way in, and raises an alarm', async () => {
-    const answers = [
+    const responses = [
       await app('/emails', { to: 'ada@example.org', subject: 'Code', text: '1234' }),
       await app('/v1/replays', { batch: 'full', intents: notices('replayed', 1) }),
       await app('/v1/flows/demo-requests', { id: crypto.randomUUID(), name: 'Ada', email: 'ada@example.org' }),
       await operator(`/v1/intents/${sent}/send-again`, {}),
     ];
-    assert.deepEqual(answers.map(refusal), [FULL, FULL, FULL, FULL]);
+    assert.deepEqual(responses.map(refusal), [FULL, FULL, FULL, FULL]);
     await stack.tick();
     assert.deepEqual(
       (await operator('/v1/alarms')).body.items.map(({ alarm }) => alarm).filter((alarm) => alarm !== 'database_large'),
@@ -94,14 +94,14 @@ describe('a full object', async () => {
     );
   });
 
-  test('answers repeated requests, also beside new ones', async () => {
+  test('responds to repeated requests, also beside new ones', async () => {
     const pairs = notices('bulk-0', 20, { ...BULK, ...later }).flatMap((known, at) => [
       [known],
       notices(`beside-${at}`, 1),
     ]);
-    const answers = await Promise.all(pairs.map((intents) => stack.intents(intents)));
+    const responses = await Promise.all(pairs.map((intents) => stack.intents(intents)));
     assert.deepEqual(
-      answers.map(({ body }) => body.code ?? body.intents[0].id),
+      responses.map(({ body }) => body.code ?? body.intents[0].id),
       waiting.slice(0, 20).flatMap((id) => [id, 'database_full']),
     );
   });
@@ -119,7 +119,7 @@ describe('a full object', async () => {
     assert.deepEqual(await pruned(), [sent, waiting[0]]);
   });
 
-  test('is backed up, and moves even to an object that has no room for new mails', async () => {
+  test('is backed up, and moves even to an object that has no space for new mails', async () => {
     await sealpost(stack, 'backup --close --file full.db');
     const { id } = new BackupFile(join(stack.home, 'full.db')).info();
     const there = { DATABASE_JURISDICTION: 'eu', DATABASE_LIMIT_MB: 2 };
@@ -214,7 +214,7 @@ describe('a call of the object', async () => {
     await isLogged('database_overloaded');
   });
 
-  test("is repeated after an overload if it has the provider's answer", async () => {
+  test("is repeated after an overload if it has the provider's response", async () => {
     await failsOnce('UPDATE attempts', { overloaded: true });
     const ids = await record(stack, notices('settle', 1));
     await settled(stack, ids);
@@ -230,19 +230,19 @@ test("Cloudflare's own limit is known by its words, also where only the caller h
   assert.equal(freeBytes({ transactionSync: (work) => work(), sql: { exec } }, 1e6), 0);
   // It takes every write, and only the commit fails.
   const sql = { exec() {}, databaseSize: 1e9 };
-  const room = new Room({ transactionSync: (work) => work(), sql, kv: { get() {}, put() {} } });
+  const capacity = new Capacity({ transactionSync: (work) => work(), sql, kv: { get() {}, put() {} } });
   const run = async (...given) => {
     if (!given[4]) exec();
-    room.hitPlanLimit();
-    return room.report();
+    capacity.hitPlanLimit();
+    return capacity.report();
   };
   const call = () => callObject({ DATABASE: { idFromName() {}, get: () => ({ run }) } }, '', 1, 60_000, 1e10);
   await assert.rejects(call, (fault) => fault === 'full');
   assert.partialDeepStrictEqual(await call(), { limitBytes: 1e9, isFull: true, isShort: true });
   sql.databaseSize = 9e8;
-  room.hitPlanLimit();
-  assert.equal(room.report().limitBytes, 1e9, 'a late report changes nothing');
-  room.settingBytes = 9e9;
-  room.prepare(0);
-  assert.equal(room.report().limitBytes, 9e9);
+  capacity.hitPlanLimit();
+  assert.equal(capacity.report().limitBytes, 1e9, 'a late report changes nothing');
+  capacity.settingBytes = 9e9;
+  capacity.prepare(0);
+  assert.equal(capacity.report().limitBytes, 9e9);
 });
