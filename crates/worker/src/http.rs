@@ -56,8 +56,8 @@ pub(super) async fn handle(
         Err(error) => return to_platform(&not_configured(&error, &settings::of(&env), &plain)),
     };
     let own: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
-    if let Some(handover) = webhook::handover(&url).filter(|_| bound_app.is_none()) {
-        context.wait_until(async move { webhook::run(&config, &env, &own, handover).await });
+    if let Some(run_state) = webhook::run_state(&url).filter(|_| bound_app.is_none()) {
+        context.wait_until(async move { webhook::run(&config, &env, &own, run_state).await });
         return Ok(HttpResponse::empty()?.with_status(202));
     }
     let world = EdgeWorld::with_form_users(&config, &env).sharing(&env);

@@ -130,7 +130,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         let opened = self.open_attempts(&planned, &probed, now).await;
         if matches!(opened, Err(DatabaseError::Full)) {
             // No attempt was opened. Release the mails for a minute, because an expired claim counts as a crash.
-            let retry_at = now.plus(core::time::Duration::from_secs(60));
+            let retry_at = now.plus(Duration::from_secs(60));
             for call in &planned {
                 self.release(call.request, NotCalled::Waits(Wait::WorkerBusy, retry_at));
             }
