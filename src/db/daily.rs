@@ -1,4 +1,7 @@
-//! The statements of `per_day`. They join the transactions of the intake, the consumer and the relay.
+//! Enforces `per_day`, an app's daily sending quota. Mails over the quota are held until there is quota again.
+//!
+//! The functions here run no transaction of their own. They add statements to the transactions that record, claim, send
+//! and queue mails.
 
 use serde::Serialize;
 
@@ -12,30 +15,31 @@ use crate::mail::daily::{DailyLimit, NEVER, Place, day_of};
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 
-/// The most old counts that one tick removes.
+/// The most old counters that one run of the relay deletes.
 const PRUNED_ROWS_MAX: i64 = 5_000;
 
-/// Where a claimed mail stands with its app's limit.
+/// The use of an app's quota, as read for one claimed mail.
 #[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct Allowance {
     /// The mail.
     pub id: String,
-    /// The position of its app among the limits.
+    /// The index of its app in the list of limits.
     pub app: usize,
     /// The day of the claim.
     pub day: i64,
     /// The count at which the limit holds this mail.
     pub ceiling: i64,
-    /// How much is counted.
+    /// The app's count for that day.
     pub counted: i64,
-    /// The same with all that other claims may be about to count.
+    /// `counted`, plus what other consumers have claimed and may be about to send.
     pub used: i64,
     /// If the mail is counted already: how much was used before it.
     pub place: Option<i64>,
 }
 
-/// Holds the new mails of an app that has no room. A list has the mails of one app. Repeatable: they are no longer `pending`.
+/// Holds new mails if their app's quota is used up. All `intents` belong to one app. Safe to repeat, because held mails
+/// are no longer `pending`.
 pub(super) fn hold_new(transaction: &mut TransactionBuilder, intents: &[NewIntent], now: Millis) {
     if let Some(limit) = intents.first().and_then(|intent| intent.daily_limit.as_ref()) {
         let ids = json(&Vec::from_iter(intents.iter().map(|intent| &intent.id)));
@@ -93,7 +97,7 @@ pub(super) fn count<'a>(
     }
 }
 
-/// The settings that decide which held mails may go on.
+/// The settings that decide which held mails may be released.
 #[derive(Clone, Debug)]
 pub struct Release<'a> {
     /// The apps that have `per_day`.
@@ -104,7 +108,7 @@ pub struct Release<'a> {
     pub held_families: &'a str,
 }
 
-/// Makes held mails due, as far as their apps have room.
+/// Makes held mails due again, as far as their apps' quotas allow.
 pub(super) fn release(transaction: &mut TransactionBuilder, by: &Release<'_>, now: Millis) {
     let (has_limits, limits, day) = (!by.limits.is_empty(), json(&by.limits), day_of(now));
     if has_limits {

@@ -1,4 +1,4 @@
-//! Reads and moves the mails that an app sent through Resend's API.
+//! Reads, lists and reschedules the mails that an app sent through `/emails`, the Resend-compatible API.
 
 use std::collections::BTreeMap;
 
@@ -11,10 +11,10 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard};
 
-/// Refuses to move a mail to a time at which its recipient is over `max_per_recipient`.
+/// Refuses to reschedule a mail to a time at which its recipient is over `max_per_recipient`.
 pub const HAS_ROOM: Guard = Guard("has_room");
 
-/// A mail with its letter. It has no `Debug`, because it is personal data.
+/// A mail with its content. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
 #[allow(
     missing_docs,
@@ -29,12 +29,12 @@ pub struct Email {
     pub not_before: Option<i64>,
     /// `clicked` or `opened`, if the provider has reported that.
     pub engagement: Option<String>,
-    /// Its own id, or that of the copy that is in its place.
+    /// The id of the row whose state is reported: the mail's own, or that of a copy that was sent in its place.
     pub told_id: String,
     pub mail: StoredMail,
 }
 
-/// Reads one of the app's mails; `None` if it has none with this id, or the letter is gone.
+/// Reads a mail of the app with these `names`. Returns `None` if there is none, or if its content has been deleted.
 pub async fn one(database: &impl Database, names: &[String], id: &str) -> Result<Option<Email>, DatabaseError> {
     read_first(database, query!("emails/one", names = json(&names), id = id)).await
 }
@@ -67,8 +67,8 @@ pub async fn newer(
     .await
 }
 
-/// Gives a scheduled mail of the app another time, and its family's entries of `deadlines` and `limits`. Returns whether it was
-/// still waiting for its time.
+/// Reschedules a mail to `at`, and returns false if it is no longer waiting for its scheduled time. `deadlines` and
+/// `limits` give the new expiry and `max_per_recipient` for each family.
 pub async fn reschedule(
     database: &impl Database,
     names: &[String],

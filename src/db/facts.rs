@@ -1,4 +1,5 @@
-//! Reads the facts that [`next_step`](crate::mail::next_step::next_step) needs about some mails. It applies no rules.
+//! Reads mails together with the pauses and suppressions that may apply to them. From these facts,
+//! [`next_step`](crate::mail::next_step::next_step) decides whether each is sent, waits or is stopped.
 
 use crate::db::query::json;
 use crate::db::row::{json_lists, row};
@@ -74,7 +75,7 @@ pub struct Holds {
 }
 
 impl Holds {
-    /// With the settings, they are everything outside the mails' rows that decides their next step.
+    /// Adds the Worker's settings, which completes the input for the decision.
     pub fn with(self, program: Program<'_>) -> Conditions<'_> {
         Conditions {
             pauses: self.pauses,
@@ -89,7 +90,7 @@ impl Holds {
 pub(in crate::db) struct HoldsHandle(Handle<Pause>, Handle<Suppression>);
 
 impl HoldsHandle {
-    /// Adds those statements, for these mails and for those of the claim with this token.
+    /// Adds the reads for the mails in `ids`, and for those that a consumer has claimed with `token`.
     pub(in crate::db) fn fetch(transaction: &mut TransactionBuilder, ids: &[&str], token: Option<&str>) -> Self {
         Self(
             transaction.fetch(query!("pauses")),

@@ -1,9 +1,11 @@
-//! The schema guard: the first statement of every writing path. It aborts the transaction if program and schema do not fit.
+//! The schema guard, which is the first statement of a write. It aborts the transaction if this Worker's version does
+//! not work with the database's schema, or if the database is closed for a move or a restore.
 
 use super::backup::CLOSED;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement, Transaction};
 
-/// The oldest schema that this program works with. A newer one is fine as long as its `serves_from` includes this version.
+/// The oldest schema that this Worker works with. A newer schema is fine, unless its `serves_from` (the oldest Worker
+/// that it supports) is above this number.
 pub const SCHEMA_VERSION: i64 = 26;
 
 /// The name of the schema guard. The first statement of a read has it too: if that statement cannot run, the tables are missing,
@@ -15,8 +17,8 @@ pub(super) fn schema_guard() -> Statement {
     query!("schema_guard", version = SCHEMA_VERSION).named(SCHEMA)
 }
 
-/// Turns any failure of the statement named [`SCHEMA`] into `SchemaMismatch` or `Closed`. The guard does not tell which, so its
-/// refusal costs a second round trip.
+/// Turns a failure of the statement named [`SCHEMA`] into `SchemaMismatch` or `Closed`. Telling the two apart takes a
+/// second query.
 pub(super) async fn guarded(database: &impl Database, error: DatabaseError) -> DatabaseError {
     let guard = Some(SCHEMA);
     if error == (DatabaseError::Constraint { guard }) {

@@ -1,4 +1,5 @@
-//! The letterbox: raw intents that an app wrote in its own transaction, until they are rows of the outbox.
+//! Reads the letterbox, a table into which an app writes requests for mail (intents) within its own transaction.
+//! Sealpost adopts each row by recording it as a mail, or refuses it.
 
 use serde::Serialize;
 
@@ -9,44 +10,44 @@ use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
-/// The most bytes of letters that one read returns, unless a single letter is longer. The response escapes them, and a
-/// Worker has 128 MB.
+/// The most bytes of intents that one read returns, unless a single one is longer. The response escapes them, and a
+/// Worker has only 128 MB.
 const LETTERBOX_BYTES_MAX: i64 = 2 * 1024 * 1024;
 
-/// A letter as the app wrote it. It has no `Debug`, because it is personal data.
+/// A row as the app wrote it. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
 #[derive_with(row)]
 pub struct LetterboxRow {
-    /// The app's id.
+    /// The id that the app gave the row.
     pub id: String,
-    /// One intent as JSON. It is read as bytes, because an app may write invalid text, and one such letter would make
-    /// the whole response unreadable.
+    /// The intent as JSON. It is read as bytes, because one row with invalid UTF-8 would make the whole response
+    /// unreadable.
     pub intent: Vec<u8>,
     /// Its place in the letterbox.
     pub seq: i64,
-    /// How often the app has written it anew.
+    /// How often the app has rewritten the row.
     pub edits: i64,
     /// When the app wrote it, by the app's clock (Unix ms).
     pub created_at: i64,
 }
 
-/// Reopens letters that were refused because their family was unknown, if this version knows it. They rest first,
-/// because another version may still be refusing them. `known` is the relay's `known_templates`.
+/// Reopens rows that were refused for an unknown family, if this deployment has that family. `known` lists its families
+/// and templates as JSON.
 pub(in crate::db) fn reopened(known: &str, now: Millis) -> Statement {
     let since = now.get().saturating_sub(REOPENED_AFTER_MS);
     query!("letterbox/reopen_rows", known_templates = known, refused_until = since)
 }
 
-/// How long a refused letter rests before another version may look at it, in ms. Dead letters of unknown families rest
-/// as long.
+/// How long a refused row waits before it is reopened, because an older deployment may still be running and refuse it
+/// again. Dead letters of unknown families wait just as long.
 const REOPENED_AFTER_MS: i64 = 600_000;
 
-/// The statement that returns a row if letters wait.
+/// A statement that returns a row if any letterbox row is waiting.
 pub(in crate::db) fn any() -> Statement {
     query!("letterbox/any_row")
 }
 
-/// Reads the waiting letters, the oldest first.
+/// Reads the waiting rows, oldest first.
 pub async fn waiting(database: &impl Database, rows_max: i64) -> Result<Vec<LetterboxRow>, DatabaseError> {
     read_all(
         database,
@@ -59,8 +60,8 @@ pub async fn waiting(database: &impl Database, rows_max: i64) -> Result<Vec<Lett
     .await
 }
 
-/// Reads those of these letters that are not adopted yet. Refused ones are included, because this version may
-/// understand them.
+/// Reads the rows with these ids that are not adopted yet. Refused ones are included, because this version may accept
+/// them.
 pub async fn named(database: &impl Database, ids: &[&str]) -> Result<Vec<LetterboxRow>, DatabaseError> {
     read_all(
         database,
@@ -73,33 +74,34 @@ pub async fn named(database: &impl Database, ids: &[&str]) -> Result<Vec<Letterb
     .await
 }
 
-/// A letter that became an intent.
+/// A row with a valid intent.
 #[derive(Clone, Debug, Serialize)]
 pub struct Understood<'a> {
-    /// The letter.
+    /// The row's id.
     #[serde(rename = "letter")]
     pub letterbox_row: &'a str,
     /// The position of its intent in the list.
     pub position: usize,
 }
 
-/// A letter that cannot become an intent.
+/// A row with an invalid intent.
 #[derive(Clone, Debug, Serialize)]
 pub struct Refused<'a> {
-    /// The letter.
+    /// The row's id.
     #[serde(rename = "letter")]
     pub letterbox_row: &'a str,
-    /// Why: a code.
+    /// The code of the refusal.
     pub code: &'static str,
 }
 
-/// Records the understood letters as mails, and parks the refused ones. Unlike in a plain intake, a known key with
-/// another meaning refuses only its own letter. Returns the mails in the order of the intents, and the ids of the
-/// adopted letters. Returns `None` and writes nothing if a letter is not as it was `seen`: the app has rewritten or
-/// removed it, or an operator has discarded it.
+/// Records the valid rows as mails, and quarantines the refused ones. A key that is reused for a different mail refuses
+/// only its own row.
 ///
-/// Repeatable, as the intake is: a letter that was adopted or refused meanwhile stays as it is. Two Workers that adopt
-/// one letter at once record one mail under one key.
+/// Returns the mails in the order of the intents, and the ids of the adopted rows. Returns `None` and writes nothing if
+/// a row has changed since it was `seen`: the app rewrote or removed it, or an operator discarded it.
+///
+/// Safe to repeat: a row that was adopted or refused meanwhile is left alone. If two Workers adopt a row at once, its
+/// key ensures that they record one mail.
 pub async fn adopt(
     database: &impl Database,
     seen: &[LetterboxRow],
@@ -137,5 +139,5 @@ pub async fn adopt(
     }
 }
 
-/// Refuses the adoption if a letter has changed since it was read.
+/// Refuses the adoption if a row has changed since it was read.
 const NOT_AS_SEEN: Guard = Guard("letters_not_as_seen");

@@ -1,11 +1,13 @@
-//! Cuts a list of long texts, such as letters or requests, into arguments that are short enough for the server.
+//! Splits long texts, such as mails' contents or provider requests, into SQL arguments that the database accepts. Many
+//! texts share one JSON array, so that one statement inserts them all; a very long text gets an argument of its own.
 
 use libsql::Value;
 use serde::Serialize;
 
 use crate::ports::database::{Argument as _, Statement};
 
-/// Bytes of one list at most. A Durable Object refuses values over 2 MB, except `:long_text`, which it stores in parts.
+/// The most bytes in one list. A Durable Object refuses values over 2 MB, except `:long_text`, which it stores in
+/// parts.
 pub const LIST_BYTES_MAX: usize = 1_800_000;
 
 /// The longest text that travels inside a list, in bytes. There it is escaped once more, and may become twice as long.
@@ -44,8 +46,8 @@ struct Item<'a, T> {
     text: Option<&'a str>,
 }
 
-/// The items with their texts as lists of bounded length, in order; none where there are no items. Each list goes to one
-/// statement, so that a long text travels once and in no other statement's list.
+/// Packs pairs of a row's other members and its text into lists of bounded size, in order. The caller runs one
+/// statement for each list.
 pub(super) fn lists<'a, T: Serialize>(items: impl IntoIterator<Item = (T, &'a str)>) -> Vec<List> {
     let mut lists = Vec::new();
     let mut list = String::new();

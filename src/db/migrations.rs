@@ -1,9 +1,11 @@
-//! The schema's history, and how a database is brought up to date. `deploy` migrates Turso, and the Worker its Durable Object.
+//! Lists the schema's migrations, and applies the missing ones. `sealpost deploy` does this for Turso, and the Worker
+//! for its Durable Object.
 //!
-//! Each migration is one script that runs in one transaction together with the row that records it, so that a failure
-//! anywhere leaves nothing of it, and of two runners one waits for the other and then finds the row. The server's own
-//! parser splits the script. New schema first, new Worker second; a migration that an older Worker cannot live with
-//! raises `serves_from`, and that Worker then refuses work instead of guessing.
+//! Each migration runs in one transaction with the row that records it. A failure therefore leaves nothing behind, and
+//! a concurrent runner waits and then finds the row.
+//!
+//! The schema is migrated before the new Worker is deployed. A migration that breaks older Workers raises
+//! `serves_from`, which makes them refuse all writes.
 
 use core::fmt;
 
@@ -191,13 +193,13 @@ pub static MIGRATIONS: &[Migration] = &[
     },
 ];
 
-/// The program asks for the newest schema.
+/// `SCHEMA_VERSION` must be that of the newest migration.
 const _: () = assert!(matches!(MIGRATIONS, [.., newest] if newest.version as i64 == SCHEMA_VERSION));
 
 /// Why a database could not be brought up to date.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum MigrateError {
-    /// The database refused, or nobody knows. Running the command again is always safe.
+    /// The database refused, or its response was lost. Running the command again is always safe.
     #[error("{0}")]
     Database(#[from] DatabaseError),
     /// A migration failed; nothing of it was applied.
@@ -205,7 +207,7 @@ pub enum MigrateError {
     Failed {
         /// The migration.
         name: &'static str,
-        /// What the database said.
+        /// The database's error.
         error: DatabaseError,
     },
     /// The server runs Turso's new engine, which does not take the schema.
@@ -221,7 +223,7 @@ pub enum MigrateError {
         /// The newest version of this program.
         known: u32,
     },
-    /// The database was migrated by another history: the recorded script is not the one of this program.
+    /// The database has applied a different script under the same version number.
     #[error(
         "migration {name} is recorded with another content: this database belongs to another version of the program"
     )]
@@ -231,7 +233,7 @@ pub enum MigrateError {
     },
 }
 
-/// What was done.
+/// The result of migrating.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Migrated {
     /// Migrations that ran now.
@@ -287,7 +289,7 @@ pub async fn migrate<T: Transport, C: Clock>(
         if !is_applied(database, migration, &sha256).await? {
             match database.run_script(&script(migration, &sha256, now)).await {
                 Ok(()) => migrated.applied.push(migration.name),
-                // Another runner may have been faster, or the response was lost. `schema_migrations` tells.
+                // Another runner may have been faster, or only the response was lost, so check `schema_migrations`.
                 Err(error) => {
                     if !is_applied(database, migration, &sha256).await? {
                         return Err(why_failed(database, migration, error).await);
@@ -300,13 +302,13 @@ pub async fn migrate<T: Transport, C: Clock>(
     Ok(migrated)
 }
 
-/// The scripts that make the schema in a backup's file, each at the place of the version that it leads to.
+/// Returns the scripts that create the schema in a backup file. The script at index N leads to version N.
 pub fn scripts(now: Millis) -> Vec<String> {
     let of = |migration: &Migration| script(migration, &hex::encode(Sha256::digest(migration.script)), now);
     Vec::from_iter([LEDGER.to_owned()].into_iter().chain(MIGRATIONS.iter().map(of)))
 }
 
-/// Only Turso's new engine has the function `turso_version`.
+/// Checks whether the cause is Turso's new engine, which alone has the function `turso_version`.
 async fn why_failed<D: Database>(database: &D, migration: &Migration, error: DatabaseError) -> MigrateError {
     let question = Statement::new("SELECT turso_version()", Vec::new());
     match database.run(Transaction::read(vec![question])).await {
@@ -350,7 +352,7 @@ async fn read<T: FromRow>(database: &impl Database, statement: Statement) -> Res
     transaction.run(database).await?.all(&rows)
 }
 
-/// The script and its row in one transaction. The values are our own numbers, names and hexadecimal digits.
+/// Wraps the script and its record in one transaction. The interpolated values are our own, and need no escaping.
 fn script(migration: &Migration, sha256: &str, now: Millis) -> String {
     format!(
         "BEGIN IMMEDIATE;\n{}\n;\nINSERT INTO schema_migrations (version, name, sha256, serves_from, applied_at) \

@@ -1,10 +1,11 @@
-//! The pace of the requests that are passed on to Resend.
+//! Rate-limits the requests that Sealpost does not handle itself and forwards to Resend, such as those for contacts.
 
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Takes the next slot of a bucket for `ms`, and returns its time; `None` if that would be after `latest`.
+/// Reserves the next slot of the rate limit `bucket`, which delays the following slot by `ms`. Returns the slot's time,
+/// or `None` if that would be after `latest`.
 ///
 /// Not repeatable: after a lost response, the slot may be wasted.
 pub async fn take_slot(

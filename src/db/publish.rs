@@ -1,4 +1,8 @@
-//! Publication: which mails are due for the queue, and which it has accepted.
+//! The database side of publishing, which means putting a mail's id into the queue.
+//!
+//! The relay, a job that runs every minute, reserves a page of due mails so that its next run skips them. It sends them
+//! to the queue, and then marks them as `enqueued`. Bulk mails are admitted to the queue only gradually, as the rate
+//! limits allow.
 
 use core::time::Duration;
 
@@ -21,27 +25,27 @@ use crate::ports::{Clock as _, World};
 pub struct Reservation {
     /// The mail.
     pub id: String,
-    /// Its publications so far, this one included unless it is admitted by it.
+    /// How often it has been published. This includes the current time, unless `admitted` is set.
     pub publish_count: i64,
-    /// Its claims so far.
+    /// How often a consumer has claimed it.
     pub claim_count: i64,
     /// Not to be delivered before (Unix ms); 0 where it is due.
     pub due_at: i64,
-    /// True for a bulk mail that the pace admits now. Nothing is written for it before the queue has accepted it.
+    /// Whether it is a bulk mail that is being admitted. Nothing is written for it until the queue has accepted it.
     pub admitted: bool,
-    /// Whether it goes out without waiting for its message.
+    /// Whether it is sent without waiting for its queue message.
     #[serde(skip)]
     pub inline_send: InlineSend,
 }
 
-/// Whether a new mail is sent by the invocation that recorded it, from the least haste to the most.
+/// Whether a new mail is sent by the invocation that recorded it. The variants are ordered from least to most eager.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum InlineSend {
-    /// No: it waits for its message.
+    /// No: it waits for its queue message.
     None,
     /// No, but only because the settings leave no time or no subrequest for a call after the response.
     OverLimits,
-    /// If the pace has a slot for it now. Otherwise it waits, and may share a call.
+    /// Only if the rate limit has a free slot now. Otherwise it goes through the queue, where it may join a batch.
     IfSlotFree,
     /// Yes.
     Urgent,
@@ -59,13 +63,13 @@ impl Item for Reservation {
     }
 }
 
-/// Marks mails that the queue has accepted: pending, retry -> enqueued, unless they have changed since they were read. The relay
-/// leaves them alone for the time of `patience`.
+/// Marks mails as `enqueued`, unless they have changed since they were read. The relay then skips them for `patience`.
+/// With `may_share`, concurrent callers may use one transaction.
 ///
 /// Repeatable: a second run finds nothing left to mark.
 ///
 /// # Errors
-/// [`DatabaseError`]; unmarked mails are published once more later, which the claim absorbs.
+/// [`DatabaseError`]. Unmarked mails are published again later, and the consumer ignores the second message.
 pub async fn mark_published(
     world: &impl World,
     reservations: &[Reservation],
@@ -90,20 +94,20 @@ pub async fn mark_published(
         .map(drop)
 }
 
-/// How long a dead letter rests before another version tries it, in ms. Otherwise two versions that run side by side,
-/// and both cannot read it, would pass it back and forth at every tick, with an alarm each time.
+/// How long an unreadable dead letter waits before another version retries it. Otherwise two versions that run side by
+/// side would pass it back and forth every minute, with an alarm each time.
 const DRIVE_AGAIN_AFTER_MS: i64 = 600_000;
 /// The most domains whose first bulk mails are read, in addition to the first mails of each family.
 const DOMAINS_MAX: i64 = 40;
 
-/// What a page of the relay asks for.
+/// The limits and settings for reserving one page of mails.
 #[derive(Clone, Debug)]
 pub struct PageRequest<'a> {
     /// Now.
     pub now: Millis,
-    /// At most this many mails that need no admission.
+    /// The most mails to reserve, apart from bulk mails.
     pub rows_max: usize,
-    /// Bulk mails of a family that are looked at.
+    /// The most bulk mails to read for each family.
     pub bulk_rows_max: usize,
     /// The first wait before a mail is published again, in ms; it doubles with each publication.
     pub republish_base_ms: i64,
@@ -111,7 +115,7 @@ pub struct PageRequest<'a> {
     pub republish_cap_ms: i64,
     /// JSON array of `{family, template, version}` that this version can render.
     pub known_templates: &'a str,
-    /// Set if it releases mails that wait for `per_day`.
+    /// If set, mails that are held by their app's `per_day` are released first, as far as the quota allows.
     pub releases: Option<daily::Release<'a>>,
 }
 
@@ -132,7 +136,7 @@ pub struct Waiting {
     pub due_at: i64,
 }
 
-/// Bulk mails that were admitted and are not settled.
+/// A count of bulk mails that are admitted to the queue and not yet finished.
 #[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct Admitted {
@@ -140,36 +144,36 @@ pub struct Admitted {
     pub family: String,
     /// The domain of their recipients.
     pub domain_hash: Option<String>,
-    /// True if each goes out by itself.
+    /// Whether each needs its own provider call, instead of joining a batch.
     pub goes_alone: bool,
     /// How many.
     pub mails: i64,
 }
 
-/// A bucket of the pace that has no room now.
+/// A rate limit that has no free slot now.
 #[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct Bucket {
     /// Its name.
     pub name: String,
-    /// From when on it has (Unix ms).
+    /// The time of its next free slot (Unix ms).
     pub next_free_at: i64,
 }
 
-/// What a page of the relay brought.
+/// The result of reserving a page.
 #[derive(Clone, Debug, Default)]
 pub struct Page {
     /// The mails to publish, by the time at which they are due, then by priority, then by age.
     pub reserved: Vec<Reservation>,
     /// How many dead letters this page has put back to `retry`.
     pub moved: usize,
-    /// Whether letters wait in the letterbox.
+    /// Whether any row waits in the letterbox table.
     pub letterbox_rows: bool,
     /// Bulk mails that may be admitted, the most urgent first.
     pub waiting: Vec<Waiting>,
-    /// Those that were admitted.
+    /// The bulk mails that were admitted earlier.
     pub admitted: Vec<Admitted>,
-    /// The buckets of the pace that have no room.
+    /// The rate limits that have no free slot.
     pub full: Vec<Bucket>,
     /// All pauses.
     pub pauses: Vec<Pause>,
@@ -191,7 +195,7 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         due_at: i64,
     }
     let now = request.now;
-    // Each minute another domain is the first that is looked at.
+    // Start at another prefix of the domain hashes each minute, so that no domain starves. Steps of 37 visit all 256.
     let first_domain = format!(
         "{:02x}",
         now.get().div_euclid(60_000).saturating_mul(37).rem_euclid(256)

@@ -1,9 +1,11 @@
+//! Embeds the SQL files in the Worker at compile time.
+//!
 //! Statements are files under `queries/`, with named parameters. A rule that several statements need is a file under
 //! `fragments/`; a statement includes it as `{name}`. The compiler splices it in, drops the comment lines and joins the
 //! other lines, so comments and layout cost nothing at run time.
 
-/// The statement in this file, with its arguments: `query!("consume/claim", ids = ids, now = now)`. An unknown fragment does not
-/// compile. A parameter that is unknown or missing fails every test that runs the statement.
+/// Builds the statement in a file with its arguments: `query!("consume/claim", ids = ids, now = now)`. An unknown
+/// fragment does not compile. A parameter that is unknown or missing fails every test that runs the statement.
 macro_rules! query {
     ($file:literal $(, $name:ident = $value:expr)* $(,)?) => {{
         const FILE: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/src/db/queries/", $file, ".sql"));

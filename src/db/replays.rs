@@ -1,4 +1,7 @@
-//! Replays of a backlog: their dry run, their recording and their totals.
+//! Records replays, predicts their result, and reads their totals.
+//!
+//! In a replay, an app submits a backlog of past facts, such as all of last week's orders, and only those without a
+//! mail get one. In the mode `backfill`, they are instead recorded as already sent by another system.
 
 use crate::db::intake::former::{owners, sought};
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
@@ -14,14 +17,14 @@ use crate::ports::database::{Database, DatabaseError};
 pub struct Replay<'a> {
     /// The name of the replay.
     pub batch: &'a str,
-    /// What it does with new facts.
+    /// Whether new facts are sent or only recorded.
     pub mode: ReplayMode,
 }
 
-/// Records the intents that are new, and reports each one. Unlike in a plain intake, a known key with another meaning
-/// skips only its own intent.
+/// Records the new intents, and returns the mail of each intent. A key that is reused for a different mail skips only
+/// its own intent, instead of refusing the request.
 ///
-/// Repeatable, as the intake is.
+/// Safe to repeat: a second run finds the keys of the first.
 pub async fn record_replay(
     database: &impl Database,
     intents: &[NewIntent],
@@ -31,7 +34,7 @@ pub async fn record_replay(
     let is_backfill = replay.mode == ReplayMode::Backfill;
     let options = Options {
         replay_batch: Some(replay.batch),
-        // Facts that another system has sent are no mails that were held back, so they are not counted.
+        // Another system has sent these mails, so they must not count as mails that Sealpost held back.
         skips_counters: is_backfill,
         ..Options::default()
     };
@@ -62,17 +65,17 @@ pub async fn record_replay(
     Ok(recorded)
 }
 
-/// What one intent of a replay would come to.
+/// The predicted result for one intent of a replay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Foreseen {
     /// Its position in the list.
     pub position: usize,
-    /// The row that its key, or its send's name, finds.
+    /// The existing mail that has the intent's key or `id`.
     pub id: Option<String>,
     /// That row's state.
     pub status: Option<Status>,
-    /// True if the key is known with another meaning.
+    /// Whether the key is known, but for a different recipient or content.
     pub changed: bool,
     /// True if a suppression of its recipient is in force, or they are over `max_per_recipient`.
     pub suppressed: bool,
@@ -93,7 +96,7 @@ pub async fn foresee(
     if intents.iter().all(|intent| intent.limit.is_none()) {
         return read_all(database, statement).await;
     }
-    // Only recording them tells which are over a limit.
+    // A trigger applies `max_per_recipient`, so record the mails and roll that back.
     let recording = Recording::new(intents, now, Options::default());
     let mut transaction = recording.begin().rolled_back();
     let foreseen = transaction.fetch::<Foreseen>(statement);
@@ -108,7 +111,7 @@ pub async fn foresee(
     Ok(foreseen)
 }
 
-/// What the requests of one replay came to.
+/// The totals over all requests of one replay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Totals {
@@ -122,7 +125,7 @@ pub struct Totals {
     pub fresh: i64,
     /// Facts that were known.
     pub known: i64,
-    /// Facts that were known with another meaning.
+    /// Facts that were known with a different recipient or content.
     pub changed: i64,
     /// The first request (Unix ms).
     pub first_at: i64,

@@ -1,4 +1,4 @@
-//! Resubscribing after an unsubscription.
+//! Undoes a recipient's unsubscription from a family (a kind of mail), through their link or at an app's request.
 
 use crate::db::operate::suppressions::Subject;
 use crate::db::transaction::TransactionBuilder;
@@ -10,7 +10,7 @@ use crate::ports::database::{Database, DatabaseError};
 pub struct Subscriber<'a> {
     /// The mail whose link was used.
     pub outbox_id: Option<&'a str>,
-    /// What the link or the app names.
+    /// The recipient's hash and the family, if the link or the app gives them directly.
     pub subject: Option<Subject<'a>>,
 }
 
@@ -28,7 +28,7 @@ impl<'a> Subscriber<'a> {
 /// Repeatable: a second run finds nothing to lift.
 ///
 /// # Errors
-/// [`DatabaseError`]; it is to be asked again.
+/// [`DatabaseError`]; the caller should retry.
 pub async fn resubscribe(
     database: &impl Database,
     subscriber: Subscriber<'_>,

@@ -1,4 +1,4 @@
-//! Rows as values: each member from the column of its name.
+//! Decodes database rows into structs, by reading each member from the column with its name.
 //!
 //! The readers come from a small macro, because derived ones for every type of row would be a tenth of the Worker's
 //! size.
@@ -17,16 +17,16 @@ pub struct Row<'a> {
     values: &'a [Value],
 }
 
-/// What one column holds.
+/// A type that can be read from one column.
 pub trait Column: Sized {
-    /// Whether the member takes bytes. For every other one a blob is null.
+    /// Whether this type reads blobs. For all other types, a blob counts as NULL.
     const BYTES: bool = false;
 
     /// The value as the member's type; `None` if it does not fit.
     fn read(value: &Value) -> Option<Self>;
 }
 
-/// What a row becomes; the macro `row` writes it.
+/// A type that can be read from a whole row. The macro `row` implements it.
 pub trait FromRow: Sized {
     /// The row as a value.
     ///
@@ -36,7 +36,7 @@ pub trait FromRow: Sized {
 }
 
 impl Row<'_> {
-    /// The column of this name. One that is missing is null, and so is a blob that the member does not ask for.
+    /// Reads the column with this name. A missing column counts as NULL.
     ///
     /// # Errors
     /// [`DatabaseError::Shape`] where it holds another type.
@@ -73,7 +73,7 @@ impl Rows {
     }
 }
 
-/// A member of a struct that a row becomes.
+/// A member of a decoded struct: a single column, or a nested struct that is read from the same row.
 pub(crate) trait Member: Sized {
     fn of_row(row: Row<'_>, name: &str) -> Result<Self, DatabaseError>;
 }
@@ -84,8 +84,8 @@ impl<C: Column> Member for C {
     }
 }
 
-/// Says that a row becomes this struct, each member from the column of its name: `#[derive_with(row)]`. A struct of
-/// `mail`, which knows no database, is named with its members instead: `row!(Name { member, other = "column" })`.
+/// Implements `FromRow` for a struct: `#[derive_with(row)]`. The module `mail` must not depend on the database, so its
+/// structs are listed with their members instead: `row!(Name { member, other = "column" })`.
 macro_rules! row {
     ($(#[$_meta:meta])* $_vis:vis struct $name:ident { $($(#[$_doc:meta])* $_pub:vis $member:ident: $_type:ty),* $(,)? }) => {
         $crate::db::row::row!($name { $($member),* });

@@ -1,7 +1,8 @@
-//! Runs the lists of concurrent callers as one list, in one transaction. [`crate::ports::groups`] decides whose.
+//! Group commit: joins the items of concurrent callers into one list, which one of them (the leader) writes in one
+//! transaction. [`crate::ports::groups`] decides which callers form a group.
 //!
-//! If a member dies, its items are written all the same, as if it had died with its own request under way. If the leader dies,
-//! each member repeats its own list. So the transaction must be repeatable, also for a part of its list.
+//! If a member crashes, its items are still written. If the leader crashes, each member writes its own items again. The
+//! transaction must therefore be safe to repeat, also for a part of its list.
 
 use core::any::Any;
 use std::rc::Rc;
@@ -23,7 +24,7 @@ pub(in crate::db) trait Item: Clone + 'static {
     fn bytes(&self) -> usize;
 }
 
-/// The result of a list, as one of its callers gets it.
+/// The result of a shared transaction, as one of its callers receives it.
 pub(in crate::db) struct Shared<R> {
     /// For the whole list.
     pub(in crate::db) result: Rc<R>,
@@ -44,8 +45,8 @@ struct Outcome<R> {
     firsts: Vec<usize>,
 }
 
-/// Has `items` written by `run`: this caller's, or that of another in the same `lane`. Without a lane they are written alone.
-/// `run` gets a list, and the latest time that one of its callers has named.
+/// Writes `items` together with those of concurrent callers in the same `lane`, or alone if there is no lane. Only the
+/// leader's `run` is called, with the joined list and the latest `now` of all callers.
 pub(in crate::db) async fn share<T: Item, R: 'static>(
     world: &impl World,
     lane: Option<String>,
@@ -71,6 +72,7 @@ pub(in crate::db) async fn share<T: Item, R: 'static>(
             Turn::Deserted => None,
         };
         match outcome.as_deref().and_then(<dyn Any>::downcast_ref::<Outcome<R>>) {
+            // One member may have caused the error, so each retries alone below. `Shape` arises after the commit.
             Some(Outcome {
                 result: Err(error),
                 firsts,
@@ -82,6 +84,7 @@ pub(in crate::db) async fn share<T: Item, R: 'static>(
                     callers: firsts.len(),
                 });
             }
+            // The leader has crashed, possibly after its commit.
             None => may_be_written = true,
         }
     }
@@ -111,8 +114,8 @@ async fn run_all<T: Item, R: 'static>(
     Rc::new(Outcome { result, firsts })
 }
 
-/// Whether one caller's items may have caused the error, so that the others succeed alone. A database that is down or overloaded
-/// is not asked once more by each.
+/// Whether one caller's items may have caused the error, so that the others would succeed alone. If the database is
+/// down or overloaded, separate retries would only add load.
 const fn may_be_one_callers(error: &DatabaseError) -> bool {
     match error {
         DatabaseError::Constraint { .. }

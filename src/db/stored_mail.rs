@@ -1,4 +1,4 @@
-//! The columns from which a stored mail is shown.
+//! The columns needed to display a stored mail, shared by all queries that show one.
 
 use crate::db::query::json;
 use crate::db::row::{derive_with, json_lists, parts, row};
@@ -20,7 +20,7 @@ row!(Reach {
 
 json_lists!(String, RecipientEvent);
 
-/// A mail with its letter. It has no `Debug`, because it is personal data.
+/// A mail with its content. It has no `Debug`, because it is personal data.
 #[derive(Clone, Default)]
 #[allow(missing_docs, reason = "the fields are the columns of the fragment stored_mail")]
 #[derive_with(row)]
@@ -30,8 +30,9 @@ pub struct StoredMail {
     pub template: Option<String>,
     pub template_version: Option<String>,
     pub revision: u32,
+    /// The positions of the recipients who were left out when it was sent.
     pub left_out: Vec<usize>,
-    /// The letter as JSON, unless it is gone. A list reads it without HTML and text.
+    /// The content as JSON, unless it has been deleted. Lists read it without HTML and text.
     pub content: Option<String>,
 }
 

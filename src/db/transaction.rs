@@ -1,5 +1,7 @@
-//! Builds a transaction statement by statement. A statement whose rows are needed gives a typed [`Handle`], and a statement that
-//! may refuse the transaction has a [`Guard`] name, so no caller counts statements.
+//! Builds a transaction statement by statement. A statement whose rows are needed returns a typed [`Handle`], and one
+//! that may abort the transaction gets a [`Guard`] name, so callers never refer to statements by position.
+//!
+//! Most writes begin with the schema guard, a statement that fails if this Worker does not fit the database's schema.
 
 use core::marker::PhantomData;
 

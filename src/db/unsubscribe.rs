@@ -1,4 +1,4 @@
-//! A recipient unsubscribes from a family of mails.
+//! Records that a recipient has unsubscribed from a family (a kind of mail), and stops their waiting mails of it.
 
 use super::resubscribe::Subscriber;
 use crate::db::row::{derive_with, row};
@@ -7,16 +7,16 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// The most mails that one click looks at, so that its transaction stays short. Older ones that wait meet the suppression
-/// when they are claimed.
+/// The most mails that one unsubscription examines, to keep its transaction short. Older waiting mails are suppressed
+/// when they are about to be sent.
 const ENDED_MAX: i64 = 1_000;
 
-/// What a click did.
+/// The result of unsubscribing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unsubscribed {
-    /// Waiting rows that it ended.
+    /// How many waiting mails were stopped.
     pub ended: usize,
-    /// Those among them that may have gone out. They are `unknown` now, and need an operator's verdict.
+    /// The stopped mails that an earlier attempt may have delivered. They become `unknown`, for an operator to resolve.
     pub unknown: Vec<String>,
 }
 

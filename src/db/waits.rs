@@ -1,5 +1,5 @@
-//! Growing waits for statements. Only the database knows how often a mail was published or a pause renewed, so Rust passes the
-//! wait for every count, and the statement picks one.
+//! Passes exponential backoff to SQL. Only the database knows how often a mail was queued or a pause renewed, so Rust
+//! computes the wait for every count, and the statement picks one.
 
 use core::time::Duration;
 

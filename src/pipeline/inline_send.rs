@@ -1,4 +1,5 @@
-//! Decides whether a new mail is sent at once, by the invocation that recorded it, or waits for its queue message.
+//! Decides whether a new mail is sent inline: by the invocation that recorded it, right after the response. That saves
+//! the queue's delay for mails such as sign-in codes. The mail is queued as well, in case the invocation crashes.
 
 use core::time::Duration;
 
@@ -9,32 +10,34 @@ use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::subrequests::{CONSUMER, INTAKE, REQUEST};
 
-/// The largest mail that leaves at once, in bytes with its files (1 MiB). The work after a response has little time.
+/// The largest mail to send inline, with its files (1 MiB), because work after a response has little time.
 const BYTES_MAX: usize = 1024 * 1024;
-/// The largest mail that is offered to the database's object, in bytes with its files (128 KiB). All mails share its one thread.
+/// The largest mail that the Durable Object may send itself (128 KiB), because its one thread also runs the database.
 const OFFERED_BYTES_MAX: usize = 128 * 1024;
-/// The longest claim: the platform ends the invocation 30 s after its response. No call begins that could end after the claim, and a
-/// mail whose slot is too late for that goes through the queue.
+/// The longest claim (lease) for an inline send, because the platform ends the invocation 30 s after its response. A
+/// mail whose provider call could outlast the claim goes through the queue.
 pub(super) const CLAIM_TIME_MAX: Duration = Duration::from_secs(25);
-/// The least of that time that must be left for the database and the pace, beside one call.
+/// How much of the claim must remain for the database and the rate limit, besides the provider call.
 const SPARE_TIME_MIN: Duration = Duration::from_secs(3);
-/// The most requests in one transaction whose mails still try to leave at once. Each try is a claim of its own, and the pace
-/// seldom has room for more.
+/// If more requests share a transaction, their mails are not sent inline. Each would need its own claim, and the rate
+/// limit rarely has that many free slots.
 const REQUESTS_MAX: usize = 4;
 
-/// Whether its family is urgent.
+/// Whether the mail's family is configured as urgent.
 pub(super) fn is_urgent(intent: &NewIntent, config: &Config) -> bool {
     config.policy.family(&intent.family).is_some_and(|family| family.urgent)
 }
 
-/// Takes the haste from mails that were recorded together with too many `requests`. Urgent ones never are.
+/// Turns inline sending off if too many `requests` shared the transaction that recorded these mails. Urgent mails are
+/// not affected, because they never share a transaction.
 pub(super) fn leave_to_queue(mails: &mut [Reservation], requests: usize) {
     if requests > REQUESTS_MAX {
         mails.iter_mut().for_each(|mail| mail.inline_send = InlineSend::None);
     }
 }
 
-/// Decides for one of a request's `mails`. An urgent one leaves at once, and so may the only mail of a request to Resend's API.
+/// Decides for one mail of a request with `mails` mails. Urgent mails qualify, and so does the only mail of a request
+/// to `/emails`, the Resend-compatible API.
 pub(super) fn inline_send(intent: &NewIntent, mails: usize, config: &Config, now: Millis) -> InlineSend {
     let timing = &config.timing;
     let is_urgent = is_urgent(intent, config);
@@ -53,13 +56,15 @@ pub(super) fn inline_send(intent: &NewIntent, mails: usize, config: &Config, now
     }
 }
 
-/// Offers a request's only mail to the database's object, if it leaves at once. There its claim and its frozen request cost no
-/// round trip. The object cannot tell whether its file store is the Worker's, so it gets no mail with a file in there.
+/// Invites the Durable Object to do the inline send of a request's only mail, which saves database round trips.
+///
+/// Mails with files in R2 are excluded, because the object cannot check that it has the same bucket as the Worker.
 pub(super) fn offer<W: World>(world: &W, intents: &[NewIntent], config: &Config, now: Millis) {
     if let (Some(object), [intent]) = (world.database_object(), intents) {
         let inline_send = inline_send(intent, 1, config, now);
         let is_small =
             intent.content_bytes <= OFFERED_BYTES_MAX && intent.attachments.iter().all(|file| file.object.is_none());
+        // A `publish_count` of 1 means that this invocation queues the mail, instead of leaving it to the relay.
         if inline_send >= InlineSend::IfSlotFree && intent.publish_count == 1 && is_small {
             object.offer(&intent.id, inline_send == InlineSend::Urgent);
         }

@@ -1,4 +1,5 @@
-//! The database port: one transaction in one round trip.
+//! The interface through which the core uses its database, be it Turso or a Durable Object. A transaction is a fixed
+//! list of statements, sent in one round trip.
 
 use std::borrow::Cow;
 
@@ -25,7 +26,7 @@ pub struct Statement {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Guard(pub &'static str);
 
-/// What may be an argument of a statement.
+/// A type that can be bound to a statement's parameter.
 pub trait Argument {
     /// The value that is sent.
     fn to_value(self) -> Value;
@@ -106,9 +107,10 @@ impl<A: Argument> Argument for Option<A> {
 /// Whether a transaction whose response was lost may be sent again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Repeat {
-    /// Running it twice leaves what running it once leaves; the caller's comment says why.
+    /// Running it twice has the same effect as running it once. The caller's comment explains why.
     Safe,
-    /// The same, and it is also sent again to an overloaded database, because nobody else knows what it records.
+    /// Like `Safe`, and retried even if the database is overloaded. It stores providers' responses, which would
+    /// otherwise be lost.
     EvenIfOverloaded,
     /// A lost response is reported as [`DatabaseError::Ambiguous`].
     Never,
@@ -157,7 +159,7 @@ impl Kind {
 pub struct Transaction {
     /// Which lock it takes.
     pub mode: Mode,
-    /// What a lost response means.
+    /// Whether it is retried after a lost response.
     pub repeat: Repeat,
     /// Decides how much free space it must leave.
     pub kind: Kind,
@@ -190,7 +192,7 @@ pub enum DatabaseError {
         /// HTTP status; 0 where the request could not be made, 200 where the response itself says so.
         status: u16,
     },
-    /// Nothing was committed: the database is full, or keeps its last room for the mails that it has accepted.
+    /// Nothing was committed: the database is full, or keeps its remaining space for the mails that it has accepted.
     #[error("database_full")]
     Full,
     /// Program and schema do not fit, and nothing was written. The operator has to run the migrations, or deploy.
@@ -229,13 +231,13 @@ impl DatabaseError {
         }
     }
 
-    /// The code of the response.
+    /// The error code for an HTTP response.
     pub const fn refusal(&self) -> RefusalCode {
         match self {
             Self::Busy => RefusalCode::DatabaseBusy,
             Self::Refused { .. } => RefusalCode::DatabaseRefused,
             Self::Full => RefusalCode::DatabaseFull,
-            // Released clients know of this code that nothing was written.
+            // `Closed` shares this code, because released clients already treat it as "nothing was written".
             Self::SchemaMismatch | Self::Closed => RefusalCode::SchemaMismatch,
             Self::Constraint { .. } => RefusalCode::DatabaseConstraint,
             Self::Failed { .. } => RefusalCode::DatabaseStatementFailed,
@@ -254,7 +256,7 @@ impl DatabaseError {
     }
 }
 
-/// The database, as the paths see it.
+/// Runs transactions.
 #[allow(
     async_fn_in_trait,
     reason = "every implementation is single-threaded; no caller needs a Send bound"
@@ -269,12 +271,12 @@ pub trait Database {
     async fn run(&self, transaction: Transaction) -> Result<Vec<Rows>, DatabaseError>;
 }
 
-/// A database in a Durable Object, which runs this program beside its data.
+/// The additional abilities of a database in a Durable Object, which can run Sealpost's code next to the data.
 pub trait DatabaseObject {
-    /// Offers it a mail that the next transaction records. If it takes the mail, it runs the consumer for it right after the commit.
+    /// Invites the object to send a mail that the next transaction records, right after the commit.
     fn offer(&self, id: &str, is_urgent: bool);
 
-    /// Whether it has taken the mail that was offered.
+    /// Whether the object has agreed to send that mail.
     fn has_taken(&self) -> bool;
 
     /// How full it is, as of its last response.

@@ -1,5 +1,6 @@
-// The port `Database` on both engines, libSQL and the SQLite of a Durable Object: the same requests get the same answers, and every
-// statement has the same plan. tests/paths/plans.rs judges those plans.
+// Compares the two database engines, libSQL and a Durable Object's SQLite: the same requests must get the same
+// responses, and every statement the same query plan. tests/paths/plans.rs checks that those plans are efficient. The
+// object's splitting of long values and its compression of contents (the table `letters`) must be invisible to SQL.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -35,7 +36,7 @@ const post = async ({ url }, first, version = 0) =>
 const script = (engine, sql) =>
   post(engine, { type: 'sequence', sql: `BEGIN IMMEDIATE;\n${sql}\n;\nSELECT 1;\nCOMMIT;\n` });
 
-/** A transaction as src/db/hrana/request.rs writes it. Each statement is `[sql, arguments by name]`. */
+/** Runs a transaction in the form that src/db/hrana/request.rs writes. Each statement is `[sql, arguments by name]`. */
 async function run(engine, list, { end = 'COMMIT', version } = {}) {
   const named = ([sql, args = {}]) => ({
     sql,
@@ -242,7 +243,10 @@ describe('a compressed letter in the object', () => {
   const listed = (letters) => JSON.stringify(letters.map((text, at) => ({ id: idOf(at), text })));
   const ordinary = (seed, bytes) => JSON.stringify({ content: { html: mailHtml(seed, bytes), subject: 'News' }, v: 1 });
 
-  /** Records the letters on both engines, the last as a long text. The reads must give the same; returns the share of bytes that the object stores. */
+  /**
+   * Inserts the contents on both engines, the last one as `:long_text`, and asserts that `reads` return the same.
+   * Returns their results, and the object's stored size as a share of libSQL's.
+   */
   async function compare(letters, reads, what) {
     const write = [record, { letters: listed(letters.with(-1, null)), long_text: letters.at(-1) }];
     const steps = [

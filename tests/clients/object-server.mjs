@@ -1,4 +1,5 @@
-// The Durable Object's engine in workerd, without the Worker: it takes the requests of Turso's protocol that Sealpost sends.
+// Starts the Durable Object's SQL engine alone in workerd, as an HTTP server for Turso's protocol. The path
+// `/compress-when-full` forbids the database to grow, compresses its old contents, and returns the sizes.
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { root } from '../../npm/lib/paths.mjs';
@@ -12,7 +13,7 @@ export class Database extends DurableObject {
   compressWhenFull() {
     const { sql } = this.ctx.storage;
     const before = sql.databaseSize;
-    // SQLite raises this to the pages that it has.
+    // SQLite raises this limit to the current page count, so the database is exactly full.
     sql.setMaxPageCountForTest(1);
     while (new Engine(this.ctx.storage).contents.compressOld());
     return { before, after: sql.databaseSize };

@@ -1,4 +1,4 @@
-// The statements of src/db/queries as the Worker sends them: with their fragments.
+// Loads every SQL file of src/db/queries for tests, with each `{name}` replaced by that file of src/db/fragments.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../npm/lib/paths.mjs';
@@ -10,7 +10,7 @@ function textOf(path) {
   return text.replace(/\{(\w+)\}/g, (_, name) => textOf(join(QUERIES, '..', 'fragments', `${name}.sql`)));
 }
 
-/** Each with its file, and the names of its parameters with their colons. */
+/** Returns each statement's file, its SQL, and its parameter names, such as `:id`. */
 export function statements() {
   const files = readdirSync(QUERIES, { recursive: true }).filter((name) => name.endsWith('.sql'));
   return files.map((file) => {

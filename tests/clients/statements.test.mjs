@@ -1,4 +1,5 @@
-// sqld parses each statement itself, and refuses some that the embedded engine takes.
+// Runs every statement on sqld, the libSQL server. It has its own parser, which refuses some SQL that the embedded
+// engine accepts.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { migrate } from '../../npm/lib/stack.mjs';

@@ -1,4 +1,6 @@
-// What `backup`, `restore` and their advice do to this machine and to a live deployment, from a fresh clone.
+// Tests `sealpost backup` and `sealpost restore` as an operator runs them from a fresh clone: the files that they
+// leave, their messages, and whether the commands that they recommend work. The tests share one stack, and run in
+// order.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -34,7 +36,7 @@ git('init', '--quiet');
 git('add', '.');
 
 const operator = (path, body) => stack.fetch(path, { method: 'POST', token: operatorToken, body });
-/** The command with this word that a text advises. */
+/** Finds the command in a message that is recommended as `npx sealpost …` and contains `word`. */
 const advised = (text, word) =>
   [...text.matchAll(/`npx sealpost ([^`]+)`/g)]
     .map(([, line]) => line.replaceAll("'", ''))
@@ -42,6 +44,7 @@ const advised = (text, word) =>
 const wordsOf = (line) => (/--(env|url) /.test(line) ? line : `${line} --env production`).split(' ');
 const command = apart(import.meta.resolve('./command.ts'));
 
+/** Runs a command line, asserts its exit code, and returns its output. */
 async function sealpost(ending, line) {
   const { code, said } = await command('run', clone, wordsOf(line), { SEALPOST_OPERATOR_TOKEN: operatorToken });
   assert.equal(code, ending, said);
@@ -50,6 +53,7 @@ async function sealpost(ending, line) {
 
 let child;
 
+/** Like `sealpost`, but in a new process. The expected ending may also be the name of a signal. */
 async function asProcess(ending, line, variables = {}) {
   const env = { PATH: process.env.PATH, SEALPOST_OPERATOR_TOKEN: operatorToken, ...variables };
   const [error, ...said] = await new Promise((resolve) => {
@@ -59,7 +63,7 @@ async function asProcess(ending, line, variables = {}) {
   return said.join('');
 }
 
-/** The address of the Worker for a command that gets this signal at this step. */
+/** Returns the URL of a proxy to the Worker, which sends `signal` to the command when it requests `step`. */
 async function killingAt(context, step, signal) {
   const between = await serve('127.0.0.1:0', async (call, answer) => {
     if (call.url.endsWith(step)) return child.kill(signal);
@@ -188,7 +192,8 @@ test('a dry run counts what the restore then does, and its unknown mails are dec
   );
   const [hash, ...canceled] = said.match(/(?<=^ {2})\w+$/gm).toReversed();
   assert.deepEqual(canceled.toSorted(), [ids[0], scheduled].toSorted());
-  // An unknown mail stays so, and the one in its place stops.
+  // Canceling an unknown mail exits with 6 and leaves it unknown, but cancels the mail that was to be sent in its
+  // place.
   for (const id of canceled)
     await sealpost(id === scheduled ? 0 : 6, `${advised(said, 'cancel').replace('ID', id)} --yes`);
   assert.deepEqual(await stack.sql('SELECT status FROM outbox WHERE resend_of = ?', [ids[0]]), [

@@ -1,4 +1,6 @@
-// `sealpost backup` and `sealpost restore` between the Durable Object and a real sqld. SEALPOST_MOVED_MAILS sets the number of mails.
+// Tests `sealpost backup` and `sealpost restore` between the Durable Object and sqld, the libSQL server. `backup
+// --close` also closes the database to writes, so that the file is known to be complete. The tests share one stack, and
+// run in order. SEALPOST_MOVED_MAILS sets the number of mails.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -37,6 +39,7 @@ const lift = (scope = '*') => operator(`/v1/pauses/${scope}/lift`, {});
 
 const command = apart(import.meta.resolve('./command.ts'));
 
+/** Runs a command line, asserts its exit code, and returns its output. */
 async function sealpost(code, line, { token = stack.secrets.operatorToken, url = stack.settings.workerUrl } = {}) {
   const result = await command('run', stack.home, [...line.split(' '), '--url', url, '--token', token]);
   assert.equal(result.code, code, result.said);
@@ -50,7 +53,7 @@ function inFile(name, sql) {
   return rows;
 }
 
-/** A hash of each table's rows, but for the log that a move adds to. */
+/** Hashes the rows of each table in a backup file, except for the tables that a move itself changes. */
 function digests(name) {
   const tables = inFile(
     name,
@@ -70,7 +73,7 @@ function digests(name) {
   };
 }
 
-/** What `deploy` does after a closing backup: it names the other database, and the backup that the Worker waits for. */
+/** Imitates `deploy` during a move: it sets the new database, and the backup that must be restored into it. */
 const deploy = (url, file) =>
   stack.configure({
     DATABASE_URL: url,
@@ -260,7 +263,7 @@ test('a backup that lacks what happened since sends nothing a second time, and n
   await lift();
   await reaches(waited, 'sent');
 
-  // The same file again, although it closed its database and the Worker was told to wait for it.
+  // Restore the same file again. It closed its database and is awaited, but mail has been sent since its first restore.
   await deploy('', 'once.db');
   await sealpost(0, 'backup --close --file present.db');
   assert.match(await sealpost(0, 'restore --file once.db'), /so sending is paused/);
@@ -282,11 +285,12 @@ test('a backup that lacks what happened since sends nothing a second time, and n
 
 test('a database that was closed before mails were left behind may lack what another has sent', async () => {
   await sealpost(0, 'backup --close --file former.db');
+  // `deploy` sets a value with `none_` when it switches databases without moving their mails.
   await stack.configure({ AWAITED_BACKUP: 'none_first' });
   assert.match(await sealpost(3, 'restore --reopen'), /another may have sent them/);
   assert.match(await sealpost(0, 'restore --file former.db'), /so sending is paused/);
   await lift();
-  // One that was open then is complete when it is closed later.
+  // A database that was open during such a deployment is complete, so it can be closed and reopened later.
   await stack.configure({ AWAITED_BACKUP: 'none_second' });
   await sealpost(0, 'backup --close --file later.db');
   await sealpost(0, 'restore --reopen');

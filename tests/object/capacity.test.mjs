@@ -1,4 +1,5 @@
-// A small object that fills up, and one that is overloaded.
+// Tests a Durable Object of 3 MB as it fills up: which new mails it refuses, that accepted mails are not lost, and that
+// it can still be backed up. Also tests the Worker's retries when the object is reset or overloaded.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
@@ -16,7 +17,7 @@ const FULL = [503, 'database_full'];
 const refusal = ({ status, body }) => [status, body.code];
 const BULK = { family: 'announcement' };
 
-/** Records mails until not even one is taken. */
+/** Records mails until even a single one is refused, and returns their ids. */
 async function fill(stack, name, more) {
   const ids = [];
   for (const count of [20, 1]) {
@@ -71,7 +72,7 @@ describe('a full object', async () => {
     waiting = await fill(stack, 'bulk', { ...BULK, ...later });
     assert.deepEqual(refusal(await stack.intents([...notices('mixed', 1), ...notices('mixed', 1, BULK)])), FULL);
     assert.ok((await fill(stack, 'ordinary', later)).length > 30);
-    // No family of this project is urgent.
+    // The test project has no urgent family, so a trigger gives new mails the urgent priority.
     await stack.sql(
       'CREATE TRIGGER urgent AFTER INSERT ON outbox BEGIN UPDATE outbox SET priority = 0 WHERE seq = NEW.seq; END',
     );
@@ -228,7 +229,7 @@ test("Cloudflare's own limit is known by its words, also where only the caller h
     throw new Error('Exceeded the maximum database size.');
   };
   assert.equal(freeBytes({ transactionSync: (work) => work(), sql: { exec } }, 1e6), 0);
-  // It takes every write, and only the commit fails.
+  // This fake storage accepts every write. Its call fails until the Worker passes `wasRefused`, the fifth argument.
   const sql = { exec() {}, databaseSize: 1e9 };
   const capacity = new Capacity({ transactionSync: (work) => work(), sql, kv: { get() {}, put() {} } });
   const run = async (...given) => {

@@ -1,5 +1,5 @@
-// The command with `backup` and `restore`, one run after the other in one process (see tests/e2e/apart.ts). What depends on a
-// process of their own, such as signals and the environment, gets one in backup-command.test.mjs.
+// Runs `sealpost` commands for the backup tests, one after another in a single helper process (see tests/e2e/apart.ts).
+// Tests that need signals or a real environment start their own process instead.
 import { mock } from 'node:test';
 import { backup, restore } from '../../npm/backup/index.ts';
 import { Machine, sealpost } from '../../npm/lib/machine.mjs';

@@ -1,4 +1,8 @@
-// The steps by which `deploy` keeps two databases from being open. Each jurisdiction is another database.
+// Tests the steps of `/v1/backup/…` that keep two databases from sending the same mails during a move.
+//
+// Before `deploy` switches databases, `retire` closes the old one and stores the new `DATABASE_EPOCH` in it. A Worker
+// with a lower epoch can then read that database, but not reopen it. `unretire` undoes this after a failed upload.
+// `stack.configure` imitates a deployment; an `AWAITED_BACKUP` with `none_` means that it brings no mails along.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { objectOf } from '../../crates/worker/src/object/calls.ts';
@@ -10,6 +14,7 @@ after(() => stack.stop());
 
 const step = async (name, body = {}) =>
   (await stack.fetch(`/v1/backup/${name}`, { method: 'POST', token: stack.secrets.operatorToken, body })).body;
+/** Asserts the error code of a step, or 'ok'. */
 const gives = async (code, name, body) => assert.equal((await step(name, body)).code ?? 'ok', code, name);
 const moveOf = (epoch) => ({ epoch, to: 'another', awaited: null });
 const retires = (code, epoch, more) => gives(code, 'retire', { deployment: null, move: moveOf(epoch), ...more });

@@ -1,4 +1,5 @@
-// What only the Durable Object does: it migrates itself, sends urgent mails within itself, and keeps bodies over 2 MB in parts.
+// Tests the behaviour that is specific to the Durable Object: automatic migration, compression, bodies over 2 MB, and
+// sending a single mail from inside the object when the Worker offers it.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -22,7 +23,7 @@ const wasTakenIn = async (stack, id) =>
   JSON.parse(await until(() => new RegExp(`\\{"offered":"${id}".*`).exec(stack.workerLog())?.[0])).hasTaken;
 
 describe('the object', async () => {
-  // A mail leaves at once only if its call fits into the time after an response.
+  // A mail is sent inline only if the provider's timeout fits into the 30 s that a Worker may run after its response.
   const stack = await startStack({
     vars: { ...STEADY, PROVIDER_TIMEOUT_MS: 20_000 },
     isObject: true,

@@ -1,4 +1,5 @@
-// The backups that 0.4.0 and 0.5.0 wrote (see tests/stored/README.md), restored into today's Durable Object.
+// Restores the backups that 0.4.0 and 0.5.0 wrote (see tests/stored/README.md) into today's Durable Object, and checks
+// that no row is lost and that stored provider requests go out unchanged.
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -30,7 +31,7 @@ async function restores(schema, context) {
   writeFileSync(join(stack.home, 'released.db'), gunzipSync(stored(`backup-${schema}.db.gz`)));
   const released = new BackupFile(join(stack.home, 'released.db'));
   const { id } = released.info();
-  // By then the pauses that the providers caused have run out.
+  // Set the Worker's clock to an hour after the recording, when the providers' pauses have expired.
   const ahead = released.column('SELECT max(updated_at) FROM outbox')[0] + HOUR_MS - Date.now();
 
   const build = join(stack.home, 'build');
@@ -41,7 +42,7 @@ async function restores(schema, context) {
     { build },
   );
 
-  /** The rows of each table of the backup, with the columns that they have there. */
+  /** Reads all rows with `read`, limited to the tables and columns that the backup has. */
   async function tablesOf(read) {
     const own = "'backup_info', 'backup_files', 'schema_migrations', 'sqlite_sequence', 'outbox_backup'";
     const tables = {};
@@ -57,7 +58,7 @@ async function restores(schema, context) {
   await context.test('every row and every file is restored', async () => {
     let loaded;
     const between = await serve('127.0.0.1:0', async (call, response) => {
-      // After this step, the waiting mails go on.
+      // Take the snapshot before the restore's last step, after which sending resumes and changes rows.
       if (call.url.endsWith('/finish'))
         loaded = await tablesOf(async (sql) => (await stack.sql(sql)).map(Object.values));
       const { method, headers } = call;

@@ -1,4 +1,4 @@
-//! Sends through a binding of the platform.
+//! Sends a mail through a Worker binding instead of HTTP, as Cloudflare's email service requires.
 
 use core::pin::pin;
 use core::time::Duration;
@@ -15,7 +15,7 @@ use worker::{Delay, Env};
 use sealpost::ports::CallResult;
 use sealpost::provider::BINDING_MISSING;
 
-/// How the response stands in [`CallResult`], as `provider::Call::Binding` says.
+/// A binding has no HTTP status, so these stand for a returned value and a thrown error. See `provider::Call::Binding`.
 const GIVEN: u16 = 200;
 const THROWN: u16 = 400;
 /// The class of a queue's binding. It has a `send`, too, which would put the mail into that queue.
@@ -23,7 +23,7 @@ const QUEUE_CLASS: &str = "WorkerQueue";
 
 /// Calls `send` of the binding once, with this JSON as an object.
 pub(super) async fn send(env: &Env, name: &str, body: &str, timeout: Duration) -> CallResult {
-    // A failure before the call begins is not ambiguous, and is reported with a code of ours.
+    // If the call never begins, the mail has certainly not gone out, so the failure is reported as a clear refusal.
     let Some(message) = message(body) else {
         return response_of(THROWN, json!({ "code": "E_VALIDATION_ERROR" }).to_string());
     };
@@ -46,7 +46,7 @@ pub(super) async fn send(env: &Env, name: &str, body: &str, timeout: Duration) -
     }
 }
 
-/// The frozen request as an object. It holds its files in base64, and the binding would send a text as the file's own bytes.
+/// Parses the stored request, and decodes its attachments from base64. The binding would send a string undecoded.
 fn message(body: &str) -> Option<JsValue> {
     let message = JSON::parse(body).ok()?;
     let files = Reflect::get(&message, &"attachments".into()).ok()?;

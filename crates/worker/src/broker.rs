@@ -1,4 +1,4 @@
-//! The queue's producer. Only the publisher is given one.
+//! Puts messages into the main Cloudflare Queue, and reads the size of its backlog.
 
 use js_sys::{Date, Function, Promise, Reflect};
 use wasm_bindgen::{JsCast as _, JsValue};
@@ -11,11 +11,11 @@ use sealpost::ports::{Backlog, Broker, BrokerError, QueueMessage};
 /// The binding of the main queue's producer.
 const BINDING: &str = "OUTBOX_QUEUE";
 
-/// The way into the main queue.
+/// The main queue, or `None` if the Worker lacks the binding.
 pub(super) struct QueueBroker(Option<Queue>);
 
 impl QueueBroker {
-    /// The binding, or a broker that refuses everything: the rows stay, and `/health` says why.
+    /// Without the binding every send fails. The mails then stay in the database, and `/health` reports the cause.
     pub(super) fn of(env: &Env) -> Self {
         Self(env.queue(BINDING).ok())
     }
@@ -45,7 +45,7 @@ impl Broker for QueueBroker {
         queue.send_raw_batch(batch).await.map_err(|_| BrokerError::Refused)
     }
 
-    /// The library does not wrap this method, and older runtimes do not have it.
+    /// Calls the queue's `metrics()`, which the `worker` crate does not wrap and older runtimes do not have.
     async fn backlog(&self) -> Option<Backlog> {
         let queue = self.0.as_ref()?.as_ref();
         let method = Reflect::get(queue, &"metrics".into())

@@ -1,4 +1,5 @@
-//! Forms of pages that are not in UTF-8, as the UTF-8 that everything else reads.
+//! Converts an HTML form's body to UTF-8. A browser submits a form in its page's character set, and the core reads only
+//! UTF-8.
 
 use std::borrow::Cow;
 
@@ -6,10 +7,10 @@ use web_sys::TextDecoder;
 
 /// The field in which a browser names the page's character set, where the form has it.
 const FIELD: &[u8] = b"_charset_";
-/// What a page has that is not in UTF-8 and does not say in what.
+/// The character set to assume if a form is not valid UTF-8 and names no other.
 const USUAL: &str = "windows-1252";
 
-/// The same form in UTF-8; any other body as it is.
+/// Returns a URL-encoded form in UTF-8, and any other body unchanged.
 pub(super) fn in_utf8(content_type: Option<&str>, body: Vec<u8>) -> Vec<u8> {
     let mut parts = content_type.unwrap_or_default().split(';').map(str::trim);
     let is_form = parts
@@ -58,7 +59,7 @@ pub(super) fn in_utf8(content_type: Option<&str>, body: Vec<u8>) -> Vec<u8> {
     form.finish().into_bytes()
 }
 
-/// The bytes that a browser has escaped.
+/// Decodes `+` and percent escapes into raw bytes.
 fn decoded(text: &[u8]) -> Vec<u8> {
     let spaced: Vec<u8> = text
         .iter()

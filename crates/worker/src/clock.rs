@@ -1,4 +1,4 @@
-//! Time and randomness.
+//! Implements the core's clock and random number generator with those of the Workers runtime.
 
 use core::time::Duration;
 
@@ -7,7 +7,7 @@ use az::SaturatingAs;
 use sealpost::mail::time::Millis;
 use sealpost::ports::{Clock, Random};
 
-/// The Worker's clock. It stands still between IO, which suits a program that reads it once a step.
+/// The Worker's clock. The platform advances it only during IO, so it cannot measure CPU time.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct EdgeClock;
 

@@ -1,4 +1,7 @@
-//! The way to the database: Turso over HTTP, or the Durable Object in `object/`.
+//! Carries the core's database requests to Turso over HTTP, or to the Durable Object in `object/` over RPC.
+//!
+//! Both speak Turso's protocol, so the object's results are presented as HTTP responses. If the object's schema is too
+//! old, this module migrates it and repeats the request.
 
 use core::cell::{Cell, RefCell};
 use core::time::Duration;
@@ -32,12 +35,13 @@ pub(super) enum DatabaseTransport {
     Unmigrated(Rc<Object>),
 }
 
-/// The Durable Object, and what it has told this invocation.
+/// The connection to the Durable Object for one invocation, with the state that its responses have reported.
 pub(super) struct Object {
-    /// The Worker's bindings, or within the object the object itself.
+    /// The Worker's bindings. When this code runs inside the Durable Object, it is the object itself.
     target: JsValue,
     timeout: Duration,
     limit_bytes: u64,
+    /// The mail that the object may send right after the next transaction: its id, and whether it is urgent.
     offered: RefCell<Option<(String, bool)>>,
     has_taken: Cell<bool>,
     space: Cell<SpaceReport>,
@@ -79,7 +83,8 @@ impl Transport for DatabaseTransport {
     }
 }
 
-/// The Worker brings the migrations, because after a deployment the object may still run the code of the version before.
+/// Migrates the object, or returns the HTTP status that stands for the failure. The Worker supplies the scripts,
+/// because the object may still run the previous release's code.
 async fn bring_up_to_date(object: Rc<Object>) -> Result<(), u16> {
     let database = Hrana::new(DatabaseTransport::Unmigrated(object), EdgeClock);
     let Err(error) = migrate(&database, MIGRATIONS, EdgeClock.now()).await else {
@@ -109,7 +114,8 @@ impl Object {
         }
     }
 
-    /// `None` if its schema is older than `version`; nothing has run then. After any error the transaction may have been committed.
+    /// Returns the response, or `None` if the object's schema is older than `version` and nothing ran. After an error,
+    /// the transaction may have been committed.
     async fn call(
         &self,
         body: &str,
@@ -146,7 +152,7 @@ impl Object {
     }
 }
 
-/// Logs a `Fault` of `object/calls.ts`.
+/// Logs a `Fault` of `object/calls.ts`, and converts it into the transport's error.
 fn failed(fault: &JsValue) -> TransportError {
     let (line, error) = match fault.as_string().as_deref() {
         Some("overloaded") => (LogCode::DatabaseOverloaded, TransportError::Overloaded),

@@ -8,16 +8,22 @@ import { transferFile } from './transfer.ts';
 
 export { SealpostDatabase } from './object/index.ts';
 
-// For script.rs.
+// Rust calls these functions by name, through script.rs.
 Object.assign(globalThis, { callHandler, callObject, connectSocket, transferFile });
 
-/** Without this, a caller that hangs up would end the work at any point, and the Wasm memory of its upload would never be freed. */
+/**
+ * Keeps a request with a body running if its caller disconnects. The platform would otherwise cancel the work at any
+ * point, and the Wasm memory of the upload would never be freed.
+ */
 function keptAlive(context: WorkerEntrypoint['ctx'], request: Request, answer: Promise<Response>): Promise<Response> {
   if (request.body) context.waitUntil(answer.catch(() => {}));
   return answer;
 }
 
-/** For an app's service binding, whose `props` the platform vouches for. The app could call any other method here, so there is none. */
+/**
+ * The entrypoint for an app's service binding. The app's name is in the binding's `props`, which a request cannot
+ * forge. Add no other method: the app could call it over RPC.
+ */
 export class SealpostBinding extends WorkerEntrypoint {
   async fetch(request: Request): Promise<Response> {
     const app = this.ctx.props?.app;

@@ -1,4 +1,4 @@
-//! The file store: the R2 bucket behind the binding `FILES`.
+//! Stores large attachments in the R2 bucket behind the binding `FILES`.
 
 use core::pin::pin;
 use core::time::Duration;
@@ -14,7 +14,7 @@ use sealpost::mail::time::Millis;
 use sealpost::ports::file_store::{FileStore, Listed, Listing, StoreError};
 
 const BINDING: &str = "FILES";
-/// How long one request to R2 may take, with its 20 MiB.
+/// How long one request to R2 may take. It may carry up to 20 MiB.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
 pub(super) struct EdgeFileStore(Bucket);

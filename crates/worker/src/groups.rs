@@ -1,4 +1,5 @@
-//! The groups in which the invocations of this instance share their transactions.
+//! Holds the state for group commit, in which concurrent invocations of one Worker instance share a database
+//! transaction. The logic is in the core's `ports::groups`; this module lets one invocation wake another.
 #![allow(
     clippy::disallowed_macros,
     reason = "the groups are what all events of an instance share"
@@ -17,15 +18,15 @@ use super::settings;
 use sealpost::config::Lookup as _;
 use sealpost::ports::groups::{Groups, Signal};
 
-/// Where the runtime says that it continues a promise in the request that made it, whichever request resolves it. It does so from
-/// the compatibility date 2024-10-14 on.
+/// The path to the runtime flag that group commit needs: a promise continues in the request that created it, whichever
+/// request resolves it. The flag is on from the compatibility date 2024-10-14.
 const FLAG: [&str; 3] = [
     "Cloudflare",
     "compatibilityFlags",
     "handle_cross_request_promise_resolution",
 ];
 
-/// The settings that lead to the database. A deployment may change them within one instance.
+/// The settings that identify the database. A deployment may change them while the instance lives on.
 const DATABASE: [&str; 3] = ["DATABASE_URL", "DATABASE_TOKEN", "DATABASE_JURISDICTION"];
 
 type Database = [Option<String>; DATABASE.len()];
@@ -34,7 +35,7 @@ thread_local! {
     static KEPT: RefCell<Option<(Database, Rc<Groups>)>> = const { RefCell::new(None) };
 }
 
-/// The groups of the invocations with this database; `None` where one invocation cannot wake another.
+/// Returns the shared state for this database, or `None` if the runtime lacks the flag.
 pub(super) fn of(env: &Env) -> Option<Rc<Groups>> {
     let database = DATABASE.map(|name| settings::of(env).get(name));
     KEPT.with_borrow_mut(|kept| {
@@ -47,8 +48,8 @@ pub(super) fn of(env: &Env) -> Option<Rc<Groups>> {
     })
 }
 
-/// A promise of the waiter's own. With a waker of Rust, the executor would run the waiter within the request that woke it, where
-/// the waiter may do no IO.
+/// Creates a wake-up signal from a promise that belongs to the waiting request. With a Rust waker, the waiter would
+/// resume inside the request that woke it, where the platform forbids it any IO.
 fn signal() -> Signal {
     let mut resolver = None;
     let promise = Promise::new(&mut |resolve, _| resolver = Some(resolve));

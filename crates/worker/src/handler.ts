@@ -1,10 +1,14 @@
-// Hands an event to the app's `onEvent`, in the form that the client's `verifyEvent` gives.
+// Delivers an event by calling the app's `onEvent` method over a service binding, instead of posting a webhook. The
+// event has the same shape as the result of the client's `verifyEvent`.
 
 interface Handler {
   onEvent?(event: object): Promise<unknown>;
 }
 
-/** A stub seems to have every method, so only the runtime's words tell a missing one. Either way the event is tried again. */
+/**
+ * An RPC stub appears to have every method, so only the error's text reveals a missing one. The event is retried in
+ * both cases.
+ */
 const MISSING = /does not implement.*onEvent/;
 
 /** Resolves with true once the handler has returned, and with false if there is none. Rejects if it failed. */
@@ -18,6 +22,7 @@ export async function callHandler(
   if (!handler?.onEvent) return false;
   const event = JSON.parse(body) as { data?: { sealpost?: object } };
   try {
+    // An event without `data.sealpost` is the provider's own, about a mail that Sealpost did not send.
     await handler.onEvent({ id, ...event, ...(!event.data?.sealpost && { forwarded: true }) });
     return true;
   } catch (error) {

@@ -1,4 +1,4 @@
-//! The fetch handler: the Worker's request as plain values, and the response back.
+//! The fetch handler. It converts the platform's request into the core's plain `Request`, and the response back.
 
 use wasm_bindgen::{JsCast as _, JsValue};
 use worker::worker_sys::Context as JsContext;
@@ -15,7 +15,8 @@ use sealpost::mail::message::attachment::FileContent;
 use sealpost::pipeline::after_intake::publish_and_send;
 use sealpost::pipeline::relay::sweep;
 
-/// Answers, and publishes after the response.
+/// Responds to a request. New mails are queued or sent in the background, after the response. `bound_app` is the app's
+/// name if the request came through a service binding.
 pub(super) async fn handle(
     request: worker::Request,
     bound_app: Option<&str>,
@@ -25,9 +26,9 @@ pub(super) async fn handle(
     // The platform gives the names in lower case.
     let headers: Vec<(String, String)> = request.headers().entries().collect();
     let headers: Vec<(&str, &str)> = headers.iter().map(|(name, value)| (&**name, &**value)).collect();
-    // As it was sent: the binding takes every method that it does not know for GET.
+    // Read the raw method, because the `worker` crate turns every unknown method into GET.
     let (method, path) = (request.inner().method(), request.path());
-    // The platform has parsed and written the URL: a parser of our own would find the same, and weigh 10 kB.
+    // The platform has already normalised the URL, so splitting it is enough. A URL parser would add 10 kB.
     let url = request.inner().url();
     let query = url
         .split('#')
@@ -61,6 +62,7 @@ pub(super) async fn handle(
         return Ok(HttpResponse::empty()?.with_status(202));
     }
     let world = EdgeWorld::with_form_users(&config, &env).sharing(&env);
+    // Backups and restores transfer their files as streams, so those requests are handled before the body is read.
     match file_key(&world, &config, &plain).await {
         Some(Ok(key)) => return Ok(transfer(&env, &key, &request).await?.into()),
         Some(Err(refusal)) => return to_platform(&refusal),
@@ -105,7 +107,7 @@ pub(super) async fn handle(
     to_platform(&response)
 }
 
-/// Streams a file between R2 and the caller, past the Wasm's memory.
+/// Streams a file between R2 and the caller, without copying it into Wasm memory.
 async fn transfer(env: &Env, key: &str, request: &worker::Request) -> worker::Result<web_sys::Response> {
     let arguments = [JsValue::clone(env), key.into(), request.inner().into()];
     Ok(script::call("transferFile", &arguments).await?.unchecked_into())

@@ -1,4 +1,5 @@
-// The Rust handlers, on a Wasm instance that is whole.
+// Provides the Rust handlers to each event. If a panic or the CPU limit has left the Wasm instance broken, the instance
+// is replaced first.
 import * as handlers from 'wasm-bindings';
 import { wasCutOff } from './recovery.ts';
 

@@ -1,6 +1,7 @@
-//! Everything that touches Cloudflare. The only crate that imports `worker`; it decides nothing.
+//! The Cloudflare Worker: its event handlers, and the platform's side of the core's ports (database, queue, clock, HTTP
+//! and so on). This is the only crate that imports `worker`. The rules about mail are in the core crate.
 #![cfg(target_arch = "wasm32")]
-// A panic takes the whole instance with it, so no module may allow itself one.
+// A panic breaks the Wasm instance for all concurrent requests, so no module may allow one.
 #![forbid(
     clippy::unwrap_used,
     clippy::expect_used,
@@ -57,7 +58,8 @@ async fn fetch(request: worker::Request, env: Env, context: Context) -> worker::
     http::handle(request, None, env, context).await
 }
 
-/// The `fetch` of `SealpostBinding`. The app's name is an argument, so no request can claim it and nothing keeps it.
+/// Handles a request that arrives through an app's service binding. The app's name comes from the binding's
+/// configuration and is passed as an argument, so a request cannot forge it.
 #[wasm_bindgen(js_name = fetchBound)]
 pub async fn fetch_bound(
     request: web_sys::Request,
@@ -70,12 +72,15 @@ pub async fn fetch_bound(
         .into())
 }
 
-/// The platform ignores the handler's result, so errors go into the log and the health record.
-/// It is exported by hand, because the crate's macro hides the context's `exports`.
+/// Runs the relay, which queues the mails that are due, once a minute.
+///
+/// The platform ignores the result, so errors go into the log and the health record. The handler is exported by hand,
+/// because the `worker` crate's macro hides the context's `exports`.
 #[wasm_bindgen]
 pub async fn scheduled(_event: JsValue, env: Env, context: worker::worker_sys::Context) {
     match settings::config(&env).await {
-        // The sweep would take every file for one that no mail names.
+        // The database is still waiting for a restore. The relay would find no mail for the files in R2, and delete
+        // them.
         Ok(config) if config.awaited_backup.is_some() => {}
         Ok(config) => {
             let broker = broker::QueueBroker::of(&env);
@@ -92,7 +97,7 @@ pub async fn scheduled(_event: JsValue, env: Env, context: worker::worker_sys::C
     }
 }
 
-/// Runs within the Durable Object, for a mail that it has just recorded.
+/// Sends a mail from within the Durable Object, which has just recorded it. `object/index.ts` calls this.
 #[wasm_bindgen(js_name = sendOffered)]
 pub async fn send_offered(
     object: JsValue,

@@ -1,4 +1,5 @@
-//! The memory that all invocations of this instance share.
+//! Holds two things that all invocations of a Worker instance share: the memory budget for large requests, and the
+//! cache of public keys.
 
 use sealpost::ports::key_cache::KeyCache;
 use sealpost::ports::memory::Memory;

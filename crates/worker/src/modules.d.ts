@@ -1,3 +1,4 @@
+// Types for the parts of Cloudflare's runtime and of the generated Wasm bindings that this folder uses.
 declare module 'cloudflare:workers' {
   export class WorkerEntrypoint {
     constructor(ctx: unknown, env: unknown);
@@ -49,10 +50,10 @@ declare module 'cloudflare:sockets' {
   ): Socket;
 }
 
-/** What the project's module leaves for the Worker. */
+/** The global that the project's compiled module sets. `stamp` is a hash that identifies the build. */
 declare const sealpost: { stamp: string };
 
-/** What wasm-bindgen writes for this crate. */
+/** The exports that wasm-bindgen generates for this crate. */
 declare module 'wasm-bindings' {
   export function fetch(request: Request, env: unknown, context: unknown): Promise<Response>;
   export function fetchBound(request: Request, app: string, env: unknown, context: unknown): Promise<Response>;

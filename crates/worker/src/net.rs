@@ -1,4 +1,5 @@
-//! Outgoing requests: one fetch each, bounded in time and size, body included.
+//! Makes the outgoing requests to Turso and the mail providers. Each is sent once, with limits on its time and on the
+//! size of its response.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -20,15 +21,15 @@ use sealpost::ports::proxy::{Passed, Proxy, Returned};
 use sealpost::ports::{CallResult, Clock as _, LookUp, MailRequest, Mailer};
 use sealpost::provider::{self, Access, Call, smtp};
 
-/// Bytes of a provider answer that are read; a real one has a few hundred.
+/// The size limit for a provider's response. A real one has a few hundred bytes.
 const PROVIDER_RESPONSE_BYTES_MAX: usize = 64 * 1024;
-/// Bytes of a response to a look-up that are read: a page of a hundred mails, or one mail with all its text.
+/// The size limit for a status query at the provider, which returns 100 mails or one mail with all its text.
 const LOOK_UP_RESPONSE_BYTES_MAX: usize = 6 * 1024 * 1024;
-/// Bytes of a database answer that are read; a claim brings 4 MiB of letters, escaped at worst twice that and more.
+/// The size limit for a database response. A claim returns 4 MiB of content, which escaping can more than double.
 const DATABASE_RESPONSE_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Bytes of a response that is passed on to an app: a list of some ten thousand contacts, or a received mail.
+/// The size limit for a Resend response that is passed on to an app, such as a long list of contacts.
 const PASSED_RESPONSE_BYTES_MAX: usize = 8 * 1024 * 1024;
-/// Named in every request to others: the provider and many firewalls refuse requests without one.
+/// Providers and many firewalls refuse requests without a `User-Agent`.
 const USER_AGENT: &str = concat!("sealpost/", env!("CARGO_PKG_VERSION"));
 
 /// The database server.
@@ -50,7 +51,7 @@ pub(super) struct ProviderMailer {
 impl Transport for DatabaseServer {
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
         if self.url.is_empty() {
-            // The warm-up ends here.
+            // Only `warm_up.rs` uses an empty URL. It must do no IO, so its request never completes.
             return core::future::pending().await;
         }
         let url = format!("{}{path}", base_url.unwrap_or(&self.url).trim_end_matches('/'));
@@ -108,7 +109,7 @@ impl ProviderMailer {
         provider::named(request.provider)?.sending(self.access.get(request.provider)?, request, EdgeClock.now())
     }
 
-    /// Makes a call, exactly once. One that cannot be made has no response.
+    /// Makes a call once, without retries. A call that cannot be built is reported as `Disconnected`.
     async fn make(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> CallResult {
         let (method, url, further, own_body) = match call {
             Some(Call::Http { method, url, headers }) => (method, url, headers, None),
@@ -133,6 +134,8 @@ impl ProviderMailer {
         let signal = time_limit(self.timeout);
         let call =
             async |body| call_result(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
+        // `own_body` is a body that the provider has derived from the stored one. Either is streamed only if the mail
+        // has files.
         let (bytes, pieces): (_, Box<dyn Iterator<Item = String>>) = match (own_body, body.filter(Assembled::has_files))
         {
             (None, None) => return call(body.map(|body| JsValue::from(&*body.whole()))).await,
@@ -166,7 +169,7 @@ pub(super) fn headers_with(further: &[(&str, String)]) -> worker::Result<Headers
     Ok(headers)
 }
 
-/// What came back of one call to the provider.
+/// Converts the result of a provider call. Headers are kept only for errors.
 async fn call_result(response: worker::Result<Response>, signal: &AbortSignal, bytes_max: usize) -> CallResult {
     match response {
         Ok(response) => CallResult::Response {
@@ -240,7 +243,7 @@ pub(super) fn options(
     init
 }
 
-/// The whole body, or nothing: a body that stalls, breaks off or grows too long has not arrived.
+/// Reads the whole body. Returns `None` if it times out, breaks off or exceeds `bytes_max`.
 pub(super) async fn read(response: Response, bytes_max: usize) -> Option<Vec<u8>> {
     let Some(stream) = response.body() else {
         return Some(Vec::new());

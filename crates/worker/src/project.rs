@@ -1,5 +1,7 @@
-//! The kinds of mail and templates of a project, which its own module hands over before the Worker starts: one compiled program
-//! serves every project.
+//! Loads a project's families (its kinds of mail) and templates when the Worker starts.
+//!
+//! One compiled Worker serves every project. `sealpost build` writes the project's part as a JavaScript module, which
+//! stores it in a global.
 
 use js_sys::{JSON, Reflect};
 use wasm_bindgen::JsValue;
@@ -8,13 +10,13 @@ use sealpost::intl::RuntimeIntl;
 use sealpost::mail::family;
 use sealpost::render::template;
 
-/// The name under which the module leaves them.
+/// The name of that global.
 const NAME: &str = "sealpost";
 
-/// Loads the project's families and templates, if its module has handed some over.
+/// Installs the families and templates from the global.
 ///
 /// # Errors
-/// What is wrong with it, for the person who deploys.
+/// A message for the person who deploys, if the global is missing or unreadable.
 pub(super) fn take() -> Result<(), String> {
     let project = Reflect::get(&js_sys::global(), &NAME.into()).unwrap_or(JsValue::UNDEFINED);
     if project.is_undefined() {

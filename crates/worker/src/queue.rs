@@ -1,5 +1,5 @@
-//! The queue handler, exported by hand: the crate's own macro hides how often a message was delivered, and turns an
-//! error into a panic that takes every other request of the instance with it.
+//! The queue handler. It is exported by hand, because the `worker` crate's macro hides how often a message was
+//! delivered, and turns an error into a panic that breaks all concurrent requests.
 
 use js_sys::{ArrayBuffer, JSON, Object, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
@@ -17,8 +17,10 @@ use sealpost::pipeline::provider_events::consume_events;
 use sealpost::ports::{Field, Level, Log as _};
 use sealpost::provider::cloudflare::Cloudflare;
 
-/// Main and dead-letter queue, and that of the provider's events. Resolves whatever happens to the messages: each gets exactly one of ack and retry. Only a
-/// batch that has no readable list of messages is rejected, since a response without decisions would acknowledge them all.
+/// Handles a batch from the main queue, the dead-letter queue or the queue of provider events.
+///
+/// Each message is either acknowledged or retried. The handler fails only if the list of messages is unreadable,
+/// because returning normally would acknowledge them all.
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "an export to JavaScript has to be public")]
 pub async fn queue(batch: MessageBatch, env: Env, context: Context) -> Result<JsValue, JsValue> {
@@ -38,7 +40,7 @@ pub async fn queue(batch: MessageBatch, env: Env, context: Context) -> Result<Js
 
 async fn route_batch(name: &str, env: &Env, context: &Context, received: &[ReceivedMessage]) -> Vec<AckOrRetry> {
     let config = match settings::config(env).await {
-        // Their mails are still on their way here.
+        // The database is still waiting for the restore that brings these messages' mails.
         Ok(config) if config.awaited_backup.is_some() => return retry_all(received),
         Ok(config) => config,
         Err(error) => {
@@ -87,7 +89,7 @@ fn read_message(message: &Message) -> ReceivedMessage {
     }
 }
 
-/// The body, or what stands for one that is no text: it is kept, and must still be readable there.
+/// Returns a text body unchanged. Any other body becomes marked hex or JSON, so that it is readable in the quarantine.
 fn text_of(body: &JsValue) -> String {
     if let Some(text) = body.as_string() {
         return text;
@@ -103,8 +105,8 @@ fn text_of(body: &JsValue) -> String {
     format!("{NOT_TEXT_MARK}{}", shown.unwrap_or_default())
 }
 
-/// If the call throws, the message has no decision, which the platform takes for an ack. So that is logged, and a plain
-/// retry is tried.
+/// Applies the decision. The platform acknowledges a message that has none, so if the call throws, this logs an alarm
+/// and falls back to a retry without delay.
 fn ack_or_retry(message: &Message, decision: AckOrRetry) {
     let done = match decision {
         AckOrRetry::Acknowledge => message.ack(),

@@ -1,14 +1,16 @@
-// Notices that the Wasm instance was cut off in the middle of its work, by the platform or by a trap.
+// Detects that the Wasm instance was interrupted in the middle of its work, by the platform or by a trap.
 //
-// The platform ends an invocation that has used up its CPU time at any point, runs no `finally`, drops the waiting microtasks, and
-// goes on sending events to the same isolate. Rust's executor then never runs again, and its allocator may be half changed. The build
-// puts the two exports below in place of the globals of those names in wasm-bindgen's glue, so that work which began and never ended
-// is seen here.
+// When an invocation exceeds its CPU time, the platform stops it at any point, runs no `finally` and drops the queued
+// microtasks, but keeps sending events to the same isolate. Rust's executor then never runs again, and its allocator
+// may be corrupt.
+//
+// The build substitutes this file's `queueMicrotask` and `WebAssembly.Instance` for the globals in wasm-bindgen's glue
+// code. They track work that has begun and not finished.
 
 /** Calls into the instance that have not returned, or have trapped. */
 let calls = 0;
 
-/** Runs of Rust's executor that are queued or running. One that throws stays, too. */
+/** Runs of Rust's executor that are queued or running. A run that throws is never removed. */
 const tasks = new Set<object>();
 
 export function queueMicrotask(run: () => void): void {
@@ -50,10 +52,10 @@ function counted(call: (...args: unknown[]) => unknown): (...args: unknown[]) =>
   };
 }
 
-/** Whether the instance was cut off since this was last asked. The caller must then replace it. */
+/** Whether the instance was interrupted since the last check. The caller must then replace it. */
 export async function wasCutOff(): Promise<boolean> {
   if (calls === 0 && tasks.size === 0) return false;
-  // Tasks of another event may just be waiting for their turn: they are over before one that is queued now.
+  // Another event's tasks may merely be queued. If so, they finish before a microtask that is queued now.
   const waiting = [...tasks];
   await new Promise<void>((resolve) => globalThis.queueMicrotask(resolve));
   if (calls === 0 && !waiting.some((task) => tasks.has(task))) return false;

@@ -1,4 +1,5 @@
-//! Calls the functions that `entry.ts` offers. Imports of `wasm_bindgen` would switch off the lints against panics.
+//! Calls the JavaScript functions that `entry.ts` puts on the global object. They are looked up by name, because
+//! `wasm_bindgen` imports would switch off the lints against panics.
 
 use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::{JsCast as _, JsValue};

@@ -1,4 +1,4 @@
-//! The Worker's variables and secrets as settings.
+//! Reads the configuration from the Worker's variables and secrets, and caches it between events.
 #![allow(
     clippy::disallowed_types,
     reason = "the kept configuration is plain data, and the same for all events with these bindings"
@@ -15,11 +15,12 @@ use sealpost::config::{Config, Lookup, SettingError};
 use sealpost::db::backup;
 use sealpost::ports::World as _;
 
-/// The configuration, and the bindings that it was read from. These are only compared: they belong to an earlier event.
+/// The cached configuration, with the `Env` that it came from. That `Env` belongs to an earlier event, so it is only
+/// compared and never used.
 static KEPT: Mutex<Option<(Env, Arc<Config>)>> = Mutex::new(None);
 
-/// The configuration of these bindings, read once. The platform passes the same object until a binding changes.
-/// It awaits no backup that has been restored.
+/// Returns the configuration. During a move, `AWAITED_BACKUP` names a backup that must be restored before the Worker
+/// does any work; once the database has it, `awaited_backup` is cleared.
 pub(super) async fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
     let config = as_set(env)?;
     let Some(awaited) = &config.awaited_backup else {
@@ -37,7 +38,8 @@ pub(super) async fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
     Ok(config)
 }
 
-/// The same without a look at the database.
+/// Returns the configuration without querying the database. The platform passes the same `Env` until a binding changes,
+/// so its identity is the cache key.
 pub(super) fn as_set(env: &Env) -> Result<Arc<Config>, SettingError> {
     let mut kept = KEPT.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some((_, config)) = kept.as_ref().filter(|(bindings, _)| Object::is(bindings, env)) {
@@ -56,8 +58,8 @@ pub(super) fn of(env: &Env) -> impl Lookup + '_ {
 struct Bindings<'a>(&'a Env);
 
 impl Lookup for Bindings<'_> {
-    /// A number or a truth value that stands in `wrangler.toml` without quotes reaches the Worker as such. What it says is
-    /// taken like a text: ignored, it would leave the default in force without a word.
+    /// An unquoted number or boolean in `wrangler.toml` does not arrive as a string. It is converted, because ignoring
+    /// it would silently leave the default in force.
     fn get(&self, name: &str) -> Option<String> {
         let value = Reflect::get(self.0, &name.into()).ok()?;
         match value.as_string() {

@@ -1,4 +1,4 @@
-//! TCP connections, through `socket.ts`.
+//! Implements the TCP connections for SMTP, by calling the class `Connection` in `socket.ts`.
 
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast as _, JsValue};
@@ -11,7 +11,7 @@ pub(super) struct EdgeSockets;
 
 pub(super) struct EdgeSocket {
     connection: JsValue,
-    /// What is written before it is closed.
+    /// The last bytes to write when the socket is dropped.
     last: Vec<u8>,
 }
 

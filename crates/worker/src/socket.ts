@@ -1,4 +1,4 @@
-// A TCP connection, for socket.rs.
+// Wraps Cloudflare's TCP socket in simple methods, which socket.rs calls to speak SMTP.
 import { connect, type Socket } from 'cloudflare:sockets';
 
 export class Connection {
@@ -14,7 +14,7 @@ export class Connection {
     await this.#socket.opened;
   }
 
-  /** The next bytes; nothing at the end. */
+  /** Returns the next bytes, or undefined when the server has closed the connection. */
   async read(): Promise<Uint8Array | undefined> {
     return (await this.#reader.read()).value;
   }
@@ -37,7 +37,7 @@ export class Connection {
   }
 
   #use(socket: Socket): void {
-    // Each failure also reaches whoever reads or writes.
+    // Avoid unhandled rejections. The next read or write reports the same failure.
     for (const promise of [socket.opened, socket.closed]) promise.catch(() => {});
     [this.#socket, this.#reader, this.#writer] = [socket, socket.readable.getReader(), socket.writable.getWriter()];
   }

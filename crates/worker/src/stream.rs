@@ -39,8 +39,8 @@ pub(super) async fn with_stream<T>(
     Some(result)
 }
 
-/// Reads a body chunk by chunk. Unlike the library's stream it never releases its lock, for which the platform makes an error with a
-/// stack trace: that was a fourteenth of a mail's CPU time.
+/// Reads a body chunk by chunk. Unlike the `worker` crate's stream, it never releases its lock: the platform would
+/// create an error with a stack trace, which costs about 7% of a mail's CPU time.
 pub(super) struct Chunks {
     reader: ReadableStreamDefaultReader,
     has_ended: bool,
@@ -81,7 +81,7 @@ impl Drop for Chunks {
     /// A body that is not read to its end would hold its connection.
     fn drop(&mut self) {
         if !self.has_ended {
-            // It takes a rejection, which would otherwise be logged as uncaught.
+            // `JsFuture` handles a rejection, which would otherwise be logged as uncaught.
             drop(JsFuture::from(self.reader.cancel()));
         }
     }

@@ -1,4 +1,5 @@
-// Carries a file between R2 and the operator, as a stream. Rust has checked the request.
+// Streams an attachment between R2 and an operator, for a download, a backup or a restore. http.rs calls this after it
+// has authorised the request.
 
 interface Bucket {
   get(key: string): Promise<{ body: ReadableStream } | null>;
@@ -6,7 +7,7 @@ interface Bucket {
   put(key: string, body: ReadableStream | null): Promise<object>;
 }
 
-/** For http.rs. */
+/** PUT stores the file, GET and POST return it, and any other method only checks that it exists. */
 export async function transferFile(
   { FILES: bucket }: { FILES: Bucket },
   key: string,

@@ -24,7 +24,7 @@ use sealpost::pipeline::consume::{ReceivedMessage, consume};
 use sealpost::pipeline::relay::tick;
 use sealpost::render::template::templates;
 
-/// The global that says that this isolate is warm.
+/// The global that is set once this isolate has been warmed up.
 const MARK: &str = "sealpostIsWarm";
 
 const INTENTS: &str = r#"{"intents":[{"family":"emails","idempotencyKey":"a","to":{"email":"a@example.com","name":"A"},
@@ -34,7 +34,7 @@ const DATABASE_RESPONSE: &str = r#"{"baton":null,"base_url":null,"results":[{"ty
     "step_results":[{"cols":[{"name":"a"}],"rows":[[{"type":"text","value":"a"}],[{"type":"integer","value":"1"}]],
     "affected_row_count":0}],"step_errors":[null]}}}]}"#;
 
-/// It does no IO: its world has no bindings, and its database has no address and never answers.
+/// Runs sample requests without any IO: there are no bindings, and the database has no URL and never responds.
 pub(super) fn run() {
     let (global, mark) = (js_sys::global(), MARK.into());
     if Reflect::has(&global, &mark).unwrap_or(true) || Reflect::set(&global, &mark, &true.into()).is_err() {
@@ -73,6 +73,7 @@ pub(super) fn run() {
     black_box(read_response(DATABASE_RESPONSE.as_bytes(), 1));
 }
 
+/// Placeholder settings, just enough for a valid configuration.
 fn setting(name: &str) -> Option<String> {
     Some(match name {
         "ENVIRONMENT" | "QUEUE_NAME" | "DEAD_LETTER_QUEUE_NAME" | "RESEND_API_KEY" => "a".to_owned(),

@@ -1,4 +1,7 @@
-//! Posts events to the app, and starts the invocations that do so.
+//! Delivers events to an app's webhook or `onEvent` handler.
+//!
+//! The delivery, called a run, gets an invocation of its own, which the Worker starts by calling itself. A slow app
+//! then uses up neither the time nor the subrequests of the invocation that sends mail.
 
 use core::pin::pin;
 
@@ -16,8 +19,8 @@ use sealpost::config::Config;
 use sealpost::pipeline::app_events::webhook::{RunState, deliver_events};
 use sealpost::ports::webhook::{Post, PostError, WebhookSender};
 
-/// The address at which the Worker calls itself, followed by what the run before hands over. No request from outside has this
-/// host, and one that had would only start a run.
+/// The URL at which the Worker calls itself; the previous run's state is appended. No outside request has this host,
+/// and a forged one could only start a run.
 const RUN_URL: &str = "https://sealpost.internal/deliver-events/";
 
 /// Posts with the Worker's `fetch`, or through a service binding.
@@ -51,7 +54,7 @@ impl WebhookSender for EdgeWebhookSender {
 }
 
 impl EdgeWebhookSender {
-    /// What the app throws may hold personal data, and is not looked at here.
+    /// Calls the app's `onEvent`. An error that it throws is discarded, because it may contain personal data.
     async fn call_handler(&self, event: Post<'_>) -> Result<u16, PostError> {
         let arguments = [
             JsValue::clone(&self.0),
@@ -92,7 +95,7 @@ async fn call(worker: &JsValue, url: &str, options: &web_sys::RequestInit) -> wo
     Ok(released(response.unchecked_into()))
 }
 
-/// The status. The body is not read, and would hold one of the invocation's six connections.
+/// Returns the status and cancels the unread body, which would hold one of the invocation's six connections.
 fn released(response: web_sys::Response) -> u16 {
     if let Some(body) = response.body() {
         drop(body.cancel());
@@ -100,7 +103,7 @@ fn released(response: web_sys::Response) -> u16 {
     response.status()
 }
 
-/// If the Worker has called itself with this address: what the run before has handed over.
+/// Returns the previous run's state if `url` is the Worker's call to itself.
 pub(super) fn run_state(url: &str) -> Option<RunState> {
     RunState::from_text(url.strip_prefix(RUN_URL)?)
 }
@@ -130,7 +133,7 @@ pub(super) async fn start(config: &Config, env: &Env, context: &Context) {
     drop(context.wait_until(&running));
 }
 
-/// Calls this Worker, which answers at once and then runs the webhook. Returns whether that worked.
+/// Calls this Worker, which responds at once and then runs the webhook. Returns whether the call succeeded.
 async fn start_invocation(context: &Context, run_state: &RunState) -> bool {
     let called = async {
         let worker = Reflect::get(&Reflect::get(context, &"exports".into())?, &"default".into())?;

@@ -1,4 +1,5 @@
-//! The Worker's ports, made afresh for every invocation: nothing that does IO outlives the event that made it.
+//! Assembles the core's `World`: the database, providers, clock and other ports through which it reaches the outside.
+//! Each invocation builds its own, because the platform forbids using one event's IO objects in another.
 
 use std::rc::Rc;
 
@@ -28,7 +29,7 @@ use sealpost::ports::webhook::WebhookSender;
 use sealpost::ports::{AlarmSink, Clock as _, World};
 use sealpost::provider::smtp;
 
-/// Everything that a path asks of the Worker.
+/// The ports of one invocation on Cloudflare.
 pub(super) struct EdgeWorld {
     database: Hrana<DatabaseTransport, EdgeClock>,
     object: Option<Rc<Object>>,
@@ -63,7 +64,8 @@ impl EdgeWorld {
         Self::with_object(config, env, env)
     }
 
-    /// The same, where `object` leads to the Durable Object: see `object/calls.ts`.
+    /// Like `new`, with an explicit way to reach the Durable Object: `object` is the bindings, or the object itself
+    /// when this code runs inside it.
     pub(super) fn with_object(config: &Config, env: &Env, object: &JsValue) -> Self {
         let timeout = config.timing.database_timeout;
         let (database, object) = match config.database_url.clone() {

@@ -1,4 +1,4 @@
-//! Time zones, as the platform knows them. The Worker carries no table of its own.
+//! Looks up time zone offsets with the runtime's `Intl`, so that the Worker needs no time zone database.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -1,4 +1,5 @@
-//! Writes the changes of state that the consumer has decided on, guarded by its claim.
+//! Writes the new states that a consumer has chosen for the mails that it has claimed (leased), such as `sent` or
+//! `retry`, and closes their attempts.
 
 use serde::Serialize;
 
@@ -18,47 +19,48 @@ pub struct Change {
     /// The attempt to close, if one was planned.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub attempt: Option<String>,
-    /// How it ended.
+    /// How the attempt ended.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outcome: Option<Outcome>,
     /// The provider's HTTP status, where one arrived.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub http_status: Option<u16>,
-    /// The provider's own words, where it did not take the mail, or not for everybody.
+    /// The provider's error text, if it refused the mail or some of its recipients.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reply: Option<Reply>,
-    /// The proof that the provider has accepted the mail.
+    /// The provider's id for the mail, which proves that it was accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message_id: Option<String>,
     /// The mail's next state.
     pub status: Status,
-    /// Why; a code of ours.
+    /// The code that explains the new state.
     pub cause: &'static str,
-    /// What went wrong, where something did; a code of ours.
+    /// Sealpost's error code, if something failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<&'static str>,
     /// For `dead_letter`: whose fault it is.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dead_class: Option<&'static str>,
-    /// For `retry`: when (Unix ms).
+    /// For `retry`: when the mail is due again (Unix ms).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next_attempt_at: Option<i64>,
-    /// For `retry`: when the relay looks (Unix ms); later than the above where the queue still holds a message.
+    /// For `retry`: when the relay queues the mail again (Unix ms). This is later than `next_attempt_at` if the queue
+    /// still holds a message for it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub relay_at: Option<i64>,
-    /// True if this counts as a try against the family's limit.
+    /// Whether the attempt counts towards the family's `retry_limit`.
     pub counts_as_try: bool,
-    /// The version of the template that could not be rendered; a later one is tried again.
+    /// The template version that failed to render. The mail is retried once another version is deployed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub template_version: Option<&'static str>,
-    /// Why the frozen request of the mail is given up, where it is.
+    /// If set, the mail's stored provider request is discarded for this reason, and a later attempt builds a new one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub gives_up: Option<GivesUp>,
-    /// All refusals of the mail, if this is one more.
+    /// The mail's updated list of refusals, if this attempt added one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refusals: Option<Vec<Refusals>>,
-    /// Where the request is given up: the positions of the recipients that the next one leaves out. Otherwise those of
-    /// all who did not get it, if the provider has refused any.
+    /// Positions of recipients. With `gives_up`, the next request omits them. Otherwise they are all who did not get
+    /// the mail, if the provider refused any.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub leaves_out: Vec<usize>,
     /// The recipients whom the provider has refused one by one.
@@ -72,15 +74,15 @@ pub struct Change {
 /// A mail server's refusal of one recipient.
 #[derive(Clone, Debug, Serialize)]
 pub struct Bounce {
-    /// The recipient.
+    /// The hash of the recipient's address.
     pub hash: String,
-    /// Whether the server says that they do not exist.
+    /// Whether the server reports that the address does not exist.
     pub is_unknown: bool,
-    /// Its words.
+    /// The server's error text.
     pub reply: Reply,
 }
 
-/// A provider's words. `Debug` does not show them, because they may quote the mail.
+/// A provider's error text. `Debug` hides it, because it may quote the mail.
 #[derive(Clone, Serialize)]
 pub struct Reply(String);
 
@@ -88,7 +90,7 @@ impl Reply {
     /// Characters that are kept.
     const CHARS_MAX: usize = 2_000;
 
-    /// The beginning of a text.
+    /// Truncates the text and removes NUL characters.
     pub fn of(text: &str) -> Self {
         Self(
             text.chars()
@@ -109,21 +111,23 @@ impl core::fmt::Debug for Reply {
 /// changes. They come first in their transaction. Each statement gets only the changes that concern it, and is left out
 /// if there are none.
 ///
-/// Repeatable: an attempt is closed once by its own id, a message id is written only where there is none, every other
-/// change names the claim, and the states are read afresh.
+/// Safe to repeat: an attempt is closed only once, a message id is written only if there is none, every other change
+/// requires the claim's token, and the states are read afresh.
 pub(in crate::db) fn add(
     transaction: &mut TransactionBuilder,
     token: &str,
     now: Millis,
     changes: &[Change],
 ) -> Option<Handle<MailState>> {
+    // Returns the matching changes as JSON, or `None` if there are none.
     let those = |is_meant: fn(&Change) -> bool| {
         let meant: Vec<&Change> = changes.iter().filter(|change| is_meant(change)).collect();
         (!meant.is_empty()).then(|| json(&meant))
     };
     let all = those(|_| true)?;
     let accepted = those(|change| change.outcome == Some(Outcome::Accepted));
-    // First: closing an attempt rewrites its mail, and a mail that is still open has more indexes to write.
+    // Mark mails as sent first. Closing an attempt rewrites its mail's row, which is cheaper once the mail has left the
+    // indexes of unfinished mails.
     if let Some(accepted) = &accepted {
         transaction.add(query!("consume/accept", changes = accepted, now = now));
     }

@@ -1,5 +1,5 @@
-//! The consumer's first round trip: it claims the mails that are due, and reads everything that decides their next
-//! step.
+//! The consumer's first transaction. It claims the mails that are due, which is a lease that keeps other consumers
+//! away, and reads everything needed to decide whether to send them.
 
 use std::collections::BTreeMap;
 
@@ -21,10 +21,11 @@ use crate::ports::database::{Database, DatabaseError, Kind};
 /// transaction.
 const MAILS_MAX: i64 = 500;
 
-/// With this many mails claimed, the pace counts as having no room: they are about to take its next slots.
+/// For `slot_by`: once this many mails are claimed, the rate limit counts as used up, because they will take its next
+/// slots.
 const CLAIMED_MAILS_MAX: i64 = 4;
 
-/// What a claim asks for.
+/// The mails to claim, and the limits of the claim.
 #[derive(Clone, Debug)]
 pub struct ClaimRequest<'a> {
     /// The mails that the dequeued messages point to, each once.
@@ -40,38 +41,39 @@ pub struct ClaimRequest<'a> {
     pub relay_at: Millis,
     /// The most calls that the claim may need. A hundred mails of a family with batch calls count as one.
     pub calls_max: usize,
-    /// The same limit if a possible poison message is among the ids. That mail runs in isolation and must fit into the
-    /// invocation too, or a steady stream of other mails would keep it waiting for ever.
+    /// Replaces `calls_max` if one of the mails may have crashed an earlier consumer. That mail runs in isolation and
+    /// must fit into the invocation too, or a steady stream of other mails would starve it.
     pub calls_beside_poison: usize,
-    /// At most this many bytes of letters with their attachments and of requests; the first one may be larger.
+    /// The most bytes of contents, attachments and stored requests. The first request is claimed even if it is larger.
     pub bytes_max: usize,
-    /// Claims mails whose last claim ended without a settle, and only those.
+    /// Whether to claim only the mails that may have crashed an earlier consumer, instead of only the others.
     pub alone: bool,
     /// JSON array of the families whose mails go out in batch calls.
     pub batch_families: &'a str,
-    /// If set, nothing is claimed unless the pace has a slot by then and few other mails are claimed.
+    /// If set, nothing is claimed unless the rate limit has a free slot by then and few other mails are claimed.
     pub slot_by: Option<Millis>,
     /// The apps that have `per_day`.
     pub daily_limits: &'a [DailyLimit],
 }
 
-/// The stored letter of a claimed mail.
+/// The stored content of a claimed mail.
 #[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct StoredContent {
     /// The mail.
     pub id: String,
-    /// The letter as JSON; only where nothing is frozen yet.
+    /// The content as JSON. `None` if the mail already has a frozen request.
     pub content: Option<String>,
-    /// The recipient's time zone in the letter; empty if the letter cannot be read.
+    /// The recipient's time zone. It is empty if the content is unreadable.
     pub time_zone: Option<String>,
-    /// True if the letter names a sender.
+    /// Whether the content specifies a sender.
     pub own_sender: bool,
-    /// The attachments as a JSON list; only where nothing is frozen yet, and there are some.
+    /// The attachments as a JSON list. `None` if there are none, or if the mail already has a frozen request.
     pub attachments: Option<String>,
 }
 
-/// A frozen request whose open mails are all held by the claim.
+/// A provider request that an earlier attempt stored (froze), so that a retry sends the same bytes. The claim holds all
+/// its unfinished mails.
 #[derive(Clone, Debug, Default)]
 #[derive_with(row)]
 pub struct FrozenRequest {
@@ -103,17 +105,17 @@ row!(Streak {
 pub struct Claimed<'a> {
     /// The claimed mails, the most urgent first. Only this list proves that a mail is claimed.
     pub mails: Vec<Mail>,
-    /// What else decides their next step.
+    /// The pauses, suppressions and settings that decide whether the mails may go out.
     pub conditions: Conditions<'a>,
     /// The unexplained refusals of each provider.
     pub streaks: Vec<Streak>,
-    /// Their letters.
+    /// The contents of the claimed mails.
     pub contents: Vec<StoredContent>,
     /// Their frozen requests.
     pub requests: Vec<FrozenRequest>,
-    /// From when on each bucket of the pace has room (Unix ms).
+    /// When each rate limit next has a free slot (Unix ms), by the name of its bucket.
     pub free_at: BTreeMap<String, i64>,
-    /// One for each mail whose app has `per_day`.
+    /// The daily quota, for each mail whose app has `per_day`.
     pub allowances: Vec<Allowance>,
     /// The state of every requested mail that exists.
     pub states: Vec<MailState>,

@@ -1,12 +1,12 @@
-//! What the consumer of the dead-letter queue does to the mails of exhausted queue messages.
+//! Reschedules mails whose queue messages have used up their deliveries and reached Cloudflare's dead-letter queue.
 
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Kind};
 
-/// Handles mails whose queue messages ran out of deliveries. That alone never ends a mail: a waiting one goes back to
-/// `retry`, a claimed one keeps its claim until the relay finds it expired, and a settled one stays as it is.
+/// Puts waiting mails back to `retry`, because a failed queue message must not end a mail. A claimed mail keeps its
+/// claim until it expires, and a finished mail is left alone.
 ///
 /// Returns the ids that have a row. Repeatable: a second run only moves the time.
 pub async fn return_to_retry(

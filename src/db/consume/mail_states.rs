@@ -1,4 +1,5 @@
-//! The states of mails, whoever holds them.
+//! Reads the current states of mails at the end of a consumer's transaction, including mails that another consumer has
+//! claimed.
 
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -22,15 +23,15 @@ pub struct MailState {
     pub provider_message_id: Option<String>,
     /// True if it is sent, and may have a second message id on purpose.
     pub is_sent_twice: bool,
-    /// The request that is frozen for it.
+    /// The id of its stored provider request.
     pub request_id: Option<String>,
-    /// True if the claim that asks holds it.
+    /// Whether the calling consumer holds the mail's claim.
     pub is_ours: bool,
     /// When its current claim ends (Unix ms).
     pub claim_expires_at: Option<i64>,
-    /// When it may be tried again (Unix ms), the later of back-off and window.
+    /// When the next attempt is allowed (Unix ms): after both its backoff and its scheduled time.
     pub due_at: i64,
-    /// True if it may be a poison message: a Worker died while holding it, so it must run in isolation.
+    /// Whether it may be a poison message: a Worker crashed while holding it, so it must run in isolation.
     pub is_poison: bool,
 }
 

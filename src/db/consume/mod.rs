@@ -1,4 +1,5 @@
-//! From the claim of a mail to the outcome of its call.
+//! The transactions of the consumer, which sends mails: it claims them, opens an attempt for each before it calls the
+//! provider, and then settles them by writing the outcome.
 
 pub mod change;
 pub mod claim;

@@ -1,5 +1,8 @@
-//! The consumer's round trips before its calls: they write changes, freeze new requests, take slots of the pace and
-//! open attempts.
+//! The transaction that a consumer runs before each round of provider calls.
+//!
+//! It stores (freezes) the exact bytes of new requests, reserves slots of the rate limits, and opens an attempt for
+//! each mail. After a crash, an open attempt shows that the provider may have the mail. To save a round trip, the
+//! transaction also writes the previous round's outcomes.
 
 use libsql::Value;
 use serde::Serialize;
@@ -25,7 +28,7 @@ pub struct Opening<'a> {
     pub id: &'a str,
     /// The provider that it is for.
     pub provider: &'a str,
-    /// Whether its attempt counts only after [`hand_over`].
+    /// Whether it goes by SMTP. Its attempt then counts as possibly accepted only after [`hand_over`].
     pub has_dialogue: bool,
     /// The hash of its bytes.
     pub sha256: &'a str,
@@ -33,11 +36,11 @@ pub struct Opening<'a> {
     pub body: Option<&'a str>,
     /// When it may be called (Unix ms).
     pub planned_at: i64,
-    /// Its lane of the pace. Calls in different lanes share no bucket.
+    /// Whether it uses the urgent or the ordinary rate limits. The two lanes share no bucket.
     pub lane: Lane,
-    /// What it takes from the pace.
+    /// The slots that it reserves, one in each rate limit that applies.
     pub takes: &'a [Take],
-    /// Its open mails, in their order.
+    /// Its unfinished mails, in the order of the request.
     pub mails: Vec<OpeningMail<'a>>,
 }
 
@@ -52,7 +55,8 @@ pub struct OpeningMail<'a> {
     pub bytes: usize,
     /// The template's version; `None` for ready content.
     pub template_version: Option<&'a str>,
-    /// Whether a new request may have an unsubscribe link that names only the mail.
+    /// Whether a new request may contain an unsubscribe link with only the mail's id, which needs a database row to
+    /// work.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub link_needs_row: bool,
     /// The positions of the recipients that a new request leaves out.
@@ -61,17 +65,17 @@ pub struct OpeningMail<'a> {
     /// Its place in its app's `per_day`, if it needs one.
     #[serde(skip)]
     pub place: Option<Place>,
-    /// What it counts for there.
+    /// How many recipients it counts as towards `per_day`.
     #[serde(skip)]
     pub recipients: i64,
 }
 
-/// What a call takes from one bucket of the pace.
+/// The slot that a call reserves in one rate limit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Take {
-    /// The bucket.
+    /// The name of the rate limit.
     pub bucket: String,
-    /// From when on it had room when it was read (Unix ms).
+    /// The next free slot, as the claim read it (Unix ms).
     pub begins_at: i64,
     /// How long the next call has to wait after this one.
     pub ms: i64,
@@ -84,7 +88,7 @@ pub struct OpenRequest<'a> {
     pub token: &'a str,
     /// Now.
     pub now: Millis,
-    /// When the response to a probe is overdue, and another claim may make one.
+    /// When a probe (a call that tests whether a pause can end) times out, so that another consumer may probe.
     pub probe_ends: Millis,
     /// The account at the providers, which is stored with new requests.
     pub provider_scope: &'a str,
@@ -96,7 +100,7 @@ pub struct OpenRequest<'a> {
     pub openings: &'a [Opening<'a>],
     /// The apps that have `per_day`.
     pub daily_limits: &'a [DailyLimit],
-    /// The scopes of the expired pauses that they probe.
+    /// The scopes of the expired pauses that these requests probe.
     pub probed_pauses: &'a [String],
     /// No call is planned later than this.
     pub latest: Millis,
@@ -117,7 +121,7 @@ pub struct OpenedAttempt {
 pub struct Opened {
     /// The attempts that are open; a mail without one is not to be sent now.
     pub attempts: Vec<OpenedAttempt>,
-    /// What became of the changes and the findings.
+    /// The result of writing the changes and the findings.
     pub settled: Settled,
     /// The states of the mails for which attempts were to be opened.
     pub states: Vec<MailState>,
@@ -167,7 +171,7 @@ impl<'a> OpenRequest<'a> {
         json(&self.mails().map(item).collect::<Vec<_>>())
     }
 
-    /// What the calls take from the pace, each with the first attempt of its call.
+    /// The reserved slots as JSON. Each identifies its call by the attempt of the call's first mail.
     fn takes_as_json(&self) -> Value {
         #[derive(Serialize)]
         struct Item<'a> {
@@ -191,8 +195,8 @@ impl<'a> OpenRequest<'a> {
 
 /// Writes the changes, freezes the new requests, and opens attempts for those that may be called.
 ///
-/// Repeatable: the changes are, requests and attempts are inserted under their own ids, the other statements name the
-/// claim, and the slots follow from the stored attempts.
+/// Safe to repeat: requests and attempts have fixed ids, the other statements require the claim's token, and the slots
+/// are computed from the stored attempts.
 ///
 /// # Errors
 /// [`DatabaseError`]; nothing was opened then, unless it is `Ambiguous`.
@@ -268,8 +272,10 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     })
 }
 
-/// Lets these attempts of dialogues count, and returns those that do. It also closes the attempts that have `finished`, so that a crash
-/// does not leave them in doubt; the settle writes their changes once more, and in full.
+/// Marks SMTP attempts as possibly accepted, just before the final dot is sent. Returns the attempts that may go on.
+///
+/// It also closes the attempts that have `finished`, so that a crash does not leave them in doubt. Settling later
+/// writes those changes again, in full.
 ///
 /// Repeatable: only open attempts of the claim are changed.
 pub async fn hand_over(
@@ -280,7 +286,7 @@ pub async fn hand_over(
     finished: &[Change],
 ) -> Result<Vec<String>, DatabaseError> {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    // A mail that went without somebody must not be `sent` before that is written too.
+    // Skip mails with refused recipients. They must not become `sent` until settling also records who was left out.
     let finished = Vec::from_iter(finished.iter().filter(|change| change.leaves_out.is_empty()));
     if !finished.is_empty() {
         let accepted = Vec::from_iter(finished.iter().filter(|change| change.message_id.is_some()));

@@ -1,5 +1,7 @@
-//! Writes the outcomes of calls, and what they have shown about the providers. That is the consumer's last round trip, and the first
-//! part of each that opens another round.
+//! Settles mails: writes the outcomes of provider calls, and starts or ends the pauses that follow from them.
+//!
+//! This is the consumer's last transaction. The same statements also begin the transaction in `open.rs`, between two
+//! rounds of calls.
 
 use super::change::{self, Change};
 use super::mail_states::MailState;
@@ -16,22 +18,22 @@ use crate::mail::providers::{Providers, pause_scope};
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 
-/// What a settle found.
+/// The result of settling.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Settled {
     /// The mails' states after the settle.
     pub states: Vec<MailState>,
-    /// For each pause that was asked for, whether this settle began it.
+    /// For each pause in the findings, whether this transaction started it.
     pub begun: Vec<bool>,
-    /// The scopes whose pause it has ended.
+    /// The scopes whose pauses have ended.
     pub ended: Vec<String>,
-    /// The alarm that it has raised, where a pause needs a person.
+    /// The alarms raised because a pause needs an operator.
     pub alarms: Vec<Raised>,
 }
 
-/// Writes the changes and the findings.
+/// Writes the mails' new states, and the `findings`: the pauses and runs of refusals that the responses led to.
 ///
-/// Repeatable, as the changes are. A pause that another Worker wrote at the same moment is not a second strike.
+/// Safe to repeat. A pause that another Worker started at the same moment is not lengthened again.
 ///
 /// # Errors
 /// [`DatabaseError`]; the caller halves the list and tries again, or leaves the mails to their lease.
@@ -48,7 +50,7 @@ pub async fn settle(
     written.read(&transaction.run(database).await?, now)
 }
 
-/// The statements of a settle.
+/// Handles to the results of the settling statements.
 pub(super) struct Written {
     states: Option<Handle<MailState>>,
     ended: Option<Handle<String>>,
@@ -127,7 +129,8 @@ impl Written {
         }
     }
 
-    /// Wakes the mails that no pause holds any more. It comes last, so that a pause or a probe of the same transaction keeps its mails.
+    /// Makes mails due again that no pause holds any more. Call it last, so that it sees the pauses and probes that the
+    /// same transaction starts.
     pub(super) fn wake(&mut self, transaction: &mut TransactionBuilder, now: Millis) {
         self.woken
             .extend(self.concerns_pauses.then(|| transaction.fetch(wake(None, now))));
@@ -137,7 +140,7 @@ impl Written {
         let woken: Result<Vec<_>, _> = self.woken.iter().map(|ids| results.all(ids)).collect();
         let woken = woken?.concat();
         let mut states = self.states.map_or(Ok(Vec::new()), |states| results.all(&states))?;
-        // A mail that met the fault of a pause that was lifted meanwhile is woken at once, after its state was read.
+        // If a mail's pause was lifted meanwhile, the mail was woken after its state was read, so correct its due time.
         for mail in states.iter_mut().filter(|mail| woken.contains(&mail.id)) {
             mail.due_at = now.get();
         }
@@ -154,17 +157,18 @@ impl Written {
     }
 }
 
-/// A pause whose probe is a health check.
+/// A provider's pause that is tested with a health check instead of a real mail.
 #[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct HealthCheck {
     /// Its scope.
     pub scope: String,
-    /// Whether a check that passes proves that its fault is gone.
+    /// Whether a successful check proves that the cause of the pause is gone.
     pub is_proof: bool,
 }
 
-/// Takes the probes of the providers whose own pause has run out. Repeatable: a second run finds them by the token.
+/// Reserves the right to check each provider whose pause has expired. Safe to repeat: a second run finds the
+/// reservations by the token.
 pub async fn start_health_checks(
     database: &impl Database,
     providers: &Providers,

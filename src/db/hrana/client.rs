@@ -1,4 +1,5 @@
-//! The client, which decides when a transaction may be sent again.
+//! The database client. It sends a transaction over Hrana, Turso's HTTP protocol, and retries it only if nothing has
+//! run or if the transaction is safe to repeat.
 
 use core::time::Duration;
 
@@ -8,10 +9,10 @@ use crate::db::guard::SCHEMA;
 use crate::ports::Clock;
 use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat, Rows, Statement, Transaction};
 
-/// How often a transaction that did not get its lock is sent again. Nothing ran, so each is free of risk; the server
-/// itself already waits seconds for the lock.
+/// How often a transaction is retried after it failed to get the write lock. The server itself already waits for
+/// seconds.
 const BUSY_TRIES_MAX: u32 = 4;
-/// The pause before the first of those; it doubles. Long enough for another batch write to finish.
+/// The pause before the first retry, which then doubles. It is long enough for another write to finish.
 const BUSY_PAUSE_MS: u64 = 50;
 /// How often a repeatable transaction is sent again after a lost response. A gateway often fails once, and rarely twice.
 const LOST_TRIES_MAX: u32 = 2;
@@ -30,7 +31,7 @@ pub enum TransportError {
     Overloaded,
 }
 
-/// A whole HTTP answer.
+/// A complete HTTP response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reply {
     /// HTTP status.
@@ -61,7 +62,7 @@ pub trait Transport {
     }
 }
 
-/// Makes one try of one transaction.
+/// Makes a single attempt to run a transaction.
 #[allow(
     async_fn_in_trait,
     reason = "every implementation is single-threaded; no caller needs a Send bound"
@@ -74,14 +75,14 @@ pub trait Exchange {
     async fn once(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError>;
 }
 
-/// A [`Database`] that sends again where that is safe, and nowhere else.
+/// A [`Database`] that retries an exchange when that is safe.
 #[derive(Debug)]
 pub struct Repeating<E, C> {
     exchange: E,
     clock: C,
 }
 
-/// One try over HTTP. It keeps no stream open, so it can be dropped at any moment.
+/// An exchange over HTTP. It keeps no stream (server-side session) open, so it can be dropped at any moment.
 #[derive(Debug)]
 pub struct Pipeline<T>(T);
 
@@ -92,7 +93,7 @@ pub type Hrana<T, C> = Repeating<Pipeline<T>, C>;
 const PIPELINE: &str = "/v3/pipeline";
 
 impl<E, C> Repeating<E, C> {
-    /// Repeats what `exchange` tries; the clock is only used to pause before a repetition.
+    /// Adds retries to `exchange`. The clock is only used to pause between them.
     pub fn over(exchange: E, clock: C) -> Self {
         Self { exchange, clock }
     }
@@ -126,7 +127,7 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
             }
             match outcome {
                 Ok(()) => return Ok(()),
-                // Another runner writes. What had run, if anything, was rolled back with the stream.
+                // Another migration runner has the lock. Anything that ran was rolled back when the stream closed.
                 Err(WireError::BeginBusy | WireError::Aborted) if busy < BUSY_TRIES_MAX => {
                     self.clock
                         .sleep(Duration::from_millis(BUSY_PAUSE_MS << busy.min(6)))
@@ -226,7 +227,8 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
     }
 }
 
-/// Whether callers are told that nothing was written. That is known only of the last try.
+/// Whether the error promises that nothing was written. That holds only for the last attempt, and not for an earlier
+/// one whose response was lost.
 fn claims_nothing_written(error: &DatabaseError) -> bool {
     matches!(
         error,

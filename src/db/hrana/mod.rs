@@ -1,4 +1,5 @@
-//! The client for Hrana over HTTP (`POST /v3/pipeline`, JSON): one request per transaction.
+//! The client for Hrana, Turso's protocol for SQL over HTTP (`POST /v3/pipeline`, JSON). Each transaction is one
+//! request.
 //!
 //! Written against the protocol (libSQL's HRANA_3_SPEC, Turso's "SQL over HTTP" document) and the behaviour of
 //! real servers where those differ from it.

@@ -1,4 +1,4 @@
-//! Writes a transaction as a pipeline request. No IO.
+//! Serialises a transaction as a request in Hrana, Turso's HTTP protocol. This module does no IO.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use serde_json::{Value as Json, json};
 use super::response::BASE64;
 use crate::ports::database::{Mode, Statement, Transaction};
 
-/// A statement as it is sent. It borrows the texts: letters and requests can be long.
+/// A statement as it is sent. It borrows its texts, which can have megabytes.
 #[derive(Serialize)]
 struct WireStatement<'a> {
     sql: &'a str,
@@ -83,6 +83,7 @@ pub fn transaction_request(transaction: &Transaction) -> String {
     }));
     steps.push(bare_step(after(count), end));
     let commit = count.saturating_add(1);
+    // Roll back if BEGIN succeeded, COMMIT did not, and the transaction is still open.
     let unless_over = json!({ "type": "and", "conds": [
         { "type": "ok", "step": 0 },
         { "type": "not", "cond": { "type": "ok", "step": commit } },

@@ -1,4 +1,5 @@
-//! Reads the response to a pipeline request: rows, or an error that says what became of the transaction. No IO.
+//! Parses a response in Hrana, Turso's HTTP protocol, into rows or an error. The error distinguishes a transaction that
+//! was certainly rolled back from one that may have been committed. This module does no IO.
 
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use base64::{Engine as _, alphabet};
@@ -17,7 +18,7 @@ pub(super) const BASE64: GeneralPurpose = GeneralPurpose::new(
         .with_decode_allow_trailing_bits(true),
 );
 
-/// What went wrong with a response, before anybody decides about repeating.
+/// Why one attempt failed. The client decides from this whether to retry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WireError {
     /// BEGIN could not get its lock, and nothing ran.
@@ -34,7 +35,7 @@ pub enum WireError {
     Database(DatabaseError),
 }
 
-/// A response that was read, and what it says about the stream.
+/// A parsed response.
 #[derive(Debug)]
 pub struct TransactionResult {
     /// One entry per statement, or the failure.
@@ -43,7 +44,7 @@ pub struct TransactionResult {
     pub leaked: Option<LeakedStream>,
 }
 
-/// A stream that must still be closed, at the address the server named.
+/// A stream (server-side session) that the client must still close.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeakedStream {
     /// The server's handle of the stream.
@@ -155,15 +156,15 @@ impl StepError {
         .any(|code| self.starts_with(code))
     }
 
-    /// The database as a whole takes nothing (the plan's quota is used up, its disk is full, it may only be read):
-    /// the statement is not to blame, and nothing of its transaction is left.
+    /// Whether the database refuses all writes, because of its quota, a full disk or read-only mode. The transaction
+    /// was rolled back.
     fn is_refusal(&self) -> bool {
         ["BLOCKED", "SQLITE_FULL", "SQLITE_READONLY"]
             .iter()
             .any(|code| self.starts_with(code))
     }
 
-    /// Which of those it is.
+    /// The error for such a refusal.
     fn refusal(&self) -> WireError {
         WireError::Database(if self.starts_with("SQLITE_FULL") {
             DatabaseError::Full
@@ -259,7 +260,7 @@ fn read_batch(response: Option<StreamResponse>, count: usize) -> Result<Vec<Rows
     Ok(results)
 }
 
-/// The first step that says why COMMIT has no result.
+/// Classifies a transaction without a commit by its first failed step. Step 0 is BEGIN.
 fn first_failure(batch: &BatchResult, count: usize) -> WireError {
     let Some((step, error)) = batch
         .step_errors
@@ -282,9 +283,8 @@ fn first_failure(batch: &BatchResult, count: usize) -> WireError {
     }
 }
 
-/// What it means that nothing failed before COMMIT. A deferred constraint refuses it for certain. Another failure may
-/// come after the commit (a lost connection to the primary, an error of the disk), unless ROLLBACK found the
-/// transaction still open.
+/// Classifies a failure of COMMIT itself. A deferred constraint certainly prevents the commit. Other errors, such as a
+/// lost connection to the primary, may come after it, unless ROLLBACK found the transaction still open.
 fn commit_failure(batch: &BatchResult, count: usize, error: &StepError) -> WireError {
     let failed = |step: usize| matches!(batch.step_errors.get(step), Some(Some(_)));
     let rolled_back = matches!(batch.step_results.get(count.saturating_add(2)), Some(Some(_)));

@@ -1,5 +1,8 @@
-//! Finds what an app recorded while it had another name or rule. Its keys, facts and names of sends were hashed differently then.
-//! The intake first links those mails to today's hashes, so that all other statements need to know nothing of it.
+//! Recognises repeated requests of an app that was renamed, or that has started or stopped sharing keys with other
+//! apps.
+//!
+//! Idempotency keys are hashed within a key space that depends on those settings, so the app's earlier mails have other
+//! hashes. The intake first links such mails to the current hashes, and its other statements can ignore the change.
 
 use std::sync::Arc;
 
@@ -11,13 +14,14 @@ use crate::config::Owners;
 use crate::db::query::json;
 use crate::ports::database::Statement;
 
-/// An intent's hashes in its former key spaces. The keys of those that were its app's alone are among [`NewIntent::keys`].
+/// The hashes that an intent would have had under its app's earlier settings. Keys from spaces that only this app used
+/// are in [`NewIntent::keys`] instead.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Former {
-    /// Whose mails are the caller's.
+    /// Identifies the mails that belong to the calling app.
     #[serde(skip)]
     pub owners: Arc<Owners>,
-    /// Where its app is kept apart: the keys that it would have otherwise.
+    /// For an app with private keys: the keys that the intent would have in the shared space.
     pub shared_keys: Vec<String>,
     /// See [`NewIntent::facts`].
     pub former_facts: Vec<String>,
@@ -65,7 +69,7 @@ pub(in crate::db) fn owners(intents: &[NewIntent]) -> Value {
     json(&intents.first().map(|intent| &*intent.former.owners))
 }
 
-/// The statements that link earlier mails to today's hashes; only those for which an intent has former hashes.
+/// Returns the statements that link earlier mails to the current hashes. Unneeded ones are left out.
 ///
 /// Repeatable: a second run finds the links of the first.
 pub(super) fn claims(intents: &[NewIntent]) -> Vec<Statement> {

@@ -1,5 +1,5 @@
-//! The members of an intent that tell whether it is known. The engine parses a whole list item for each member that it
-//! reads, so only the statement that inserts the mails gets all members.
+//! Builds a short JSON form of the requested mails (intents), with just the members needed to recognise duplicates.
+//! SQLite parses a whole list item for each member that it reads, so only the inserting statement gets the full form.
 
 use libsql::Value;
 use serde::Serialize;
@@ -27,21 +27,21 @@ struct Identity<'a> {
     shadowed: Option<Shadowed<'a>>,
 }
 
-/// The members by which the tallies tell whether a mail in shadow mode would have been suppressed.
+/// Lets the counters show whether a mail in shadow mode (recorded but never sent) would have been suppressed.
 #[derive(Serialize)]
 struct Shadowed<'a> {
     to_hashes: &'a [String],
     requested: bool,
 }
 
-/// The members of an intent that names its send.
+/// Present if the app gave the intent an `id`, which merges it with a waiting mail that has the same one.
 #[derive(Serialize)]
 struct Named<'a> {
     send_id: &'a str,
     relay_at: Option<i64>,
 }
 
-/// The members of an intent whose mail can have a secret.
+/// Present if the mail can contain a one-time code or link.
 #[derive(Serialize)]
 struct WithSecret<'a> {
     facts: &'a [String],

@@ -1,4 +1,5 @@
-//! Finds the known intents of a request that would be refused.
+//! Looks up whether the mails of a request are already recorded, when the request is about to be refused. A repeated
+//! request must get its original response even if the settings have changed since.
 
 use serde::Serialize;
 
@@ -10,7 +11,7 @@ use crate::db::transaction::read_all;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// The positions of the intents whose key is known with another meaning. It is called only after
+/// Returns the positions of the intents that reuse a key for a different mail. It is called only after
 /// [`FingerprintConflict`](super::request::Recorded::FingerprintConflict).
 pub async fn conflicting_positions(
     database: &impl Database,
@@ -30,7 +31,7 @@ pub async fn conflicting_positions(
 pub struct Known {
     /// Its position in the request.
     pub position: usize,
-    /// Whether the caller recorded its mail, or says the same.
+    /// Whether the caller recorded the mail, or is requesting an identical one.
     pub is_own: bool,
 }
 
@@ -50,11 +51,11 @@ pub struct KeyedEmail {
     pub fingerprint: String,
     /// The hash of its first recipient.
     pub recipient_hash: String,
-    /// Only if `max_per_recipient` has stopped it, or `per_day` holds it: that cause.
+    /// The cause, if `max_per_recipient` has stopped the mail or `per_day` holds it.
     pub cause: Option<String>,
 }
 
-/// The mails that keys of Resend's API find, in the order of `keys`, which has a list for each mail.
+/// Finds mails by their idempotency keys in Resend's API. `keys` has one list of hashes per mail, and sets the order.
 pub async fn keyed_emails(
     database: &impl Database,
     keys: &[Vec<NewKey>],

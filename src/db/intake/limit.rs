@@ -1,5 +1,6 @@
-//! `max_per_recipient`. The intake's own transaction applies it, so no other request and no crash comes between counting and
-//! recording. The rule is the trigger `outbox_limit_checked`.
+//! Enforces `max_per_recipient`, a family's limit on mails to one address. It runs in the transaction that records the
+//! mails, so no other request or crash comes between counting and recording. The rule is in the trigger
+//! `outbox_limit_checked`.
 
 use serde::Serialize;
 
@@ -11,7 +12,7 @@ use crate::mail::family::Family;
 use crate::mail::time::Millis;
 use crate::ports::database::Statement;
 
-/// The limit that a mail is held to, and the time at which it counts.
+/// At most `mails` within `window_ms`. The new mail is counted at the time `due_at`.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Limit {
     mails: u32,

@@ -1,4 +1,5 @@
-//! The intake: it records each intent once.
+//! The database side of accepting mail. An intent is an app's request for one mail; these modules record it once, and
+//! recognise it by its key if the app repeats it.
 
 pub mod former;
 mod identities;

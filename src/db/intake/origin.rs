@@ -1,10 +1,10 @@
-//! Tells whether a mail is an app's own.
+//! Checks whether an app recorded a given mail, and through which API.
 
 use crate::db::query::json;
 use crate::db::transaction::read_first;
 use crate::ports::database::{Database, DatabaseError};
 
-/// The way by which an app recorded a mail.
+/// The API through which a mail was recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
     /// As an intent, a replay or a flow.
@@ -13,7 +13,8 @@ pub enum Origin {
     Emails,
 }
 
-/// How the app with these names recorded the mail; `None` if it did not. That never changes, so it may be read before the transaction that relies on it.
+/// Returns `None` unless an app with one of these names recorded the mail. The result never changes, so it may be read
+/// before the transaction that relies on it.
 pub async fn origin(database: &impl Database, id: &str, names: &[String]) -> Result<Option<Origin>, DatabaseError> {
     let via_emails: Option<bool> = read_first(database, query!("intake/origin", id = id, names = json(&names))).await?;
     Ok(via_emails.map(|via_emails| if via_emails { Origin::Emails } else { Origin::Intents }))

@@ -1,4 +1,7 @@
-//! The intake's one round trip. It writes the mails with their keys, letters and first events, or nothing.
+//! Records new mails with their keys, contents and attachments, all in one transaction.
+//!
+//! An intent is an app's request for one mail. Its key identifies the fact that the mail is about, such as an order,
+//! and a known key makes the intent a duplicate. Keys are stored as hashes, one for each of `KEY_SECRETS`.
 
 use core::time::Duration;
 use std::sync::Arc;
@@ -32,13 +35,13 @@ pub struct NewIntent {
     pub family: String,
     /// Its template, unless its content is ready.
     pub template: Option<&'static str>,
-    /// The producer's revision.
+    /// The number that an app raises to send another mail with the same key.
     pub revision: u32,
-    /// The hash of its meaning, under the first secret.
+    /// A hash of recipient and content under the first secret. It reveals a key that is reused for a different mail.
     pub fingerprint: String,
     /// The encoding of the fingerprint.
     pub fingerprint_version: u32,
-    /// The secret of the fingerprint.
+    /// The id of the secret that the fingerprint was hashed with.
     pub fingerprint_secret_id: String,
     /// The hash of the first recipient's address, under a secret of its own.
     pub recipient_hash: String,
@@ -47,9 +50,9 @@ pub struct NewIntent {
     /// All its recipients, if it has several; otherwise none.
     #[serde(skip)]
     pub recipients: Vec<Recipient>,
-    /// The hashes of those in `to`.
+    /// The hashes of the addresses in `to`.
     pub to_hashes: Vec<String>,
-    /// Whether its family is mail that people ask for.
+    /// Whether recipients request this family's mails themselves, as with a password reset.
     pub requested: bool,
     /// Its family's `max_per_recipient`, if that applies to it.
     #[serde(skip)]
@@ -59,20 +62,20 @@ pub struct NewIntent {
     pub daily_limit: Option<DailyLimit>,
     /// The app that records it.
     pub app: Option<String>,
-    /// Where that app has a name: the beginnings of its tokens' hashes.
+    /// For a named app: prefixes of its tokens' hashes, which identify it after a rename.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub app_tokens: Vec<String>,
     /// Whether it came through Resend's API, whose keys last a day.
     pub via_emails: bool,
-    /// The first mail of the batch that it came in, where they can share a call.
+    /// The id of the first mail of its batch, if the batch can go out in one provider call.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub batch_of: Option<String>,
-    /// How it was hashed if its app had another name or rule.
+    /// Its hashes under its app's earlier name or settings.
     #[serde(skip)]
     pub former: Former,
     /// The family's priority, 0 to 9; 0 goes first.
     pub priority: u8,
-    /// True if the relay admits it to the queue.
+    /// Whether it is bulk mail, which the relay queues gradually.
     pub bulk: bool,
     /// The idempotency key that is sent to the provider.
     pub idempotency_key: String,
@@ -80,39 +83,40 @@ pub struct NewIntent {
     pub status: Status,
     /// Why it is in that state.
     pub cause: &'static str,
-    /// Its first reservation: when the relay may look (Unix ms). Absent for a row that is settled.
+    /// When the relay queues the mail if it is still waiting (Unix ms). `None` if it is recorded in a final state.
     pub relay_at: Option<i64>,
     /// 1 if the intake itself publishes it, otherwise 0.
     pub publish_count: u8,
-    /// Not before (Unix ms).
+    /// The earliest time to send it (Unix ms).
     pub not_before: Option<i64>,
-    /// Not at or after (Unix ms).
+    /// When it expires (Unix ms).
     pub not_after: Option<i64>,
-    /// The letter as JSON. It travels in a list of its own.
+    /// The content as JSON. It is bound as a separate argument.
     #[serde(skip)]
     pub content: Arc<str>,
-    /// What a search by parts looks through, unless the search has to make that itself.
+    /// The text for partial-match searches. If `None`, the search derives it later.
     pub search_text: Option<String>,
-    /// Its length, with that of its attachments.
+    /// The size of the content and the attachments.
     #[serde(rename = "letter_bytes")]
     pub content_bytes: usize,
-    /// The attachments in their order. They travel in lists of their own.
+    /// The attachments, in order. They are bound as separate arguments.
     #[serde(skip)]
     pub attachments: Arc<[NewAttachment]>,
     /// One for each accepted secret and key space. The first that is known finds its mail.
     pub keys: Vec<NewKey>,
-    /// Hash of the caller's name of this send.
+    /// The hash of the `id` that the app gave the intent, which merges it with a waiting mail that has the same one.
     pub send_id: Option<String>,
-    /// The fact without its revision, one per accepted secret; empty where its mail can have no secret.
+    /// Hashes of the key without the revision, by which later revisions reuse this mail's one-time codes and links.
+    /// Empty if the mail can have none.
     pub facts: Vec<String>,
-    /// The codes and links of its letter as canonical JSON.
+    /// The one-time codes and links in its content, as canonical JSON.
     pub secret: Option<String>,
     /// How many exact copies of this intent follow in the request.
     pub copies: u32,
-    /// True if it is answered, but never recorded: an earlier intent of the request has the same fact, or today's settings
-    /// refuse it.
+    /// Whether it is only looked up and never inserted, because an earlier intent of the request has the same key or
+    /// the current settings refuse it.
     pub again: bool,
-    /// True if that earlier intent has another meaning.
+    /// Whether that earlier intent has a different fingerprint.
     pub contradicts: bool,
 }
 
@@ -148,13 +152,13 @@ impl NewIntent {
     }
 }
 
-/// The mail of an intent: a new one, or the one that was there.
+/// The mail that an intent resulted in: a new one, or the existing one for a duplicate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct RecordedIntent {
     /// Its position in the request.
     pub position: usize,
-    /// The row.
+    /// The mail's id.
     pub id: String,
     /// Its place in the order of publication.
     pub seq: i64,
@@ -164,34 +168,34 @@ pub struct RecordedIntent {
     pub status_cause: String,
     /// The time for which it is scheduled (Unix ms).
     pub not_before: Option<i64>,
-    /// Only if `max_per_recipient` has stopped it, or `per_day` holds it: that cause. The Durable Object looks for the word, too.
+    /// The cause, if `max_per_recipient` has stopped the mail or `per_day` holds it.
     pub cause: Option<String>,
-    /// True if it was found by its key. Otherwise only the name of its send matched, and the fact has no mail of its
-    /// own.
+    /// Whether the mail was found by the intent's key. Otherwise the intent was merged into it by `send_id`.
     pub by_key: bool,
-    /// True if its key is known with another meaning. Only replays report this; a plain intake is refused then.
+    /// Whether the key is known with a different fingerprint. Only replays report this; other requests are refused.
     pub changed: bool,
-    /// Whose codes and links its letter has: `stored` for the request's own, `reused` for those of an earlier one.
+    /// `stored` if the mail has this request's one-time codes and links, `reused` if it has an earlier request's.
     pub secret: Option<String>,
 }
 
 /// How long a key of Resend's API is remembered, as at Resend.
 pub(super) const EMAILS_KEY_TIME: Duration = Duration::from_secs(24 * 3_600);
 
-/// How one recording differs from a plain one.
+/// Options for corrections, replays and other special callers.
 #[derive(Default)]
 pub(in crate::db) struct Options<'a> {
     /// The keys of facts whose lower revisions are to be canceled.
     pub(in crate::db) revisions: &'a [RevisionKey],
     /// The value of `replay_batch` in new rows. With it, [`RecordedIntent::changed`] is reported.
     pub(in crate::db) replay_batch: Option<&'a str>,
-    /// Leaves the tallies alone.
+    /// Whether to leave the family's counters unchanged.
     pub(in crate::db) skips_counters: bool,
 }
 
-/// The intake's part of a transaction. The caller adds its guards, calls [`insert`](Self::insert), adds its extra statements, and
-/// calls [`commit`](Self::commit). An intent whose key is known is a duplicate, whatever its letter says, unless a guard of the
-/// caller refuses it.
+/// Builds the part of a transaction that records mails.
+///
+/// The caller adds its guards, calls [`insert`](Self::insert), adds its own statements, and calls
+/// [`commit`](Self::commit). An intent with a known key is a duplicate whatever its content, unless a guard refuses it.
 pub(in crate::db) struct Recording<'a> {
     intents: &'a [NewIntent],
     identities: Value,
@@ -226,8 +230,8 @@ impl<'a> Recording<'a> {
         &self.identities
     }
 
-    /// Begins a repeatable transaction with the statements that decide which keys count as known. Every request of an app or a
-    /// page begins this way.
+    /// Begins a repeatable transaction, which first expires old keys and links keys from the app's earlier settings.
+    /// Every request of an app or a form begins this way.
     pub(in crate::db) fn begin(&self) -> TransactionBuilder {
         let mut transaction = TransactionBuilder::repeatable_write();
         if self.intents.iter().any(|intent| intent.via_emails) {
@@ -242,7 +246,7 @@ impl<'a> Recording<'a> {
         transaction
     }
 
-    /// Adds the statements that insert the new mails with their keys, letters and attachments.
+    /// Adds the statements that insert the new mails with their keys, contents and attachments.
     pub(in crate::db) fn insert(&self, transaction: &mut TransactionBuilder) {
         let (intents, now) = (self.intents, self.now);
         let recorded = || intents.iter().filter(|intent| !intent.again);

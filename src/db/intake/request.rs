@@ -1,4 +1,5 @@
-//! Records the intents of an app's request, alone or in one list with its other requests.
+//! Records the mails (intents) of one API request. Concurrent requests of the same app may share a transaction, which
+//! reduces the load on the database.
 
 use super::former::owners;
 use super::record::{NewIntent, Options, RecordedIntent, Recording};
@@ -10,34 +11,35 @@ use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::database::{DatabaseError, Guard};
 
-/// Refuses a request in which a known key comes with another meaning.
+/// Refuses a request that reuses a key for a different mail.
 const OTHER_FINGERPRINT: Guard = Guard("other_meaning");
 
 /// A request to record.
 pub struct Intake<'a> {
     /// Its distinct intents.
     pub intents: &'a [NewIntent],
-    /// The keys of facts whose lower revisions are to be canceled.
+    /// The keys by which a corrected mail finds its earlier revisions, which are canceled.
     pub revisions: &'a [RevisionKey],
-    /// Whether it must wait for no other request.
+    /// Whether it runs at once, instead of waiting to share a transaction.
     pub is_urgent: bool,
-    /// Called right before a transaction that has no other request.
+    /// Called just before the transaction runs, if no other request shares it.
     pub when_alone: &'a dyn Fn(),
 }
 
-/// What became of a request.
+/// The result of recording a request.
 #[derive(Clone, Debug)]
 pub enum Recorded {
-    /// Every intent has its row.
+    /// Every intent has a mail, new or existing.
     Committed {
-        /// Those rows.
+        /// The mail of each intent.
         rows: Vec<RecordedIntent>,
-        /// How many requests the transaction had.
+        /// How many requests shared the transaction.
         requests: usize,
-        /// What may hold the new mails back. It is not read for `/emails`, whose response has no place for it.
+        /// The pauses and other holds that may delay the new mails. Not read for `/emails`, whose response cannot show
+        /// them.
         holds: Holds,
     },
-    /// A known key came with another meaning; nothing was written.
+    /// A key was reused for a different mail. Nothing was written.
     FingerprintConflict,
 }
 
@@ -62,11 +64,10 @@ impl Item for NewIntent {
     }
 }
 
-/// Records the intents. The number of statements does not depend on the number of intents, except for one more for
-/// about every two megabytes of letters or of attachments.
+/// Records the intents. The number of statements is fixed, except for one more per 2 MB of contents or attachments.
 ///
-/// Repeatable: the ids are chosen beforehand, mails and keys are inserted only if no key is known, and the response is
-/// read back by key. A second run so finds the mails of the first under the same ids.
+/// Safe to repeat: the ids are chosen beforehand, a mail is inserted only if its key is unknown, and the result is read
+/// back by key. A second run therefore returns the same ids.
 pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Result<Recorded, DatabaseError> {
     let Intake { intents, revisions, .. } = intake;
     let is_batch = intents.len() > 1 && intents.iter().any(|intent| intent.via_emails);
@@ -96,7 +97,8 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
         let (rows, results) = recording.commit(transaction, world.database()).await?;
         Ok((rows, holds.map(|holds| holds.read(&results)).transpose()?))
     };
-    // The statements for batches and revisions take their list for one request, and those with `:owners` for one app's.
+    // The statements for batches and revisions assume a single request, so those cannot share. Statements with
+    // `:owners` assume a single app, so each app has its own lane of shared transactions.
     let may_share = !intake.is_urgent && !is_batch && revisions.is_empty();
     let lane = may_share.then(|| format!("intakes {}", text_of(&owners(intents)).unwrap_or_default()));
     match share(world, lane, intents, now, record_list).await {

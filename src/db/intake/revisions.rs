@@ -1,7 +1,9 @@
-//! Corrections: the highest revision of a fact replaces the lower ones that still wait, in whatever order they arrive.
+//! Handles corrections. An app can send a higher revision of a mail about the same fact, such as a renewal with a new
+//! price. The highest revision cancels the lower ones that still wait, in whatever order they arrive.
 //!
-//! A business key is a hash of fact and revision, so it finds no other revision. Facts that can be corrected therefore have one more
-//! row in `intent_keys`: their fact key, which leaves the revision out and names the mail of the highest one.
+//! A mail's ordinary (business) key hashes fact and revision together, so it cannot find other revisions. A correctable
+//! fact therefore has one more row in `intent_keys`: its fact key, which omits the revision and points to the highest
+//! one's mail.
 
 use serde::Serialize;
 
@@ -15,18 +17,18 @@ use crate::ports::database::Statement;
 /// A key under which a revision of a fact may be recorded.
 #[derive(Clone, Debug, Serialize)]
 pub struct RevisionKey {
-    /// The same for all keys of one fact in a request.
+    /// A number that groups the keys of one fact within a request.
     pub fact: usize,
     /// The business key of one revision, or a fact key.
     pub key: String,
     /// Set only for a fact key that is to be stored: the secret that made it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secret_id: Option<String>,
-    /// Whether the caller shared this key with other apps before it was kept apart.
+    /// Whether the key is from the time when the app still shared its keys with other apps.
     pub is_shared: bool,
 }
 
-/// The statements that cancel replaced revisions, as their producer could. They run once the new mails have their keys.
+/// Returns the statements that cancel replaced revisions on the app's behalf. They must follow the insert of the keys.
 ///
 /// Repeatable: a second run finds the same highest revision, and the others ended.
 pub(super) fn statements(keys: &[RevisionKey], intents: &[NewIntent], now: Millis) -> Vec<Statement> {

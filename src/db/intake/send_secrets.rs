@@ -1,14 +1,16 @@
-//! One-time codes and links. A secret that a recipient may have got for a fact is repeated in every later mail of that
-//! fact to them, whatever its revision, as long as a letter with it is stored. No other recipient ever gets it.
+//! Keeps one-time codes and links stable across revisions of a mail.
+//!
+//! If a recipient may already have received a code, later mails to them with the same key repeat that code, for as long
+//! as content with it is stored. No other recipient ever gets it.
 
 use libsql::Value;
 
 use super::record::NewIntent;
 use crate::ports::database::Statement;
 
-/// The statements that run after the letters are stored; none if no mail of the request can have a secret.
+/// Returns the statements to run after the contents are stored, or none if no mail can have a code or link.
 ///
-/// Repeatable: a second run finds the rows of the first and the same earliest letter.
+/// Safe to repeat: a second run finds the rows of the first, and the same earliest content.
 pub(in crate::db) fn statements(intents: &[NewIntent], list: &Value) -> Vec<Statement> {
     if intents.iter().all(|intent| intent.facts.is_empty()) {
         return Vec::new();

@@ -1,4 +1,5 @@
-//! Reads the states of many intents at once.
+//! Reads the states of many mails at once. An app may also ask by the id of a row that it wrote into the letterbox, the
+//! table from which Sealpost picks up requests.
 
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -10,25 +11,25 @@ use crate::ports::database::{Database, DatabaseError};
 #[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct KnownStatus {
-    /// The id that was asked for: a row's, or a letter's in the letterbox.
+    /// The requested id, of a mail or of a letterbox row.
     pub asked: String,
-    /// The row; `None` for a letter that was not adopted.
+    /// The mail's id. `None` for a letterbox row that has not become a mail.
     pub id: Option<String>,
     /// Its family.
     pub family: Option<String>,
     /// Its state.
     pub status: Option<Status>,
-    /// Why it is in that state, or why the letter was refused.
+    /// Why the mail is in that state, or why the letterbox row was refused.
     pub cause: Option<String>,
-    /// What became of it after it was accepted.
+    /// The delivery result that the provider reported.
     pub delivery: Option<String>,
-    /// For a letter: whether its mail has the letter's own secret (`stored`) or an earlier one (`reused`).
+    /// For a letterbox row: whether its mail has the row's own one-time code (`stored`) or an earlier one (`reused`).
     pub secret: Option<String>,
-    /// When anything of it changed last (Unix ms).
+    /// When it last changed (Unix ms).
     pub updated_at: i64,
 }
 
-/// Reads the states in the order of `ids`. An unknown id is left out, and with an `owner` the mails of other apps.
+/// Reads the states in the order of `ids`. Unknown ids are omitted, and so are other apps' mails if `owner` is set.
 pub async fn states(
     database: &impl Database,
     ids: &[&str],

@@ -1,4 +1,5 @@
-// How the Worker calls the object. A new Worker can meet the object of the version before, so what is sent here may only grow.
+// The Worker's side of calls to the Durable Object that holds the database: it finds the object, applies the timeout,
+// backs off after an overload, and classifies errors. protocol.ts describes the call itself.
 import { isFull, isPlanLimit } from './free-space.ts';
 import type { Database, ObjectResponse } from './protocol.ts';
 
@@ -16,10 +17,10 @@ interface Env {
 /** The name of the one object. Another name would be another, empty database. */
 const NAME = 'sealpost';
 
-/** What the local runtime throws for every jurisdiction. Cloudflare's has them. */
+/** The local runtime throws this error for every jurisdiction. Cloudflare's supports them. */
 const NO_JURISDICTIONS = 'Jurisdiction restrictions are not implemented in workerd.';
 
-/** The one object. Each jurisdiction has its own, and where the runtime knows none, a name stands in for it. */
+/** Returns a stub of the object. Each jurisdiction has its own object, which is imitated locally by another name. */
 export function objectOf({ DATABASE, DATABASE_JURISDICTION }: Env): Database {
   const jurisdiction = String(DATABASE_JURISDICTION ?? '').trim();
   const named = (namespace: Namespace, name: string): Database => namespace.get(namespace.idFromName(name));
@@ -33,7 +34,10 @@ export function objectOf({ DATABASE, DATABASE_JURISDICTION }: Env): Database {
 
 const stamps = new WeakMap<object, string>();
 
-/** A hash of the program, the project and the settings. For some minutes after a deployment, the object can have the earlier ones. */
+/**
+ * Hashes the code, the project and the settings. The object compares its hash with the Worker's, because it can run the
+ * previous deployment for some minutes.
+ */
 export async function stampOf(env: object): Promise<string> {
   const known = stamps.get(env);
   if (known) return known;
@@ -46,13 +50,13 @@ export async function stampOf(env: object): Promise<string> {
   return stamp;
 }
 
-/** How long this isolate leaves an overloaded object alone, in ms. Each call waits up to as long again, so that they do not come together. */
+/** How long calls wait after an overload. Each adds a random delay of up to the same length, to spread them out. */
 const OVERLOAD_PAUSE_MS = 1_000;
 let pausedUntil = 0;
-/** Whether Cloudflare has refused a commit for the object's size, and the object has not answered since. */
+/** Whether Cloudflare has refused a commit because of the object's size. The next call reports that to the object. */
 let wasRefused = false;
 
-/** What a failed call is rejected with. */
+/** `callObject` rejects with one of these strings, which database.rs maps to its errors. */
 type Fault = 'overloaded' | 'full' | 'reset' | 'other';
 
 function faultOf(error: unknown): Fault {
@@ -62,7 +66,10 @@ function faultOf(error: unknown): Fault {
   return retryable || durableObjectReset ? 'reset' : 'other';
 }
 
-/** For database.rs. `target` is the Worker's bindings, or within the object the object itself. */
+/**
+ * Runs a request for database.rs. `target` is the Worker's bindings, or the object itself when the caller runs inside
+ * it. `id` and `isUrgent` describe the mail that the object is invited to send, if any.
+ */
 export async function callObject(
   target: Env | Database,
   body: string,

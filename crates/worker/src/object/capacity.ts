@@ -1,5 +1,10 @@
-// Keeps room for the mails that were accepted. A transaction that records a mail, by whichever way, is rolled back unless the
-// database and the reserve of its waiting mails stay within a share of the limit. A repeated request records none, and passes.
+// Keeps the Durable Object from filling up before it has sent the mails that it accepted.
+//
+// The limit is `DATABASE_LIMIT_MB`, or the platform's real limit if that turns out to be lower. The runtime does not
+// report the real limit, so it is measured with trial writes. A transaction is rolled back in two cases:
+// - It records new mails, and the database plus a reserve for its waiting mails would exceed a share of the limit. A
+//   repeated request records nothing, and so passes.
+// - It leaves less free space than the Worker demands for it. That stops sending when outcomes could not be stored.
 import type { Storage } from 'cloudflare:workers';
 import type { Engine } from './engine.ts';
 import { deleteRoutineEvents, freeBytes } from './free-space.ts';
@@ -7,46 +12,58 @@ import { DAY_MS, daysLeft, HOUR_MS, type Size, withSize } from './growth.ts';
 import type { SpaceReport } from './protocol.ts';
 import { countClaimed, countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
 
-/** Up to which share of the limit new mails are taken. The rest is for late events, operations and backups. */
+/** New mails are accepted up to these shares of the limit. The rest is for late events, operations and backups. */
 const SHARES = { bulk: 0.8, ordinary: 0.9, urgent: 0.95 };
-/** From which share the letters of earlier versions are compressed. */
+/** Above this share, contents that 0.4.0 stored uncompressed are compressed. */
 const COMPRESS_SHARE = 0.5;
-/** From which share finished mails are pruned early. It is below all others, so that no new mail waits for the retention. */
+/** Above this share, finished mails are pruned early. It is below `SHARES`, so pruning starts before refusals do. */
 const PRUNE_SHARE = 0.75;
 
-/** How much free space must be proven, in bytes. A probe stops all requests, so it is large only while much is owed. */
+/**
+ * How much free space a measurement must have confirmed. Measuring blocks all requests, so the amount grows only with
+ * the mails that wait.
+ */
 const AHEAD_BYTES = { min: 500_000, max: 8_000_000 };
 const MEASURE_BYTES_MAX = 2 * AHEAD_BYTES.max;
 
-/** The pause between two portions of old letters, in which requests are served. */
+/** The pause between two batches of background compression, in which requests are served. */
 const COMPRESS_PAUSE_MS = 50;
-/** A count is reused for this long for each mail that it has read, up to `RECHECK_MS`. */
+/** Counting the waiting mails is slow, so a count is reused for this long per mail, up to `RECHECK_MS`. */
 const COUNT_MS_PER_MAIL = 1;
 const RECHECK_MS = 60_000;
-/** A refusal that nobody repeats is forgotten after this time. */
+/** How long after a refused request the database is still reported as full, at most. */
 const REFUSAL_MS = HOUR_MS;
-/** The most mails that a new instance has to add to the saved count. */
+/** The state is saved after this many new mails, which bounds what a restarted object has to recount. */
 const UNSAVED_MAILS_MAX = 100;
-/** With less free space the notes are not saved: that write would reset a full object. */
+/** With less free space the state is not saved, because a failed write would reset the object. */
 const SAVE_BYTES_MIN = 16_000;
-/** The free space that a claim of small mails needs, in bytes, and how often one request tries each way to win it. */
+/** The free space to recover in a completely full database, so that it can be migrated and backed up. */
 const FREE_BYTES_MIN = 200_000;
+/** How many batches of compression or deletion one request runs to recover that space. */
 const PORTIONS_MAX = 8;
 
+/** The key of `State` in the object's key-value storage. Released objects use it, so it cannot change. */
 const KEY = 'room';
 const FULL_RESPONSE = JSON.stringify({ results: [{ type: 'error', error: { code: 'SQLITE_FULL' } }] });
 const NO_SPACE = new Error('no space');
 
-/** What outlasts an instance, which ends after seconds without a request. Whatever a death loses of it is found again. */
+/**
+ * Saved between instances, which end after seconds without a request. Anything that a crash loses is measured again.
+ */
 interface State {
-  /** A size that the object can reach, and whether it can reach no more. */
+  /** The largest size that a measurement has confirmed. `isLimit` means that the database cannot grow beyond it. */
   reach: Size & { isLimit: boolean };
-  /** Its size when Cloudflare last refused a commit. It takes the place of a probe for a day, or until the setting changes to a higher size. */
+  /**
+   * The size at which Cloudflare last refused a commit. It replaces measurements for a day, or until
+   * `DATABASE_LIMIT_MB` is changed to a value above it.
+   */
   planLimit?: (Size & { settingBytes: number }) | undefined;
   waiting: Waiting;
-  /** The room that the last refused request needs, with the share that it has to leave free. */
+  /** The space that the last refused request needs, including the share that it must leave free. */
   refusal: Size | undefined;
+  /** One size for each of the last days, for the forecast. */
   sizes: Size[];
+  /** Whether the background compression of old contents has finished. */
   isCompressed: boolean;
 }
 
@@ -75,7 +92,9 @@ export class Capacity {
     this.#state = { ...this.#saved };
   }
 
-  /** Takes its present size for the limit. Only the caller hears that Cloudflare has refused a commit. */
+  /**
+   * Treats the current size as the limit. The Worker triggers this, because only it sees Cloudflare refuse a commit.
+   */
   hitPlanLimit(): void {
     this.#state.planLimit = {
       at: Date.now(),
@@ -85,7 +104,7 @@ export class Capacity {
     this.#measure(MEASURE_BYTES_MAX);
   }
 
-  /** Looks for a lower limit, and makes room. It comes before each request, also before a migration. */
+  /** Updates the known limit, and frees space if needed. Runs before every request, including migrations. */
   prepare(requestBytes: number): void {
     const { planLimit } = this.#state;
     if (
@@ -98,7 +117,8 @@ export class Capacity {
     }
     const { at, bytes, isLimit } = this.#state.reach;
     const ahead = bytes - this.#used;
-    // A limit can rise with the plan. One that a probe cannot reach any more is believed for a day.
+    // A plan upgrade raises the limit, so measure again: each minute if the limit is near enough to measure, else
+    // daily.
     if (isLimit && Date.now() - at > (ahead < MEASURE_BYTES_MAX ? RECHECK_MS : DAY_MS))
       this.#measure(MEASURE_BYTES_MAX);
     if (!isLimit && ahead < AHEAD_BYTES.min) this.#measure(2 * AHEAD_BYTES.min);
@@ -108,13 +128,13 @@ export class Capacity {
     if (!this.#isCompressing) this.#compress();
   }
 
-  /** Runs a request on the migrated database. */
+  /** Runs a transaction, and returns its response. If it breaks a capacity rule, the response is `SQLITE_FULL`. */
   run(request: string, freeBytesMin: number | undefined): string {
     const state = this.#state;
     const before = this.#used;
     state.sizes = withSize(state.sizes, { at: Date.now(), bytes: before });
     this.#catchUp();
-    // What a request records is frozen, too.
+    // New content is stored twice: as it arrives, and later in the request for the provider.
     const wanted = (waiting: Waiting): number =>
       Math.min(AHEAD_BYTES.min + 2 * (reserveBytes(waiting) + request.length), AHEAD_BYTES.max);
     if (!state.reach.isLimit && !this.#fits((waiting) => before + wanted(waiting) <= state.reach.bytes))
@@ -138,7 +158,7 @@ export class Capacity {
     }
   }
 
-  /** Ends a request: saves what has changed, and says how full the object is. */
+  /** Saves the state if it has changed, and reports how full the database is. Runs after every request. */
   report(): SpaceReport {
     const state = this.#state;
     const [now, limitBytes] = [{ at: Date.now(), bytes: this.#used }, this.#limit];
@@ -151,7 +171,7 @@ export class Capacity {
       state.refusal = undefined;
     this.#save();
     const isFull = state.refusal !== undefined || now.bytes > limitBytes * SHARES.bulk;
-    // Compressing comes first, unless the next instance could not know that it is done.
+    // Pruning loses data, so it waits for compression to finish, unless there is no space to save `isCompressed`.
     const isShort = (state.isCompressed || this.#free < SAVE_BYTES_MIN) && now.bytes > limitBytes * PRUNE_SHARE;
     return {
       bytes: now.bytes,
@@ -175,13 +195,13 @@ export class Capacity {
     return isLimit ? Math.min(bytes, this.settingBytes) : this.settingBytes;
   }
 
-  /** What SQLite still takes, whatever the setting says. */
+  /** The bytes left below the real limit, regardless of the setting. Infinite until that limit has been found. */
   get #free(): number {
     const { bytes, isLimit } = this.#state.reach;
     return isLimit ? bytes - this.#used : Number.POSITIVE_INFINITY;
   }
 
-  /** Throws if the transaction has recorded mails for which there is no room. `before` is the size at its start. */
+  /** Throws if the transaction has recorded mails that do not fit. `before` is the database's size at its start. */
   #admit(before: number): void {
     const state = this.#state;
     const recorded = recordedAfter(this.#storage.sql, state.waiting.seq);
@@ -197,7 +217,10 @@ export class Capacity {
     state.waiting = sum(state.waiting, recorded);
   }
 
-  /** Asks with the upper bound, and counts only if that is too much. */
+  /**
+   * Tests a condition against the running total of waiting mails. That total is an upper bound, so a failure triggers a
+   * recount.
+   */
   #fits(isEnough: (waiting: Waiting) => boolean): boolean {
     const state = this.#state;
     if (!isEnough(state.waiting) && Date.now() >= this.#nextCountAt) this.#count(state.waiting.seq);
@@ -210,7 +233,9 @@ export class Capacity {
     this.#nextCountAt = Date.now() + Math.min(state.waiting.mails * COUNT_MS_PER_MAIL, RECHECK_MS);
   }
 
-  /** Adds the mails that were recorded since the notes were saved. After an upgrade or a restore it counts anew. */
+  /**
+   * Adds the mails recorded since the state was saved. If they are many, as after an upgrade or restore, it recounts.
+   */
   #catchUp(): void {
     const [state, { sql }] = [this.#state, this.#storage];
     const seq = newestSeq(sql);
@@ -221,7 +246,10 @@ export class Capacity {
     else this.#count(seq);
   }
 
-  /** Only a restore writes mails into a closed database, and those were accepted long ago. */
+  /**
+   * A restore is exempt, because its mails were accepted long ago. Only a restore adds mails to a closed database,
+   * which is marked by a raised `serves_from`.
+   */
   #isRestoring(): boolean {
     return (
       Number(this.#storage.sql.exec('SELECT serves_from FROM schema_migrations WHERE version = 1').one().serves_from) >
@@ -229,7 +257,7 @@ export class Capacity {
     );
   }
 
-  /** SQLite has refused a transaction, which therefore needs more than is free. */
+  /** Handles SQLite's own `SQLITE_FULL`: measures the limit, and notes that the request needs more than is free. */
   #hitLimit(): void {
     this.#measure(MEASURE_BYTES_MAX);
     this.#state.refusal = { at: Date.now(), bytes: this.#state.reach.bytes - this.#used + 1 };
@@ -241,11 +269,12 @@ export class Capacity {
     this.#state.reach = { at: Date.now(), bytes: this.#used + free, isLimit: planBytes > 0 || free < bytesMax };
   }
 
-  /** `next` says whether it has found anything. */
+  /** Repeats `next` until `bytes` are free, or until it returns false because it has nothing left to do. */
   #freeUp(bytes: number, next: () => boolean): void {
     for (let portion = 0; portion < PORTIONS_MAX && this.#free < bytes; portion += 1) if (!next()) return;
   }
 
+  /** Compresses old contents in the background, one batch at a time. */
   #compress(): void {
     const state = this.#state;
     this.#isCompressing = false;

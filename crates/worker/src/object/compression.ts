@@ -1,19 +1,24 @@
-// Compresses what makes a letter large: its HTML and text, or its template data. The letter stays JSON, and keeps in the clear what
-// statements read. So it needs no further row, and statements copy, cut and change it as on Turso:
+// Compresses the large parts of a mail's content for the Durable Object: its HTML and text, or its template data. The
+// result is still JSON, and the members that SQL reads stay readable, so the same statements work here and on Turso.
+// MARK stands for a random string that is unique to the database:
 //
-//   {"bytes":30412,"MARK":"help@shop.example","content":{"html":{"MARK":"eJzt…","MARK-end":0},"subject":"Hi","text":{"MARK":"","MARK-end":1}},…}
+// {"bytes":30412,"MARK":"help@shop.example",
+// "content":{"html":{"MARK":"eJzt…","MARK-end":0},"subject":"Hi","text":{"MARK":"","MARK-end":1}},…}
 //
-// It begins with its full size, and with the addresses in its compressed parts, which `forget` looks for. The first part holds the
-// stream of all, because a text repeats the words of the HTML.
+// The first two members are the original size, and the addresses inside the compressed parts, which `sealpost forget`
+// searches for. All parts are deflated together and stored in the first, because the text repeats the HTML's words.
+// `MARK-end` is each part's index.
 import { deflateSync, inflateSync } from 'fflate';
 
-/** A shorter letter stays as it is, in bytes. */
+/** Shorter content is not compressed. */
 export const CONTENT_BYTES_MIN = 2_000;
 
-/** Stands between the parts in a stream. A letter is JSON without white space, so it has none. */
+/** Separates the parts before they are deflated. Content is compact JSON, which has no line breaks. */
 const SEPARATOR = '\n';
 
-/** Each `@` with all that may be an address around it. `Address::is_in` decides. */
+/**
+ * Matches anything that may be an address, and captures its local part. `Address::is_in` in Rust does the exact check.
+ */
 const AROUND_AT = /@(?<=([^\s"(),:;<>@[\\\]]{1,254})@)[\w.-]{0,254}/g;
 
 /** Where a value begins and ends. */
@@ -31,7 +36,7 @@ export class Compression {
     this.#parts = new RegExp(`\\{"${mark}":"([^"]*)",.*?"${mark}-end":(\\d)\\}`, 'gs');
   }
 
-  /** The letter as it is stored. Any text that this would not make shorter stays as it is. */
+  /** Returns the compressed form, or `json` itself if that would not be shorter. */
   compressed(json: string): string {
     const bytes = byteLength(json);
     if (bytes < CONTENT_BYTES_MIN || json.includes(SEPARATOR) || this.#head.test(json)) return json;
@@ -49,7 +54,9 @@ export class Compression {
     return byteLength(short) < bytes ? short : json;
   }
 
-  /** A stored letter, or what a statement has left of it, as it would be on Turso. Any other text stays as it is. */
+  /**
+   * Restores the original, even if SQL has changed other members. Text that is not compressed is returned unchanged.
+   */
   expanded(text: string): string {
     if (!text.includes(this.#mark)) return text;
     let parts: string[] = [];
@@ -74,14 +81,17 @@ function partsOf(json: string): Span[] {
   return spans.filter((span) => span !== undefined).sort(([one], [other]) => one - other);
 }
 
-/** Statements read the member `secret` of template data, and look for that name at any depth. */
+/**
+ * Returns a readable copy of the part's member `secret`, which SQL reads. A nested one gives `"secret":null`, because
+ * SQL also searches for that name at any depth.
+ */
 function secretOf(part: string): string {
   if (!part.includes('"secret":')) return '';
   const span = membersOf(part, 0).get('secret');
   return `"secret":${span ? part.slice(...span) : null},`;
 }
 
-/** The values of the JSON object that begins at `from`, by name. `JSON.parse` would round numbers and reorder names. */
+/** Locates each member's value in the JSON object at `from`. `JSON.parse` would round numbers and reorder members. */
 function membersOf(json: string, from: number): Map<string, Span> {
   const members = new Map<string, Span>();
   if (json[from] !== '{') return members;
@@ -100,7 +110,7 @@ function membersOf(json: string, from: number): Map<string, Span> {
   return members;
 }
 
-/** Where the JSON string ends that begins at `start`. */
+/** Returns the index of the quote that closes the JSON string opened at `start`. */
 export function closingQuote(json: string, start: number): number {
   let at = start + 1;
   while (at < json.length && json[at] !== '"') at += json[at] === '\\' ? 2 : 1;

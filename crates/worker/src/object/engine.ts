@@ -1,4 +1,5 @@
-// The object's SQLite behind the two requests that src/db/hrana/request.rs writes: a transaction and a migration's script.
+// Runs requests in Turso's protocol (Hrana) on the Durable Object's SQLite, so that the Worker needs only one database
+// client. It supports the two requests that src/db/hrana/request.rs writes: a transaction and a migration script.
 import type { Storage, Value } from 'cloudflare:workers';
 import { isFull } from './free-space.ts';
 import { isTooLong, LongTexts } from './long-texts.ts';
@@ -22,19 +23,22 @@ type Request = { type: 'batch'; batch: { steps: { stmt: Statement }[] } } | { ty
 type SqlError = { code: string; message: string };
 type Outcome = { result: object; error?: SqlError | undefined };
 
-/** A statement as the engine takes it, and for each of its places the name or the index of the argument. */
+/** A statement with numbered placeholders, and for each placeholder the name or index of its argument. */
 interface Prepared {
   sql: string;
   parameters: (string | number)[];
 }
 
-/** Strings, quoted names and comments, or else a parameter. */
+/** Captures a parameter. It also matches strings, quoted names and comments, to skip any `:` or `?` inside them. */
 const TOKEN = /'(?:[^']|'')*'|"(?:[^"]|"")*"|--.*|(:\w+|\?\d*)/g;
 
-/** Statements whose prepared form is kept; the program has fewer. */
+/** The size limit of the statement cache. Sealpost has fewer statements than this. */
 const PREPARED_MAX = 1_000;
 
-/** Such a column breaks no CHECK, yet SQLite would test all for each row. That triples a migration's time, which the platform limits. */
+/**
+ * A new column without constraints cannot violate a CHECK, yet SQLite would test every CHECK on every row. That triples
+ * a migration's time, which the platform limits, so checks are turned off around such a statement.
+ */
 const ADDS_PLAIN_COLUMN = /^ALTER TABLE \w+ ADD COLUMN \w+ \w+;/gm;
 const CHECKS_OFF = 'PRAGMA ignore_check_constraints = ON';
 const CHECKS_ON = 'PRAGMA ignore_check_constraints = OFF';
@@ -83,7 +87,10 @@ export class Engine {
     return { response: JSON.stringify({ results: [result] }), error };
   }
 
-  /** The steps are BEGIN, the statements, COMMIT or ROLLBACK, and a ROLLBACK for failures. The object allows none of these words. */
+  /**
+   * Runs a batch whose steps are BEGIN, the statements, COMMIT (ROLLBACK for a dry run), and a ROLLBACK for failures.
+   * The runtime forbids transaction statements, so `transactionSync` replaces them, and their results are made up.
+   */
   #transaction(steps: Statement[]): Outcome {
     const statements = steps.slice(1, -2);
     const isDryRun = steps.at(-2)?.sql === 'ROLLBACK';
@@ -108,6 +115,7 @@ export class Engine {
     return { result: { type: 'ok', response: { type: 'batch', result } }, error };
   }
 
+  /** Runs a migration script, with `transactionSync` in place of its own BEGIN and COMMIT. */
   #script(sql: string): Outcome {
     const script = sql
       .replace(/^BEGIN IMMEDIATE;|\s*COMMIT;\s*$/g, '')
@@ -158,8 +166,10 @@ export class Engine {
   }
 
   /**
-   * Casts every parameter; the plus takes the cast's affinity away. The object binds every number as REAL, so an integer is bound as its
-   * digits. And SQLite compiles a statement again at each run if it has compared a bare parameter with the condition of a partial index.
+   * Rewrites each parameter as `(+CAST(?N AS type))`, where the plus removes the cast's affinity. There are two
+   * reasons:
+   * - The runtime binds every number as REAL, so integers are bound as text and must be cast back.
+   * - SQLite recompiles a statement on every run if a bare parameter decides whether a partial index applies.
    */
   #prepare(text: string, given: Map<string | number, WireValue>): Prepared {
     const key = `${[...given.values()].map(({ type }) => CASTS[type][0]).join('')}${text}`;
@@ -190,7 +200,10 @@ function bound(value: WireValue | undefined): Value {
   return value.value;
 }
 
-/** The object returns integers as doubles. The only stored ones beyond 2^53 are the bounds of i64. */
+/**
+ * Converts a result value. The runtime returns integers as doubles, which is safe because the only stored integers
+ * beyond 2^53 are the bounds of i64.
+ */
 function toWire(value: Value): WireValue | { type: 'integer'; value: number } {
   if (value === null) return { type: 'null' };
   if (typeof value === 'string') return { type: 'text', value };
@@ -202,7 +215,7 @@ function toWire(value: Value): WireValue | { type: 'integer'; value: number } {
 
 function toSqlError(error: unknown): SqlError {
   const message = error instanceof Error ? error.message : '';
-  // The last code is the engine's; a trigger's own text comes before it.
+  // The runtime's errors have only a message. SQLite's code comes last in it, after any text from a trigger.
   const code =
     message.match(/SQLITE_[A-Z]+/g)?.at(-1) ?? (/Exceeded allowed/.test(message) ? 'BLOCKED' : 'SQLITE_UNKNOWN');
   return { code: isFull(message) ? 'SQLITE_FULL' : code, message };

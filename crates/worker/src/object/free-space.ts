@@ -1,10 +1,14 @@
-// The runtime does not tell an object its limit, so the object tries how much more it can write, and rolls that back.
+// Measures and recovers free space in the Durable Object. The runtime does not report the size limit, so the object
+// writes filler rows until SQLite refuses one, and then rolls them back.
 import type { Storage } from 'cloudflare:workers';
 
-/** The sizes of the rows that it writes, in bytes. */
+/** The sizes of the filler rows: large ones first for speed, then smaller ones for precision. */
 const ROW_BYTES = [250_000, 64_000, 8_000];
 
-/** A full object cannot create a table, so this takes one that each has. With VALUES, SQLITE_FULL would reset the object. */
+/**
+ * Uses a table that always exists, because a full database cannot create one. With VALUES instead of SELECT,
+ * `SQLITE_FULL` would reset the object.
+ */
 const WRITE = "INSERT INTO object_mark (mark) SELECT zeroblob(?) FROM json_each('[0]')";
 
 /** How many of the newest events one deletion examines. */
@@ -12,12 +16,15 @@ const EVENTS_MAX = 10_000;
 
 const ROLL_BACK = new Error('only tried');
 
-/** Cloudflare's limit, in the words that its users report. It may refuse only a commit, which no probe reaches. */
+/**
+ * Recognises Cloudflare's own size error, by the message that its users report. It may come only at a commit, so trial
+ * writes cannot be relied on to find this limit.
+ */
 export const isPlanLimit = (error: unknown): boolean => String(error).includes('maximum database size');
 
 export const isFull = (error: unknown): boolean => String(error).includes('SQLITE_FULL') || isPlanLimit(error);
 
-/** The bytes that the object can still take, counted up to `bytesMax`. */
+/** Returns how many more bytes can be written. It stops measuring at `bytesMax`. */
 export function freeBytes(storage: Storage, bytesMax: number): number {
   let free = 0;
   try {

@@ -1,4 +1,4 @@
-// How long the object's room lasts, from its size on each of the last days.
+// Forecasts in how many days the Durable Object will be full, from one sample of its size per day.
 
 export const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;
@@ -10,14 +10,17 @@ export interface Size {
   bytes: number;
 }
 
-/** The same list until its newest size is a day old. */
+/** Appends a sample if the newest is at least a day old. Otherwise it returns the same array. */
 export function withSize(sizes: Size[], size: Size): Size[] {
   return size.at - (sizes.at(-1)?.at ?? -DAY_MS) < DAY_MS ? sizes : [...sizes, size].slice(-SIZES_MAX);
 }
 
-/** Whole days until `fullBytes`; Infinity without growth. The fastest growth counts, so that one clean-up does not hide it. */
+/**
+ * Returns the whole days until `fullBytes`, or Infinity without growth. It uses the fastest growth since any sample, so
+ * that one clean-up does not hide the trend.
+ */
 export function daysLeft(sizes: Size[], now: Size, fullBytes: number): number {
-  // A part of a day stands for the whole only on the first.
+  // Growth over a few hours is extrapolated to a day only while there is no older sample.
   const shortestMs = sizes.length > 1 ? DAY_MS : HOUR_MS;
   const bytesPerDay = Math.max(
     0,

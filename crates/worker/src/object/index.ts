@@ -1,4 +1,5 @@
-// The database as a Durable Object. It runs transactions, and sends a mail that leaves at once right after the one that records it.
+// The Durable Object that holds the whole database, for deployments without Turso. It runs the Worker's transactions.
+// It can also send a mail right after recording it, if the Worker offers that mail (see protocol.ts).
 import { DurableObject } from 'cloudflare:workers';
 import { wholeInstance } from '../instance.ts';
 import { stampOf } from './calls.ts';
@@ -6,9 +7,12 @@ import { Capacity } from './capacity.ts';
 import { Engine } from './engine.ts';
 import type { Database, ObjectResponse, Offer } from './protocol.ts';
 
-/** Mails that it sends at a time. They share its six connections, and each may need two. The caller sends any further one itself. */
+/** How many mails the object sends at a time. It has six connections, and a mail may need two. */
 const SENDING_MAX = 3;
-/** How long a mail counts at most, in ms. That is longer than its claim, and work on a broken Wasm instance never ends. */
+/**
+ * After this time a send stops counting towards `SENDING_MAX`, because work on a broken Wasm instance never ends. The
+ * mail's claim has expired by then.
+ */
 const SENDING_MS_MAX = 30_000;
 
 export class SealpostDatabase extends DurableObject implements Database {
@@ -37,15 +41,18 @@ export class SealpostDatabase extends DurableObject implements Database {
     };
   }
 
-  /** The answer, and whether it was committed; nothing if the schema is older. Tests put their faults here. */
+  /** Returns the response, or undefined if the schema is too old. Tests override this method to inject faults. */
   async transact(body: string, version: number, freeBytesMin?: number): Promise<string | undefined> {
     this.#capacity.prepare(body.length);
     if (!this.#engine.hasVersion(version)) return undefined;
-    // Migrations name no version, and may find no tables.
+    // Migrations pass version 0. They skip the capacity rules, whose tables may not exist yet.
     return version > 0 ? this.#capacity.run(body, freeBytesMin) : this.#engine.run(body).response;
   }
 
-  /** The platform lets no call to the provider out before the writes that precede it are stored. */
+  /**
+   * Starts sending the offered mail in the background, or returns false to leave it to the Worker. The platform holds
+   * back the provider call until the preceding writes are durable.
+   */
   #startSending({ id, isUrgent }: Offer): boolean {
     // A duplicate or a failed transaction leaves no row, and a mail that a limit has stopped is not pending. A flood
     // of such mails must not use up `SENDING_MAX`.

@@ -1,17 +1,20 @@
-// A Durable Object allows 2 MB for a value or a row, and a letter, an attachment or a frozen request may have 5. Such a body is JSON.
-// Its long parts go into a table of their own, and a small JSON object takes the place of each. Statements can thus read and change
-// the body as on Turso, and every text that they return gets its parts back. Triggers count how many rows name each part.
+// Stores JSON bodies that exceed the Durable Object's 2 MB per row. A mail's content, an attachment or a stored
+// provider request can have 5 MB.
+//
+// The long parts of such a body move to `object_pieces`, and a reference `{"MARK":"id"}` replaces each. The body stays
+// JSON, so SQL can read and change it as on Turso, and the parts are put back into every result. Triggers count each
+// part's references in `object_parts`, and delete it with the last one.
 import type { SqlStorage } from 'cloudflare:workers';
 import { inflateSync } from 'fflate';
 import { closingQuote } from './compression.ts';
 
-/** What Cloudflare documents for one value, in bytes. */
+/** Cloudflare's documented limit for one value. */
 const VALUE_BYTES_MAX = 2_000_000;
-/** The longest body that stays whole, in bytes. The rest is room for the other columns of its row. */
+/** Longer bodies are split. The margin is for the row's other columns. */
 const BODY_BYTES_MAX = 1_800_000;
-/** A shorter string stays in its body, in UTF-16 units: statements read names, addresses and secrets. */
+/** Strings with fewer UTF-16 units stay in the body, because SQL reads names, addresses and secrets. */
 const STRING_UNITS_MIN = 16_384;
-/** UTF-16 units in one row; each has up to three bytes. */
+/** A part is stored in pieces of this many UTF-16 units, each of which needs up to three bytes. */
 const PIECE_UNITS_MAX = 500_000;
 
 const TABLES = ['letters', 'attachments', 'provider_requests'];
@@ -22,7 +25,7 @@ export function isTooLong(text: string, bytesMax = VALUE_BYTES_MAX): boolean {
 
 export class LongTexts {
   readonly #sql: SqlStorage;
-  /** The one member of an object that stands for a part. It is random and never leaves the database, so no mail can contain it. */
+  /** The key of a reference. It is random and never leaves the database, so no mail can contain it. */
   readonly mark: string;
   readonly #references: RegExp;
 
@@ -38,7 +41,7 @@ export class LongTexts {
     this.#references = new RegExp(`\\{"${this.mark}":"([\\w-]+)"\\}`, 'g');
   }
 
-  /** Makes the triggers, once the migrations have made the tables. */
+  /** Creates the triggers that count references. The migrations must have created the tables first. */
   createTriggers(): void {
     const has = (row: string): string => `instr(${row}.body, '${this.mark}')`;
     const named = (row: string): string => `id IN (SELECT atom FROM json_tree(${row}.body) WHERE key = '${this.mark}')`;
@@ -51,7 +54,7 @@ export class LongTexts {
     }
   }
 
-  /** Stores the parts of a body that is too long, and returns what is left of it. */
+  /** If the body is too long, stores its parts and returns it with references in their place. */
   shortened(body: string): string {
     if (!isTooLong(body, BODY_BYTES_MAX)) return body;
     let [short, done] = ['', 0];
@@ -62,12 +65,12 @@ export class LongTexts {
     return short + body.slice(done);
   }
 
-  /** Deletes the parts that no row has taken, such as those of a duplicate. */
+  /** Deletes parts whose body was never inserted, for example because the mail was a duplicate. */
   deleteUnused(): void {
     this.#sql.exec('DELETE FROM object_parts WHERE uses = 0');
   }
 
-  /** A text with the parts that it names. */
+  /** Replaces each reference in the text with its part. */
   whole(text: string): string {
     if (!text.includes(this.mark)) return text;
     return text.replace(this.#references, (_, id: string) => {
@@ -88,7 +91,7 @@ export class LongTexts {
     this.#sql.exec('INSERT INTO object_parts (id, uses) VALUES (?, 0)', id);
     for (let start = 0, end = 0; start < part.length; start = end) {
       end = start + PIECE_UNITS_MAX;
-      // Not between the halves of a character.
+      // Do not split a surrogate pair.
       if (/[\udc00-\udfff]/.test(part.charAt(end))) end -= 1;
       this.#sql.exec('INSERT INTO object_pieces (id, start, text) VALUES (?, ?, ?)', id, start, part.slice(start, end));
     }
@@ -96,7 +99,10 @@ export class LongTexts {
   }
 }
 
-/** Where the parts of a JSON text begin and end: of a list, which is a shared request, each mail; otherwise each long string. */
+/**
+ * Yields the start and end of each part. In an array, which is a batch request, each mail is a part. In any other body,
+ * each long string value is.
+ */
 function* partsOf(json: string): Generator<[number, number]> {
   const isList = json.startsWith('[');
   let [depth, itemStart] = [0, 0];

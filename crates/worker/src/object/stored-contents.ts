@@ -1,16 +1,21 @@
-// Which letters are compressed: each that a statement inserts, and on demand those that release 0.4.0 stored.
+// Applies compression.ts to the table `letters`, which holds mails' contents: to new rows as they are inserted, and in
+// batches to the rows that release 0.4.0 stored uncompressed.
 //
-// That release would take a compressed letter for a damaged one. Its object starts only if `object_mark` has one row, so the first
-// transaction that compresses adds a second. That row also holds the rowid up to which old letters have been looked at.
+// After a rollback, 0.4.0 would mistake compressed content for damaged content. Its object starts only if `object_mark`
+// has exactly one row, so the first compression adds a second row to lock it out. That row also stores the last rowid
+// that the batches have examined.
 import type { Storage } from 'cloudflare:workers';
 import { CONTENT_BYTES_MIN, Compression } from './compression.ts';
 import { isFull } from './free-space.ts';
 
-/** The old letters that one transaction looks at. It ends early with the one that takes it beyond the bytes. */
+/** A batch ends after this many rows, or with the row that exceeds `OLD_BYTES_MAX`. */
 const OLD_CONTENTS_MAX = 200;
 const OLD_BYTES_MAX = 250_000;
 
-/** How many hexadecimal digits of the object's mark a letter has. With all, the triggers of long-texts.ts would parse each letter. */
+/**
+ * Compression uses only this prefix of the database's random mark. The whole mark would make the triggers of
+ * long-texts.ts parse every content.
+ */
 const MARK_DIGITS = 24;
 
 export class StoredContents {
@@ -42,7 +47,7 @@ export class StoredContents {
     return this.#compression.expanded(text);
   }
 
-  /** Compresses the next old letters in one transaction, and returns whether there were any to look at. It needs no free page. */
+  /** Compresses the next batch of old contents, even in a full database. Returns false if none were left to examine. */
   compressOld(): boolean {
     if (!this.#hasOld) return false;
     const { sql } = this.#storage;
@@ -57,8 +62,8 @@ export class StoredContents {
     const changed = rows
       .map((row) => ({ ...row, short: row.body && this.#compression.compressed(row.body) }))
       .filter(({ body, short }) => short !== body);
-    // Setting the rowid makes SQLite delete the row before it writes the new one, and join the pages that become empty. With a
-    // subquery, a full database fails only the statement; otherwise it would reset the object.
+    // Setting the rowid makes SQLite delete the old row first, which frees pages for the new one. The subquery makes
+    // `SQLITE_FULL` fail only this statement, instead of resetting the object.
     const update = 'UPDATE letters SET rowid = rowid, body = ? WHERE rowid IN (SELECT value FROM json_each(?))';
     try {
       this.#storage.transactionSync(() => {
@@ -67,7 +72,7 @@ export class StoredContents {
       });
     } catch (error) {
       if (!isFull(error)) throw error;
-      // These letters free no page. The next ones may.
+      // This batch frees no page, so skip it. The next one may.
       this.#saveProgress(rows);
     }
     return true;
