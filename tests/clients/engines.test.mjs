@@ -204,7 +204,7 @@ describe('a body over 2 MB in the object', () => {
   });
 
   test('keeps its parts exactly as long as a row names them', async () => {
-    const [one, other] = ['a', 'b'].map((letter) => ({ html: letter.repeat(1_200_000) }));
+    const [one, other] = ['a', 'b'].map((character) => ({ html: character.repeat(1_200_000) }));
     await change(...write('first', JSON.stringify([one, other])), { end: 'ROLLBACK' });
     assert.deepEqual(await stored(), [0, 0]);
     for (const _duplicate of [false, true]) await change(...write('first', JSON.stringify([one, other])));
@@ -221,12 +221,12 @@ describe('a body over 2 MB in the object', () => {
     );
   });
 
-  test('is refused as any other argument', async () => {
+  test('is refused under any parameter name but long_text', async () => {
     assert.equal((await change('SELECT length(:text)', { text: 'é'.repeat(1_000_001) })).code, 'SQLITE_TOOBIG');
   });
 });
 
-describe('a compressed letter in the object', () => {
+describe('a compressed content in the object', () => {
   const sqlOf = (name) => statements().find(({ file }) => file === `${name}.sql`).sql;
   const [record, search, texts, list] = [
     'intake/record_contents',
@@ -234,23 +234,23 @@ describe('a compressed letter in the object', () => {
     'operate/texts_to_search',
     'operate/reveal_mails',
   ].map(sqlOf);
-  const idOf = (at) => `letter-${at}`;
+  const idOf = (at) => `mail-${at}`;
   const mails = (count) => [
     `INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash, idempotency_key, status, cause,
       letter_bytes, created_at, updated_at, relay_at) SELECT value, 'f', 'f', 1, 'k', 'team', value, 'pending', 'recorded', 1, 1, 1, 1 FROM json_each(:ids)`,
     { ids: JSON.stringify(Array.from({ length: count }, (_, at) => idOf(at))) },
   ];
-  const listed = (letters) => JSON.stringify(letters.map((text, at) => ({ id: idOf(at), text })));
+  const listed = (contents) => JSON.stringify(contents.map((text, at) => ({ id: idOf(at), text })));
   const ordinary = (seed, bytes) => JSON.stringify({ content: { html: mailHtml(seed, bytes), subject: 'News' }, v: 1 });
 
   /**
    * Inserts the contents on both engines, the last one as `:long_text`, and asserts that `reads` return the same.
    * Returns their results, and the object's stored size as a share of libSQL's.
    */
-  async function compare(letters, reads, what) {
-    const write = [record, { letters: listed(letters.with(-1, null)), long_text: letters.at(-1) }];
+  async function compare(contents, reads, what) {
+    const write = [record, { letters: listed(contents.with(-1, null)), long_text: contents.at(-1) }];
     const steps = [
-      mails(letters.length),
+      mails(contents.length),
       write,
       ['SELECT sum(length(CAST(body AS BLOB))) FROM letters'],
       ['SELECT body FROM letters'],
@@ -259,7 +259,7 @@ describe('a compressed letter in the object', () => {
     const on = async (engine) =>
       (await run(engine, steps, { end: 'ROLLBACK', version: 1 })).slice(2).map((result) => result.rows);
     const [[[[stored]], ...own], [[[whole]], ...other]] = [await on(object), await on(libsql)];
-    assert.ok(isDeepStrictEqual(own, other) && isDeepStrictEqual(own[0].flat(), letters), what);
+    assert.ok(isDeepStrictEqual(own, other) && isDeepStrictEqual(own[0].flat(), contents), what);
     return { share: stored / whole, results: own.slice(1) };
   }
 
@@ -303,7 +303,7 @@ describe('a compressed letter in the object', () => {
       };
       const items = Array(300).fill({ [word()]: word(), secret: maybe(1) });
       const data = { big: 0, content, items, secret: maybe({ code: word() }) };
-      const letters = [{ content }, { data }].map((body) =>
+      const contents = [{ content }, { data }].map((body) =>
         JSON.stringify({ ...body, secret: maybe({ code: word() }), v: 1 }).replace(
           '"big":0',
           '"big":18446744073709551615,"9":1.0',
@@ -316,13 +316,13 @@ describe('a compressed letter in the object', () => {
         ],
         ["UPDATE letters SET body = json_set(body, '$.secret', json_object('code', 'earlier')) RETURNING body"],
       ];
-      assert.ok((await compare(seed % 2 ? letters : letters.toReversed(), reads, `seed ${seed}`)).share < 0.2);
-      const damaged = letters.flatMap((letter) => [
-        letter.slice(0, next(letter.length)).toWellFormed(),
-        letter.replace(pieces[next(10)], word()),
+      assert.ok((await compare(seed % 2 ? contents : contents.toReversed(), reads, `seed ${seed}`)).share < 0.2);
+      const damaged = contents.flatMap((json) => [
+        json.slice(0, next(json.length)).toWellFormed(),
+        json.replace(pieces[next(10)], word()),
       ]);
       await compare(
-        damaged.map((letter) => letter.replaceAll('\0', '')),
+        damaged.map((json) => json.replaceAll('\0', '')),
         [],
         `seed ${seed}, damaged`,
       );
@@ -337,7 +337,7 @@ describe('a compressed letter in the object', () => {
       'nobody',
       'x@y.z/ann.o+x@example.org',
     ];
-    const letters = spellings.flatMap((text) => [
+    const contents = spellings.flatMap((text) => [
       { content: { html: mailHtml(1), text } },
       { data: { list: [mailHtml(2), text] } },
     ]);
@@ -358,7 +358,7 @@ describe('a compressed letter in the object', () => {
       },
     ];
     const { results } = await compare(
-      letters.map((letter) => JSON.stringify(letter)),
+      contents.map((json) => JSON.stringify(json)),
       [page(1_000_000), page(70_000), team],
     );
     assert.deepEqual(
@@ -372,20 +372,20 @@ describe('a compressed letter in the object', () => {
   });
 
   for (const bytes of [2_400, 30_000]) {
-    test(`takes the place of an old one of ${bytes} bytes in a full object, on which release 0.4.0 then does not start`, async (context) => {
+    test(`replaces uncompressed content of ${bytes} bytes in a full object, on which release 0.4.0 then does not start`, async (context) => {
       const full = await startObject();
       context.after(full.stop);
-      const letters = Array.from({ length: 250 }, (_, seed) => ordinary(seed, bytes));
+      const contents = Array.from({ length: 250 }, (_, seed) => ordinary(seed, bytes));
       await script(full, 'CREATE TABLE letters (outbox_id TEXT NOT NULL PRIMARY KEY, body TEXT NOT NULL) STRICT');
       await run(
         full,
-        letters.map((body, at) => ['INSERT INTO letters VALUES (:id, :body)', { id: idOf(at), body }]),
+        contents.map((body, at) => ['INSERT INTO letters VALUES (:id, :body)', { id: idOf(at), body }]),
       );
       const marks = async () => (await rows(full, 'SELECT mark FROM object_mark')).length;
       assert.equal(await marks(), 1);
       const { before, after: left } = (await request(`${full.url}/compress-when-full`)).body;
       assert.ok(left < before * 0.6, `${before} bytes became ${left}`);
-      assert.ok(isDeepStrictEqual((await rows(full, 'SELECT body FROM letters')).flat(), letters));
+      assert.ok(isDeepStrictEqual((await rows(full, 'SELECT body FROM letters')).flat(), contents));
       assert.equal(await marks(), 2);
     });
   }

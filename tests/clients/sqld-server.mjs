@@ -92,7 +92,7 @@ export async function startSqld() {
     await rm(data, { recursive: true, force: true });
   };
   const deadline = Date.now() + START_MS_MAX;
-  while (!(await answers(`http://${address}/health`))) {
+  while (!(await responds(`http://${address}/health`))) {
     if (child.exitCode !== null || Date.now() > deadline) {
       await stop();
       throw new Error(`sqld did not start:\n${log}`);
@@ -102,7 +102,7 @@ export async function startSqld() {
   return { url: `http://${address}`, stop };
 }
 
-async function answers(url) {
+async function responds(url) {
   try {
     return (await fetch(url)).ok;
   } catch {

@@ -46,9 +46,9 @@ const command = apart(import.meta.resolve('./command.ts'));
 
 /** Runs a command line, asserts its exit code, and returns its output. */
 async function sealpost(ending, line) {
-  const { code, said } = await command('run', clone, wordsOf(line), { SEALPOST_OPERATOR_TOKEN: operatorToken });
-  assert.equal(code, ending, said);
-  return said;
+  const { code, output } = await command('run', clone, wordsOf(line), { SEALPOST_OPERATOR_TOKEN: operatorToken });
+  assert.equal(code, ending, output);
+  return output;
 }
 
 let child;
@@ -56,16 +56,16 @@ let child;
 /** Like `sealpost`, but in a new process. The expected ending may also be the name of a signal. */
 async function asProcess(ending, line, variables = {}) {
   const env = { PATH: process.env.PATH, SEALPOST_OPERATOR_TOKEN: operatorToken, ...variables };
-  const [error, ...said] = await new Promise((resolve) => {
+  const [error, ...output] = await new Promise((resolve) => {
     child = execFile(pinnedNode, [sealpostCommand, ...wordsOf(line)], { cwd: clone, env }, (...all) => resolve(all));
   });
-  assert.equal(error?.signal ?? error?.code ?? 0, ending, said.join(''));
-  return said.join('');
+  assert.equal(error?.signal ?? error?.code ?? 0, ending, output.join(''));
+  return output.join('');
 }
 
 /** Returns the URL of a proxy to the Worker, which sends `signal` to the command when it requests `step`. */
 async function killingAt(context, step, signal) {
-  const between = await serve('127.0.0.1:0', async (call, answer) => {
+  const proxy = await serve('127.0.0.1:0', async (call, response) => {
     if (call.url.endsWith(step)) return child.kill(signal);
     const { method, headers } = call;
     const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, {
@@ -74,23 +74,23 @@ async function killingAt(context, step, signal) {
       body: await bodyOf(call),
       timeoutMs: 60_000,
     });
-    answer.writeHead(status).end(bytes);
+    response.writeHead(status).end(bytes);
   });
-  context.after(between.close);
-  return between.url;
+  context.after(proxy.close);
+  return proxy.url;
 }
 
-test('a killed backup or restore leaves no copy, and says that the database may be closed if it can', async (context) => {
+test('a killed backup or restore leaves no file, and warns of a closed database except on SIGKILL', async (context) => {
   const folder = join(clone, 'killed');
   mkdirSync(folder);
   writeFileSync(join(folder, `mail.db.bkp_${'0'.repeat(24)}.part`), 'of an earlier run');
   for (const signal of ['SIGINT', 'SIGHUP', 'SIGKILL']) {
-    const said = await asProcess(
+    const output = await asProcess(
       signal === 'SIGKILL' ? signal : 130,
       `backup --close --file killed/mail.db --url ${await killingAt(context, 'close', signal)}`,
     );
     if (signal !== 'SIGKILL')
-      assert.match(said, /The database is closed, and takes no mail.*restore --reopen --url http/);
+      assert.match(output, /The database is closed, and takes no mail.*restore --reopen --url http/);
     assert.deepEqual(readdirSync(folder), []);
   }
   const old = join(stack.home, 'old.db');
@@ -121,9 +121,9 @@ test('Git ignores a backup of any name, and nothing else', async () => {
   assert.equal(untracked().includes('mail [1]/before-git'), false);
 });
 
-test('an old deployed.json hides neither the address, nor the token, nor that a secret is missing', async (context) => {
+test('an outdated deployed.json overrides neither URL nor token, and a missing secret is still reported', async (context) => {
   const kept = join(clone, '.sealpost', 'deployed.json');
-  const former = await serve('127.0.0.1:0', async (_call, answer) => answer.writeHead(404).end());
+  const former = await serve('127.0.0.1:0', async (_call, response) => response.writeHead(404).end());
   context.after(former.close);
   assert.match(await asProcess(1, 'stats --env staging'), /no address of staging/);
   writeFileSync(
@@ -179,8 +179,8 @@ test('a dry run counts what the restore then does, and its unknown mails are dec
     await sealpost(0, 'restore --file present.db --dry-run'),
     /0 accepted mails would be dropped, and 0 would/,
   );
-  const said = await sealpost(0, 'restore --file mail.db');
-  assert.match(await sealpost(0, advised(said, 'resolve')), /mails\s+103/i);
+  const output = await sealpost(0, 'restore --file mail.db');
+  assert.match(await sealpost(0, advised(output, 'resolve')), /mails\s+103/i);
   await sealpost(4, 'resolve --restored --verdict send_again --note asked');
   const resolved = async (words) =>
     /"resolved": ?(\d+)/.exec(
@@ -190,19 +190,19 @@ test('a dry run counts what the restore then does, and its unknown mails are dec
     [await resolved('not_sent --family report'), await resolved('send_again'), await resolved('send_again')],
     ['100', '3', '0'],
   );
-  const [hash, ...canceled] = said.match(/(?<=^ {2})\w+$/gm).toReversed();
+  const [hash, ...canceled] = output.match(/(?<=^ {2})\w+$/gm).toReversed();
   assert.deepEqual(canceled.toSorted(), [ids[0], scheduled].toSorted());
   // Canceling an unknown mail exits with 6 and leaves it unknown, but cancels the mail that was to be sent in its
   // place.
   for (const id of canceled)
-    await sealpost(id === scheduled ? 0 : 6, `${advised(said, 'cancel').replace('ID', id)} --yes`);
+    await sealpost(id === scheduled ? 0 : 6, `${advised(output, 'cancel').replace('ID', id)} --yes`);
   assert.deepEqual(await stack.sql('SELECT status FROM outbox WHERE resend_of = ?', [ids[0]]), [
     { status: 'canceled' },
   ]);
-  await sealpost(0, `${advised(said, 'forget').replace('HASH', hash)} --yes`);
+  await sealpost(0, `${advised(output, 'forget').replace('HASH', hash)} --yes`);
   assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduled]), []);
   assert.equal((await stack.sql('SELECT 1 FROM suppressions')).length, 1);
-  await sealpost(0, `${advised(said, 'lift-pause')} --yes`);
+  await sealpost(0, `${advised(output, 'lift-pause')} --yes`);
   await until(async () => (await stack.accepted()).length === ids.length - 1);
 });
 
@@ -214,7 +214,7 @@ test('a refused restore never advises other secrets for a database with mails, a
   await record(stack, notices('reopened', 1));
 });
 
-test('after a rollback past a move, all advice is to deploy', async () => {
+test('after a rollback past a move, backup and restore recommend deploying again', async () => {
   await stack.configure({});
   await operator('/v1/backup/retire', { move: { epoch: 1, to: 'the newer one' }, force: true });
   for (const line of [
@@ -223,12 +223,12 @@ test('after a rollback past a move, all advice is to deploy', async () => {
     'backup --close --file moved.db',
     'backup --file moved.db',
   ]) {
-    const said = await sealpost(3, line);
-    assert.deepEqual([advised(said, 'deploy'), advised(said, 'restore')], ['deploy production', undefined]);
+    const output = await sealpost(3, line);
+    assert.deepEqual([advised(output, 'deploy'), advised(output, 'restore')], ['deploy production', undefined]);
   }
 });
 
-test('in place of a lost database, the Worker waits for any backup with its secrets, and takes none for complete', async () => {
+test('after a database is lost, any backup with matching secrets can be restored, and sending is then paused', async () => {
   const settings = { DATABASE_JURISDICTION: 'eu', AWAITED_BACKUP: 'any_0a' };
   await stack.configure({ ...settings, RECIPIENT_SECRET: randomBytes(32).toString('base64') });
   assert.match(
@@ -244,8 +244,8 @@ test('in place of a lost database, the Worker waits for any backup with its secr
 
 test('pages shrink while a step keeps failing, and grow again', async (context) => {
   const limits = [];
-  const failing = await serve('127.0.0.1:0', async (call, answer) => {
-    answer.writeHead(limits.push(JSON.parse(await bodyOf(call)).limit) <= 3 ? 503 : 200).end('{}');
+  const failing = await serve('127.0.0.1:0', async (call, response) => {
+    response.writeHead(limits.push(JSON.parse(await bodyOf(call)).limit) <= 3 ? 503 : 200).end('{}');
   });
   context.after(failing.close);
   const worker = new Worker({ url: failing.url });

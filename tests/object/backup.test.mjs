@@ -42,8 +42,8 @@ const command = apart(import.meta.resolve('./command.ts'));
 /** Runs a command line, asserts its exit code, and returns its output. */
 async function sealpost(code, line, { token = stack.secrets.operatorToken, url = stack.settings.workerUrl } = {}) {
   const result = await command('run', stack.home, [...line.split(' '), '--url', url, '--token', token]);
-  assert.equal(result.code, code, result.said);
-  return result.said;
+  assert.equal(result.code, code, result.output);
+  return result.output;
 }
 
 function inFile(name, sql) {
@@ -97,9 +97,9 @@ test('a closing backup waits for the call that is under way, and its database ta
   await reaches((await record(stack, notices('closed', 1)))[0], 'sent');
 });
 
-test('a Worker of a release without backups is to be deployed with its present database first', async (context) => {
-  const worker = await serve('127.0.0.1:0', async (_call, answer) =>
-    answer.writeHead(404).end('{"code":"no_such_door"}'),
+test('if the Worker is too old for backups, the command recommends upgrading it first', async (context) => {
+  const worker = await serve('127.0.0.1:0', async (_call, response) =>
+    response.writeHead(404).end('{"code":"no_such_door"}'),
   );
   context.after(worker.close);
   assert.match(
@@ -108,7 +108,7 @@ test('a Worker of a release without backups is to be deployed with its present d
   );
 });
 
-test('a backup that is taken while mails flow is the database of one moment, and is logged', async (context) => {
+test('a backup that is taken while mails flow is a consistent snapshot, and is logged', async (context) => {
   for (let at = 0; at < MAILS; at += 100) ids.push(...(await record(stack, old.slice(at, at + 100))));
   await until(
     async () =>
@@ -128,7 +128,7 @@ test('a backup that is taken while mails flow is the database of one moment, and
   })();
   // Once every table has been copied, a copied row changes and a new mail goes out.
   let late;
-  const between = await serve('127.0.0.1:0', async (call, answer) => {
+  const proxy = await serve('127.0.0.1:0', async (call, response) => {
     if (call.url.endsWith('/changes') && !late) {
       await stack.sql('UPDATE outbox SET claim_count = 77 WHERE id = ?', [ids[0]]);
       [late] = await record(stack, notices('late', 1));
@@ -141,10 +141,10 @@ test('a backup that is taken while mails flow is the database of one moment, and
       body: await bodyOf(call),
       timeoutMs: 60_000,
     });
-    answer.writeHead(status).end(bytes);
+    response.writeHead(status).end(bytes);
   });
-  context.after(between.close);
-  await sealpost(0, 'backup --file flowing.db', { url: between.url }).finally(() => {
+  context.after(proxy.close);
+  await sealpost(0, 'backup --file flowing.db', { url: proxy.url }).finally(() => {
     isOver = true;
   });
   await flow;
@@ -250,7 +250,7 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
   await reaches((await record(stack, notices('suppressed', 1, { to: 'gone@example.org' })))[0], 'suppressed');
 });
 
-test('a backup that lacks what happened since sends nothing a second time, and nothing unasked', async () => {
+test('restoring an outdated backup pauses sending, and sends no mail twice', async () => {
   await pause();
   const [waited] = await record(stack, notices('since', 1));
   const [scheduled] = await record(
@@ -283,7 +283,7 @@ test('a backup that lacks what happened since sends nothing a second time, and n
   assert.equal((await operator(`/v1/unknown/${waited}/resolve`, verdict)).status, 200);
 });
 
-test('a database that was closed before mails were left behind may lack what another has sent', async () => {
+test('a closed database is not simply reopened if another may have sent its mails meanwhile', async () => {
   await sealpost(0, 'backup --close --file former.db');
   // `deploy` sets a value with `none_` when it switches databases without moving their mails.
   await stack.configure({ AWAITED_BACKUP: 'none_first' });

@@ -31,7 +31,12 @@ async function fill(stack, name, more) {
 
 for (const [name, vars, more, least] of [
   ['tiny mails', { DATABASE_LIMIT_MB: 3 }, {}, 250],
-  ['mails of 30 kB, under a limit that no setting names,', {}, { content: { subject: 'News', html: mailHtml(1) } }, 35],
+  [
+    'mails of 30 kB, under a limit that the object must measure,',
+    {},
+    { content: { subject: 'News', html: mailHtml(1) } },
+    35,
+  ],
 ]) {
   test(`a mailing of ${name} fills the object and goes out, and then new mails are taken`, async (context) => {
     const { stack, operator, isFull } = await start({ TEST_PAGES, ...vars });
@@ -80,7 +85,7 @@ describe('a full object', async () => {
     await stack.sql('DROP TRIGGER urgent');
   });
 
-  test('refuses them by every way in, and raises an alarm', async () => {
+  test('refuses new mails at every endpoint, and raises an alarm', async () => {
     const responses = [
       await app('/emails', { to: 'ada@example.org', subject: 'Code', text: '1234' }),
       await app('/v1/replays', { batch: 'full', intents: notices('replayed', 1) }),
@@ -224,7 +229,7 @@ describe('a call of the object', async () => {
   });
 });
 
-test("Cloudflare's own limit is known by its words, also where only the caller hears of it", async () => {
+test("Cloudflare's own limit is recognised by its message, even if only the Worker gets the error", async () => {
   const exec = () => {
     throw new Error('Exceeded the maximum database size.');
   };

@@ -15,14 +15,14 @@ export async function run(
   folder: string,
   words: string[],
   env: Record<string, string> = {},
-): Promise<{ code: number; said: string }> {
+): Promise<{ code: number; output: string }> {
   const texts: string[] = [];
   process.chdir(folder);
   process.env = { PATH: process.env.PATH, ...env };
   for (const stream of [process.stdout, process.stderr])
     mock.method(stream, 'write', (text: string) => texts.push(text) > 0);
   try {
-    return { code: await sealpost(machine, words), said: texts.join('') };
+    return { code: await sealpost(machine, words), output: texts.join('') };
   } finally {
     mock.reset();
     for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM']) process.removeAllListeners(signal);

@@ -24,7 +24,7 @@ async function close(backup) {
   for (const name of ['begin', 'close', 'end']) await gives('ok', name, { backup });
 }
 
-test('only the version that was planned with retires its database, and only for a later one', async () => {
+test('retiring needs the id of the running deployment, and a higher epoch', async () => {
   await stack.configure({ DEPLOYMENT_ID: 'one', DATABASE_EPOCH: '5' });
   for (const deployment of [null, 'two']) await retires('backup_replaced', 6, { deployment, force: true });
   await gives('backup_replaced', 'reopen', { deployment: 'two' });
@@ -44,7 +44,7 @@ test('only the version that was planned with retires its database, and only for 
   assert.deepEqual([(await step('state')).move, await isClosed()], [null, false]);
 });
 
-test('mails are left only with the backup that closed them in, or by force, which a failed upload takes back', async () => {
+test('a database with mails is retired only with its closing backup or by force, and unretire undoes that', async () => {
   await record(stack, notices('first', 1));
   await retires('database_in_use', 10);
   await close('bkp_outdated');
@@ -91,7 +91,7 @@ test('a move ends a restore that is under way', async () => {
   await gives('restore_incomplete', 'reopen');
 });
 
-test('where the runtime has jurisdictions, the object is in the named one or nowhere', () => {
+test('the object is in the configured jurisdiction, and an unknown one is an error', () => {
   const namespace = (place) => ({
     idFromName: (name) => [place, name],
     get: (id) => id,

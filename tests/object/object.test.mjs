@@ -19,6 +19,7 @@ const counts = async (stack) =>
     ]),
   );
 
+/** Whether the object agreed to send this mail. tests/e2e/front.mjs logs each offer. */
 const wasTakenIn = async (stack, id) =>
   JSON.parse(await until(() => new RegExp(`\\{"offered":"${id}".*`).exec(stack.workerLog())?.[0])).hasTaken;
 
@@ -44,7 +45,7 @@ describe('the object', async () => {
   };
   const wasTaken = (id) => wasTakenIn(stack, id);
 
-  test('sends a mail that leaves at once by itself, and only once', async () => {
+  test('sends an offered mail itself, exactly once', async () => {
     await stack.knock('queue', { refuse: true });
     const id = await email('inside@example.org');
     await sent(id);
@@ -52,7 +53,7 @@ describe('the object', async () => {
     assert.deepEqual([await wasTaken(id), (await stack.requests()).length], [true, 1]);
   });
 
-  test('leaves that to the Worker while its own settings are other ones', async () => {
+  test('declines the offer while its settings differ from those of the Worker', async () => {
     await stack.configure({ MAIL_FROM: 'new@example.org' });
     const id = await email('outside@example.org');
     await sent(id);
@@ -76,7 +77,7 @@ describe('the object', async () => {
     for (const { id } of response.body.data) await sent(id);
   });
 
-  test('leaves it to the Worker while three calls hang, so that none waits for a connection', async () => {
+  test('declines the offer while three calls hang, so that none waits for a connection', async () => {
     await stack.provider.faults({ kind: 'stall', count: 3 });
     const held = [];
     for (const number of [1, 2, 3]) {
@@ -134,7 +135,7 @@ describe('the object', async () => {
     assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
   });
 
-  test('sends and shows a compressed letter, and finds an address in it', async () => {
+  test('sends and shows a compressed content, and finds an address in it', async () => {
     const content = {
       subject: 'compressed',
       html: `${mailHtml(1)}<p>Пишите: Named@example.org</p>`,

@@ -57,7 +57,7 @@ async function restores(schema, context) {
 
   await context.test('every row and every file is restored', async () => {
     let loaded;
-    const between = await serve('127.0.0.1:0', async (call, response) => {
+    const proxy = await serve('127.0.0.1:0', async (call, response) => {
       // Take the snapshot before the restore's last step, after which sending resumes and changes rows.
       if (call.url.endsWith('/finish'))
         loaded = await tablesOf(async (sql) => (await stack.sql(sql)).map(Object.values));
@@ -70,14 +70,14 @@ async function restores(schema, context) {
       });
       response.writeHead(status).end(bytes);
     });
-    context.after(between.close);
+    context.after(proxy.close);
     const words = [
       sealpostCommand,
       'restore',
       '--file',
       'released.db',
       '--url',
-      between.url,
+      proxy.url,
       '--token',
       stack.secrets.operatorToken,
     ];
